@@ -57,6 +57,7 @@ import "./rest/session-queue.tsp";
 import "./rest/session-settings.tsp";
 import "./rest/session-files.tsp";
 import "./rest/session-rewinds.tsp";
+import "./rest/session-conversations.tsp";
 import "./rest/session-previews.tsp";
 import "./rest/session-processes.tsp";
 import "./rest/repositories.tsp";

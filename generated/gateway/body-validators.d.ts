@@ -17,6 +17,7 @@ export declare const AgUiConnect_body: Validator;
 export declare const McpSend_body: Validator;
 export declare const SessionQueueUpdate_body: Validator;
 export declare const SessionSettingsUpdate_body: Validator;
+export declare const SessionConversationsStart_body: Validator;
 export declare const SessionPreviewsCreate_body: Validator;
 export declare const SessionProcessesCreate_body: Validator;
 export declare const RepositoriesCreate_body: Validator;

@@ -16,6 +16,7 @@ export const AgUiConnect_body = validate_whole_AgUiRunIds;
 export const McpSend_body = validate_whole_McpRequest;
 export const SessionQueueUpdate_body = validate_whole_QueuedTurnPatch;
 export const SessionSettingsUpdate_body = validate_whole_AgentSettingsPatch;
+export const SessionConversationsStart_body = validate_whole_NewConversation;
 export const SessionPreviewsCreate_body = validate_whole_NewSessionPreview;
 export const SessionProcessesCreate_body = validate_whole_NewSessionProcess;
 export const RepositoriesCreate_body = validate_whole_NewRepository;
@@ -11256,6 +11257,83 @@ return false;
 }
 }
 validate_whole_NewComparison.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_NewConversation(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.summary !== undefined){
+let data0 = data.summary;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 20000 && func_0044e423799d(data0) > 20000){
+validate_whole_NewConversation.errors = [{instancePath:instancePath+"/summary",schemaPath:"spec://protocol/#/$defs/ConversationSummary/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 20000 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_whole_NewConversation.errors = [{instancePath:instancePath+"/summary",schemaPath:"spec://protocol/#/$defs/ConversationSummary/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_NewConversation.errors = [{instancePath:instancePath+"/summary",schemaPath:"spec://protocol/#/$defs/ConversationSummary/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.agentType !== undefined){
+let data1 = data.agentType;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern_55c966bf99d2.test(data1)){
+validate_whole_NewConversation.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data1.length > 64 && func_0044e423799d(data1) > 64){
+validate_whole_NewConversation.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate_whole_NewConversation.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_NewConversation.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+else {
+validate_whole_NewConversation.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_NewConversation.errors = vErrors;
 return errors === 0;
 }
 

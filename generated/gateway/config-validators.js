@@ -62,13 +62,13 @@ const pattern_f950d5ebe423 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$");
 
 const schema_03ec75acade2 = {"type":"string","enum":["none","minimal","low","medium","high","xhigh","max"]};
 
+const schema_13697d3346e2 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","member.erased","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
+
 const schema_1cc7928049bb = {"type":"string","enum":["schedule","interval","event","webhook","user"]};
 
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
-
-const schema_4964c8308e18 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","member.erased","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
 
 const schema_5186f2189363 = {"type":"object","properties":{"runtime":{"type":"string","const":"demo"},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"startMs":{"type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"type":"boolean","default":false},"sandbox":{"anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"script":{"type":"string","enum":["echo","coding-agent"]}},"required":["runtime","script"]};
 
@@ -9681,7 +9681,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.changes_discarded"] === undefined) && (missing0 = "session.changes_discarded"))) || ((data["session.changes_restored"] === undefined) && (missing0 = "session.changes_restored"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.branch_updated"] === undefined) && (missing0 = "session.branch_updated"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["pull_request.merged"] === undefined) && (missing0 = "pull_request.merged"))) || ((data["branch.renamed"] === undefined) && (missing0 = "branch.renamed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["review.created"] === undefined) && (missing0 = "review.created"))) || ((data["review.ready"] === undefined) && (missing0 = "review.ready"))) || ((data["review.failed"] === undefined) && (missing0 = "review.failed"))) || ((data["review.changed"] === undefined) && (missing0 = "review.changed"))) || ((data["review.sent"] === undefined) && (missing0 = "review.sent"))) || ((data["review.retested"] === undefined) && (missing0 = "review.retested"))) || ((data["review.stopped"] === undefined) && (missing0 = "review.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
+if((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.conversation_started"] === undefined) && (missing0 = "session.conversation_started"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.changes_discarded"] === undefined) && (missing0 = "session.changes_discarded"))) || ((data["session.changes_restored"] === undefined) && (missing0 = "session.changes_restored"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.branch_updated"] === undefined) && (missing0 = "session.branch_updated"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["pull_request.merged"] === undefined) && (missing0 = "pull_request.merged"))) || ((data["branch.renamed"] === undefined) && (missing0 = "branch.renamed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["review.created"] === undefined) && (missing0 = "review.created"))) || ((data["review.ready"] === undefined) && (missing0 = "review.ready"))) || ((data["review.failed"] === undefined) && (missing0 = "review.failed"))) || ((data["review.changed"] === undefined) && (missing0 = "review.changed"))) || ((data["review.sent"] === undefined) && (missing0 = "review.sent"))) || ((data["review.retested"] === undefined) && (missing0 = "review.retested"))) || ((data["review.stopped"] === undefined) && (missing0 = "review.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
 validate_whole_JournalData.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -10036,27 +10036,79 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["session.file_restored"] !== undefined){
-let data16 = data["session.file_restored"];
+if(data["session.conversation_started"] !== undefined){
+let data16 = data["session.conversation_started"];
 const _errs40 = errors;
 if(errors === _errs40){
 if(data16 && typeof data16 == "object" && !Array.isArray(data16)){
 let missing6;
-if((data16.iteration === undefined) && (missing6 = "iteration")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.file_restored",schemaPath:"#/properties/session.file_restored/required",keyword:"required",params:{missingProperty: missing6},message:"must have required property '"+missing6+"'"}];
+if((data16.agentType === undefined) && (missing6 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.conversation_started",schemaPath:"#/properties/session.conversation_started/required",keyword:"required",params:{missingProperty: missing6},message:"must have required property '"+missing6+"'"}];
 return false;
 }
 else {
-if(data16.iteration !== undefined){
-let data17 = data16.iteration;
+if(data16.agentType !== undefined){
+let data17 = data16.agentType;
 const _errs43 = errors;
-if(!(((typeof data17 == "number") && (!(data17 % 1) && !isNaN(data17))) && (isFinite(data17)))){
+if(errors === _errs43){
+if(typeof data17 === "string"){
+if(data17.length > 64 && func_0044e423799d(data17) > 64){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.conversation_started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data17.length < 1){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.conversation_started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data17)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.conversation_started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.conversation_started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.conversation_started",schemaPath:"#/properties/session.conversation_started/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs40 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["session.file_restored"] !== undefined){
+let data18 = data["session.file_restored"];
+const _errs45 = errors;
+if(errors === _errs45){
+if(data18 && typeof data18 == "object" && !Array.isArray(data18)){
+let missing7;
+if((data18.iteration === undefined) && (missing7 = "iteration")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.file_restored",schemaPath:"#/properties/session.file_restored/required",keyword:"required",params:{missingProperty: missing7},message:"must have required property '"+missing7+"'"}];
+return false;
+}
+else {
+if(data18.iteration !== undefined){
+let data19 = data18.iteration;
+const _errs48 = errors;
+if(!(((typeof data19 == "number") && (!(data19 % 1) && !isNaN(data19))) && (isFinite(data19)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.file_restored/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs43){
-if((typeof data17 == "number") && (isFinite(data17))){
-if(data17 < 1 || isNaN(data17)){
+if(errors === _errs48){
+if((typeof data19 == "number") && (isFinite(data19))){
+if(data19 < 1 || isNaN(data19)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.file_restored/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
@@ -10070,33 +10122,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.file_r
 return false;
 }
 }
-var valid0 = _errs40 === errors;
+var valid0 = _errs45 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.file_saved"] !== undefined){
-let data18 = data["session.file_saved"];
-const _errs45 = errors;
-if(errors === _errs45){
-if(data18 && typeof data18 == "object" && !Array.isArray(data18)){
-let missing7;
-if((data18.iteration === undefined) && (missing7 = "iteration")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.file_saved",schemaPath:"#/properties/session.file_saved/required",keyword:"required",params:{missingProperty: missing7},message:"must have required property '"+missing7+"'"}];
+let data20 = data["session.file_saved"];
+const _errs50 = errors;
+if(errors === _errs50){
+if(data20 && typeof data20 == "object" && !Array.isArray(data20)){
+let missing8;
+if((data20.iteration === undefined) && (missing8 = "iteration")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.file_saved",schemaPath:"#/properties/session.file_saved/required",keyword:"required",params:{missingProperty: missing8},message:"must have required property '"+missing8+"'"}];
 return false;
 }
 else {
-if(data18.iteration !== undefined){
-let data19 = data18.iteration;
-const _errs48 = errors;
-if(!(((typeof data19 == "number") && (!(data19 % 1) && !isNaN(data19))) && (isFinite(data19)))){
+if(data20.iteration !== undefined){
+let data21 = data20.iteration;
+const _errs53 = errors;
+if(!(((typeof data21 == "number") && (!(data21 % 1) && !isNaN(data21))) && (isFinite(data21)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.file_saved/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs48){
-if((typeof data19 == "number") && (isFinite(data19))){
-if(data19 < 1 || isNaN(data19)){
+if(errors === _errs53){
+if((typeof data21 == "number") && (isFinite(data21))){
+if(data21 < 1 || isNaN(data21)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.file_saved/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
@@ -10110,32 +10162,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.file_s
 return false;
 }
 }
-var valid0 = _errs45 === errors;
+var valid0 = _errs50 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.changes_discarded"] !== undefined){
-let data20 = data["session.changes_discarded"];
-const _errs50 = errors;
-if(errors === _errs50){
-if(data20 && typeof data20 == "object" && !Array.isArray(data20)){
-let missing8;
-if((data20.discardId === undefined) && (missing8 = "discardId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.changes_discarded",schemaPath:"#/properties/session.changes_discarded/required",keyword:"required",params:{missingProperty: missing8},message:"must have required property '"+missing8+"'"}];
+let data22 = data["session.changes_discarded"];
+const _errs55 = errors;
+if(errors === _errs55){
+if(data22 && typeof data22 == "object" && !Array.isArray(data22)){
+let missing9;
+if((data22.discardId === undefined) && (missing9 = "discardId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.changes_discarded",schemaPath:"#/properties/session.changes_discarded/required",keyword:"required",params:{missingProperty: missing9},message:"must have required property '"+missing9+"'"}];
 return false;
 }
 else {
-if(data20.discardId !== undefined){
-let data21 = data20.discardId;
-const _errs53 = errors;
-if(typeof data21 === "string"){
-func_223810ecdb56(data21, data20, "discardId");
+if(data22.discardId !== undefined){
+let data23 = data22.discardId;
+const _errs58 = errors;
+if(typeof data23 === "string"){
+func_223810ecdb56(data23, data22, "discardId");
 }
-if(errors === _errs53){
-if(typeof data21 === "string"){
-if(!pattern_7048d6116204.test(data21)){
+if(errors === _errs58){
+if(typeof data23 === "string"){
+if(!pattern_7048d6116204.test(data23)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.changes_discarded/discardId",schemaPath:"spec://protocol/#/$defs/DiscardId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10153,32 +10205,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.change
 return false;
 }
 }
-var valid0 = _errs50 === errors;
+var valid0 = _errs55 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.changes_restored"] !== undefined){
-let data22 = data["session.changes_restored"];
-const _errs55 = errors;
-if(errors === _errs55){
-if(data22 && typeof data22 == "object" && !Array.isArray(data22)){
-let missing9;
-if((data22.discardId === undefined) && (missing9 = "discardId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.changes_restored",schemaPath:"#/properties/session.changes_restored/required",keyword:"required",params:{missingProperty: missing9},message:"must have required property '"+missing9+"'"}];
+let data24 = data["session.changes_restored"];
+const _errs60 = errors;
+if(errors === _errs60){
+if(data24 && typeof data24 == "object" && !Array.isArray(data24)){
+let missing10;
+if((data24.discardId === undefined) && (missing10 = "discardId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.changes_restored",schemaPath:"#/properties/session.changes_restored/required",keyword:"required",params:{missingProperty: missing10},message:"must have required property '"+missing10+"'"}];
 return false;
 }
 else {
-if(data22.discardId !== undefined){
-let data23 = data22.discardId;
-const _errs58 = errors;
-if(typeof data23 === "string"){
-func_223810ecdb56(data23, data22, "discardId");
+if(data24.discardId !== undefined){
+let data25 = data24.discardId;
+const _errs63 = errors;
+if(typeof data25 === "string"){
+func_223810ecdb56(data25, data24, "discardId");
 }
-if(errors === _errs58){
-if(typeof data23 === "string"){
-if(!pattern_7048d6116204.test(data23)){
+if(errors === _errs63){
+if(typeof data25 === "string"){
+if(!pattern_7048d6116204.test(data25)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.changes_restored/discardId",schemaPath:"spec://protocol/#/$defs/DiscardId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10196,29 +10248,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.change
 return false;
 }
 }
-var valid0 = _errs55 === errors;
+var valid0 = _errs60 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.committed"] !== undefined){
-let data24 = data["session.committed"];
-const _errs60 = errors;
-if(errors === _errs60){
-if(data24 && typeof data24 == "object" && !Array.isArray(data24)){
-let missing10;
-if((data24.commit === undefined) && (missing10 = "commit")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.committed",schemaPath:"#/properties/session.committed/required",keyword:"required",params:{missingProperty: missing10},message:"must have required property '"+missing10+"'"}];
+let data26 = data["session.committed"];
+const _errs65 = errors;
+if(errors === _errs65){
+if(data26 && typeof data26 == "object" && !Array.isArray(data26)){
+let missing11;
+if((data26.commit === undefined) && (missing11 = "commit")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.committed",schemaPath:"#/properties/session.committed/required",keyword:"required",params:{missingProperty: missing11},message:"must have required property '"+missing11+"'"}];
 return false;
 }
 else {
-if(data24.commit !== undefined){
-let data25 = data24.commit;
-const _errs63 = errors;
-if(errors === _errs63){
-if(typeof data25 === "string"){
-if(!pattern_1401a3e7c43e.test(data25)){
+if(data26.commit !== undefined){
+let data27 = data26.commit;
+const _errs68 = errors;
+if(errors === _errs68){
+if(typeof data27 === "string"){
+if(!pattern_1401a3e7c43e.test(data27)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.committed/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -10236,29 +10288,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.commit
 return false;
 }
 }
-var valid0 = _errs60 === errors;
+var valid0 = _errs65 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.branch_updated"] !== undefined){
-let data26 = data["session.branch_updated"];
-const _errs65 = errors;
-if(errors === _errs65){
-if(data26 && typeof data26 == "object" && !Array.isArray(data26)){
-let missing11;
-if((data26.commit === undefined) && (missing11 = "commit")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch_updated",schemaPath:"#/properties/session.branch_updated/required",keyword:"required",params:{missingProperty: missing11},message:"must have required property '"+missing11+"'"}];
+let data28 = data["session.branch_updated"];
+const _errs70 = errors;
+if(errors === _errs70){
+if(data28 && typeof data28 == "object" && !Array.isArray(data28)){
+let missing12;
+if((data28.commit === undefined) && (missing12 = "commit")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch_updated",schemaPath:"#/properties/session.branch_updated/required",keyword:"required",params:{missingProperty: missing12},message:"must have required property '"+missing12+"'"}];
 return false;
 }
 else {
-if(data26.commit !== undefined){
-let data27 = data26.commit;
-const _errs68 = errors;
-if(errors === _errs68){
-if(typeof data27 === "string"){
-if(!pattern_1401a3e7c43e.test(data27)){
+if(data28.commit !== undefined){
+let data29 = data28.commit;
+const _errs73 = errors;
+if(errors === _errs73){
+if(typeof data29 === "string"){
+if(!pattern_1401a3e7c43e.test(data29)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch_updated/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -10276,30 +10328,30 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch
 return false;
 }
 }
-var valid0 = _errs65 === errors;
+var valid0 = _errs70 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.delivered"] !== undefined){
-let data28 = data["session.delivered"];
-const _errs70 = errors;
-if(errors === _errs70){
-if(data28 && typeof data28 == "object" && !Array.isArray(data28)){
-let missing12;
-if(((data28.commit === undefined) && (missing12 = "commit")) || ((data28.how === undefined) && (missing12 = "how"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered",schemaPath:"#/properties/session.delivered/required",keyword:"required",params:{missingProperty: missing12},message:"must have required property '"+missing12+"'"}];
+let data30 = data["session.delivered"];
+const _errs75 = errors;
+if(errors === _errs75){
+if(data30 && typeof data30 == "object" && !Array.isArray(data30)){
+let missing13;
+if(((data30.commit === undefined) && (missing13 = "commit")) || ((data30.how === undefined) && (missing13 = "how"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered",schemaPath:"#/properties/session.delivered/required",keyword:"required",params:{missingProperty: missing13},message:"must have required property '"+missing13+"'"}];
 return false;
 }
 else {
-if(data28.commit !== undefined){
-let data29 = data28.commit;
-const _errs72 = errors;
-const _errs73 = errors;
-if(errors === _errs73){
-if(typeof data29 === "string"){
-if(!pattern_1401a3e7c43e.test(data29)){
+if(data30.commit !== undefined){
+let data31 = data30.commit;
+const _errs77 = errors;
+const _errs78 = errors;
+if(errors === _errs78){
+if(typeof data31 === "string"){
+if(!pattern_1401a3e7c43e.test(data31)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -10309,27 +10361,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delive
 return false;
 }
 }
-var valid25 = _errs72 === errors;
+var valid27 = _errs77 === errors;
 }
 else {
-var valid25 = true;
+var valid27 = true;
 }
-if(valid25){
-if(data28.how !== undefined){
-let data30 = data28.how;
-const _errs75 = errors;
-if(typeof data30 !== "string"){
+if(valid27){
+if(data30.how !== undefined){
+let data32 = data30.how;
+const _errs80 = errors;
+if(typeof data32 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data30 === "branch") || (data30 === "merge")) || (data30 === "apply")) || (data30 === "push"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_4964c8308e18.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
+if(!((((data32 === "branch") || (data32 === "merge")) || (data32 === "apply")) || (data32 === "push"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_13697d3346e2.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid25 = _errs75 === errors;
+var valid27 = _errs80 === errors;
 }
 else {
-var valid25 = true;
+var valid27 = true;
 }
 }
 }
@@ -10339,42 +10391,42 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delive
 return false;
 }
 }
-var valid0 = _errs70 === errors;
+var valid0 = _errs75 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.settings_changed"] !== undefined){
-let data31 = data["session.settings_changed"];
-const _errs77 = errors;
-if(errors === _errs77){
-if(!(data31 && typeof data31 == "object" && !Array.isArray(data31))){
+let data33 = data["session.settings_changed"];
+const _errs82 = errors;
+if(errors === _errs82){
+if(!(data33 && typeof data33 == "object" && !Array.isArray(data33))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.settings_changed",schemaPath:"#/properties/session.settings_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs77 === errors;
+var valid0 = _errs82 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.queue_changed"] !== undefined){
-let data32 = data["session.queue_changed"];
-const _errs79 = errors;
-if(errors === _errs79){
-if(data32 && typeof data32 == "object" && !Array.isArray(data32)){
-if(data32.turnId !== undefined){
-let data33 = data32.turnId;
-const _errs81 = errors;
-const _errs82 = errors;
-if(typeof data33 === "string"){
-func_223810ecdb56(data33, data32, "turnId");
+let data34 = data["session.queue_changed"];
+const _errs84 = errors;
+if(errors === _errs84){
+if(data34 && typeof data34 == "object" && !Array.isArray(data34)){
+if(data34.turnId !== undefined){
+let data35 = data34.turnId;
+const _errs86 = errors;
+const _errs87 = errors;
+if(typeof data35 === "string"){
+func_223810ecdb56(data35, data34, "turnId");
 }
-if(errors === _errs82){
-if(typeof data33 === "string"){
-if(!pattern_7048d6116204.test(data33)){
+if(errors === _errs87){
+if(typeof data35 === "string"){
+if(!pattern_7048d6116204.test(data35)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10384,32 +10436,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_
 return false;
 }
 }
-var valid27 = _errs81 === errors;
+var valid29 = _errs86 === errors;
 }
 else {
-var valid27 = true;
+var valid29 = true;
 }
-if(valid27){
-if(data32.textLength !== undefined){
-let data34 = data32.textLength;
-const _errs84 = errors;
-const _errs85 = errors;
-if(!(((typeof data34 == "number") && (!(data34 % 1) && !isNaN(data34))) && (isFinite(data34)))){
+if(valid29){
+if(data34.textLength !== undefined){
+let data36 = data34.textLength;
+const _errs89 = errors;
+const _errs90 = errors;
+if(!(((typeof data36 == "number") && (!(data36 % 1) && !isNaN(data36))) && (isFinite(data36)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs85){
-if((typeof data34 == "number") && (isFinite(data34))){
-if(data34 < 0 || isNaN(data34)){
+if(errors === _errs90){
+if((typeof data36 == "number") && (isFinite(data36))){
+if(data36 < 0 || isNaN(data36)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid27 = _errs84 === errors;
+var valid29 = _errs89 === errors;
 }
 else {
-var valid27 = true;
+var valid29 = true;
 }
 }
 }
@@ -10418,33 +10470,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_
 return false;
 }
 }
-var valid0 = _errs79 === errors;
+var valid0 = _errs84 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.started"] !== undefined){
-let data35 = data["turn.started"];
-const _errs87 = errors;
-if(errors === _errs87){
-if(data35 && typeof data35 == "object" && !Array.isArray(data35)){
-let missing13;
-if(((data35.turnId === undefined) && (missing13 = "turnId")) || ((data35.textLength === undefined) && (missing13 = "textLength"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/required",keyword:"required",params:{missingProperty: missing13},message:"must have required property '"+missing13+"'"}];
+let data37 = data["turn.started"];
+const _errs92 = errors;
+if(errors === _errs92){
+if(data37 && typeof data37 == "object" && !Array.isArray(data37)){
+let missing14;
+if(((data37.turnId === undefined) && (missing14 = "turnId")) || ((data37.textLength === undefined) && (missing14 = "textLength"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/required",keyword:"required",params:{missingProperty: missing14},message:"must have required property '"+missing14+"'"}];
 return false;
 }
 else {
-if(data35.turnId !== undefined){
-let data36 = data35.turnId;
-const _errs89 = errors;
-const _errs90 = errors;
-if(typeof data36 === "string"){
-func_223810ecdb56(data36, data35, "turnId");
+if(data37.turnId !== undefined){
+let data38 = data37.turnId;
+const _errs94 = errors;
+const _errs95 = errors;
+if(typeof data38 === "string"){
+func_223810ecdb56(data38, data37, "turnId");
 }
-if(errors === _errs90){
-if(typeof data36 === "string"){
-if(!pattern_7048d6116204.test(data36)){
+if(errors === _errs95){
+if(typeof data38 === "string"){
+if(!pattern_7048d6116204.test(data38)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10454,32 +10506,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/t
 return false;
 }
 }
-var valid30 = _errs89 === errors;
+var valid32 = _errs94 === errors;
 }
 else {
-var valid30 = true;
+var valid32 = true;
 }
-if(valid30){
-if(data35.textLength !== undefined){
-let data37 = data35.textLength;
-const _errs92 = errors;
-const _errs93 = errors;
-if(!(((typeof data37 == "number") && (!(data37 % 1) && !isNaN(data37))) && (isFinite(data37)))){
+if(valid32){
+if(data37.textLength !== undefined){
+let data39 = data37.textLength;
+const _errs97 = errors;
+const _errs98 = errors;
+if(!(((typeof data39 == "number") && (!(data39 % 1) && !isNaN(data39))) && (isFinite(data39)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs93){
-if((typeof data37 == "number") && (isFinite(data37))){
-if(data37 < 0 || isNaN(data37)){
+if(errors === _errs98){
+if((typeof data39 == "number") && (isFinite(data39))){
+if(data39 < 0 || isNaN(data39)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid30 = _errs92 === errors;
+var valid32 = _errs97 === errors;
 }
 else {
-var valid30 = true;
+var valid32 = true;
 }
 }
 }
@@ -10489,33 +10541,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started",
 return false;
 }
 }
-var valid0 = _errs87 === errors;
+var valid0 = _errs92 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.steered"] !== undefined){
-let data38 = data["turn.steered"];
-const _errs95 = errors;
-if(errors === _errs95){
-if(data38 && typeof data38 == "object" && !Array.isArray(data38)){
-let missing14;
-if(((data38.turnId === undefined) && (missing14 = "turnId")) || ((data38.textLength === undefined) && (missing14 = "textLength"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/properties/turn.steered/required",keyword:"required",params:{missingProperty: missing14},message:"must have required property '"+missing14+"'"}];
+let data40 = data["turn.steered"];
+const _errs100 = errors;
+if(errors === _errs100){
+if(data40 && typeof data40 == "object" && !Array.isArray(data40)){
+let missing15;
+if(((data40.turnId === undefined) && (missing15 = "turnId")) || ((data40.textLength === undefined) && (missing15 = "textLength"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/properties/turn.steered/required",keyword:"required",params:{missingProperty: missing15},message:"must have required property '"+missing15+"'"}];
 return false;
 }
 else {
-if(data38.turnId !== undefined){
-let data39 = data38.turnId;
-const _errs97 = errors;
-const _errs98 = errors;
-if(typeof data39 === "string"){
-func_223810ecdb56(data39, data38, "turnId");
+if(data40.turnId !== undefined){
+let data41 = data40.turnId;
+const _errs102 = errors;
+const _errs103 = errors;
+if(typeof data41 === "string"){
+func_223810ecdb56(data41, data40, "turnId");
 }
-if(errors === _errs98){
-if(typeof data39 === "string"){
-if(!pattern_7048d6116204.test(data39)){
+if(errors === _errs103){
+if(typeof data41 === "string"){
+if(!pattern_7048d6116204.test(data41)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10525,32 +10577,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/t
 return false;
 }
 }
-var valid33 = _errs97 === errors;
+var valid35 = _errs102 === errors;
 }
 else {
-var valid33 = true;
+var valid35 = true;
 }
-if(valid33){
-if(data38.textLength !== undefined){
-let data40 = data38.textLength;
-const _errs100 = errors;
-const _errs101 = errors;
-if(!(((typeof data40 == "number") && (!(data40 % 1) && !isNaN(data40))) && (isFinite(data40)))){
+if(valid35){
+if(data40.textLength !== undefined){
+let data42 = data40.textLength;
+const _errs105 = errors;
+const _errs106 = errors;
+if(!(((typeof data42 == "number") && (!(data42 % 1) && !isNaN(data42))) && (isFinite(data42)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs101){
-if((typeof data40 == "number") && (isFinite(data40))){
-if(data40 < 0 || isNaN(data40)){
+if(errors === _errs106){
+if((typeof data42 == "number") && (isFinite(data42))){
+if(data42 < 0 || isNaN(data42)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid33 = _errs100 === errors;
+var valid35 = _errs105 === errors;
 }
 else {
-var valid33 = true;
+var valid35 = true;
 }
 }
 }
@@ -10560,33 +10612,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered",
 return false;
 }
 }
-var valid0 = _errs95 === errors;
+var valid0 = _errs100 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.completed"] !== undefined){
-let data41 = data["turn.completed"];
-const _errs103 = errors;
-if(errors === _errs103){
-if(data41 && typeof data41 == "object" && !Array.isArray(data41)){
-let missing15;
-if((((data41.turnId === undefined) && (missing15 = "turnId")) || ((data41.stopReason === undefined) && (missing15 = "stopReason"))) || ((data41.usage === undefined) && (missing15 = "usage"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/properties/turn.completed/required",keyword:"required",params:{missingProperty: missing15},message:"must have required property '"+missing15+"'"}];
+let data43 = data["turn.completed"];
+const _errs108 = errors;
+if(errors === _errs108){
+if(data43 && typeof data43 == "object" && !Array.isArray(data43)){
+let missing16;
+if((((data43.turnId === undefined) && (missing16 = "turnId")) || ((data43.stopReason === undefined) && (missing16 = "stopReason"))) || ((data43.usage === undefined) && (missing16 = "usage"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/properties/turn.completed/required",keyword:"required",params:{missingProperty: missing16},message:"must have required property '"+missing16+"'"}];
 return false;
 }
 else {
-if(data41.turnId !== undefined){
-let data42 = data41.turnId;
-const _errs105 = errors;
-const _errs106 = errors;
-if(typeof data42 === "string"){
-func_223810ecdb56(data42, data41, "turnId");
+if(data43.turnId !== undefined){
+let data44 = data43.turnId;
+const _errs110 = errors;
+const _errs111 = errors;
+if(typeof data44 === "string"){
+func_223810ecdb56(data44, data43, "turnId");
 }
-if(errors === _errs106){
-if(typeof data42 === "string"){
-if(!pattern_7048d6116204.test(data42)){
+if(errors === _errs111){
+if(typeof data44 === "string"){
+if(!pattern_7048d6116204.test(data44)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10596,39 +10648,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 }
-var valid36 = _errs105 === errors;
+var valid38 = _errs110 === errors;
 }
 else {
-var valid36 = true;
+var valid38 = true;
 }
-if(valid36){
-if(data41.stopReason !== undefined){
-let data43 = data41.stopReason;
-const _errs108 = errors;
-if(typeof data43 !== "string"){
+if(valid38){
+if(data43.stopReason !== undefined){
+let data45 = data43.stopReason;
+const _errs113 = errors;
+if(typeof data45 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data43 === "end_turn") || (data43 === "max_tokens")) || (data43 === "max_turn_requests")) || (data43 === "refusal"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_4964c8308e18.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+if(!((((data45 === "end_turn") || (data45 === "max_tokens")) || (data45 === "max_turn_requests")) || (data45 === "refusal"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_13697d3346e2.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid36 = _errs108 === errors;
+var valid38 = _errs113 === errors;
 }
 else {
-var valid36 = true;
+var valid38 = true;
 }
-if(valid36){
-if(data41.usage !== undefined){
-const _errs110 = errors;
-if(!(validate_type_TurnUsage(data41.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data41,parentDataProperty:"usage",rootData}))){
+if(valid38){
+if(data43.usage !== undefined){
+const _errs115 = errors;
+if(!(validate_type_TurnUsage(data43.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data43,parentDataProperty:"usage",rootData}))){
 vErrors = vErrors === null ? validate_type_TurnUsage.errors : vErrors.concat(validate_type_TurnUsage.errors);
 errors = vErrors.length;
 }
-var valid36 = _errs110 === errors;
+var valid38 = _errs115 === errors;
 }
 else {
-var valid36 = true;
+var valid38 = true;
 }
 }
 }
@@ -10639,33 +10691,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 }
-var valid0 = _errs103 === errors;
+var valid0 = _errs108 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.stopped"] !== undefined){
-let data45 = data["turn.stopped"];
-const _errs111 = errors;
-if(errors === _errs111){
-if(data45 && typeof data45 == "object" && !Array.isArray(data45)){
-let missing16;
-if(((data45.turnId === undefined) && (missing16 = "turnId")) || ((data45.usage === undefined) && (missing16 = "usage"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/required",keyword:"required",params:{missingProperty: missing16},message:"must have required property '"+missing16+"'"}];
+let data47 = data["turn.stopped"];
+const _errs116 = errors;
+if(errors === _errs116){
+if(data47 && typeof data47 == "object" && !Array.isArray(data47)){
+let missing17;
+if(((data47.turnId === undefined) && (missing17 = "turnId")) || ((data47.usage === undefined) && (missing17 = "usage"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/required",keyword:"required",params:{missingProperty: missing17},message:"must have required property '"+missing17+"'"}];
 return false;
 }
 else {
-if(data45.turnId !== undefined){
-let data46 = data45.turnId;
-const _errs113 = errors;
-const _errs114 = errors;
-if(typeof data46 === "string"){
-func_223810ecdb56(data46, data45, "turnId");
+if(data47.turnId !== undefined){
+let data48 = data47.turnId;
+const _errs118 = errors;
+const _errs119 = errors;
+if(typeof data48 === "string"){
+func_223810ecdb56(data48, data47, "turnId");
 }
-if(errors === _errs114){
-if(typeof data46 === "string"){
-if(!pattern_7048d6116204.test(data46)){
+if(errors === _errs119){
+if(typeof data48 === "string"){
+if(!pattern_7048d6116204.test(data48)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10675,22 +10727,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped/t
 return false;
 }
 }
-var valid38 = _errs113 === errors;
+var valid40 = _errs118 === errors;
 }
 else {
-var valid38 = true;
+var valid40 = true;
 }
-if(valid38){
-if(data45.usage !== undefined){
-const _errs116 = errors;
-if(!(validate_type_TurnUsage(data45.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data45,parentDataProperty:"usage",rootData}))){
+if(valid40){
+if(data47.usage !== undefined){
+const _errs121 = errors;
+if(!(validate_type_TurnUsage(data47.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data47,parentDataProperty:"usage",rootData}))){
 vErrors = vErrors === null ? validate_type_TurnUsage.errors : vErrors.concat(validate_type_TurnUsage.errors);
 errors = vErrors.length;
 }
-var valid38 = _errs116 === errors;
+var valid40 = _errs121 === errors;
 }
 else {
-var valid38 = true;
+var valid40 = true;
 }
 }
 }
@@ -10700,32 +10752,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped",
 return false;
 }
 }
-var valid0 = _errs111 === errors;
+var valid0 = _errs116 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.withdrawn"] !== undefined){
-let data48 = data["turn.withdrawn"];
-const _errs117 = errors;
-if(errors === _errs117){
-if(data48 && typeof data48 == "object" && !Array.isArray(data48)){
-let missing17;
-if((data48.turnId === undefined) && (missing17 = "turnId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/required",keyword:"required",params:{missingProperty: missing17},message:"must have required property '"+missing17+"'"}];
+let data50 = data["turn.withdrawn"];
+const _errs122 = errors;
+if(errors === _errs122){
+if(data50 && typeof data50 == "object" && !Array.isArray(data50)){
+let missing18;
+if((data50.turnId === undefined) && (missing18 = "turnId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/required",keyword:"required",params:{missingProperty: missing18},message:"must have required property '"+missing18+"'"}];
 return false;
 }
 else {
-if(data48.turnId !== undefined){
-let data49 = data48.turnId;
-const _errs120 = errors;
-if(typeof data49 === "string"){
-func_223810ecdb56(data49, data48, "turnId");
+if(data50.turnId !== undefined){
+let data51 = data50.turnId;
+const _errs125 = errors;
+if(typeof data51 === "string"){
+func_223810ecdb56(data51, data50, "turnId");
 }
-if(errors === _errs120){
-if(typeof data49 === "string"){
-if(!pattern_7048d6116204.test(data49)){
+if(errors === _errs125){
+if(typeof data51 === "string"){
+if(!pattern_7048d6116204.test(data51)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10743,33 +10795,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn
 return false;
 }
 }
-var valid0 = _errs117 === errors;
+var valid0 = _errs122 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.failed"] !== undefined){
-let data50 = data["turn.failed"];
-const _errs122 = errors;
-if(errors === _errs122){
-if(data50 && typeof data50 == "object" && !Array.isArray(data50)){
-let missing18;
-if(((data50.turnId === undefined) && (missing18 = "turnId")) || ((data50.code === undefined) && (missing18 = "code"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/required",keyword:"required",params:{missingProperty: missing18},message:"must have required property '"+missing18+"'"}];
+let data52 = data["turn.failed"];
+const _errs127 = errors;
+if(errors === _errs127){
+if(data52 && typeof data52 == "object" && !Array.isArray(data52)){
+let missing19;
+if(((data52.turnId === undefined) && (missing19 = "turnId")) || ((data52.code === undefined) && (missing19 = "code"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/required",keyword:"required",params:{missingProperty: missing19},message:"must have required property '"+missing19+"'"}];
 return false;
 }
 else {
-if(data50.turnId !== undefined){
-let data51 = data50.turnId;
-const _errs124 = errors;
-const _errs125 = errors;
-if(typeof data51 === "string"){
-func_223810ecdb56(data51, data50, "turnId");
+if(data52.turnId !== undefined){
+let data53 = data52.turnId;
+const _errs129 = errors;
+const _errs130 = errors;
+if(typeof data53 === "string"){
+func_223810ecdb56(data53, data52, "turnId");
 }
-if(errors === _errs125){
-if(typeof data51 === "string"){
-if(!pattern_7048d6116204.test(data51)){
+if(errors === _errs130){
+if(typeof data53 === "string"){
+if(!pattern_7048d6116204.test(data53)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10779,27 +10831,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/tu
 return false;
 }
 }
-var valid42 = _errs124 === errors;
+var valid44 = _errs129 === errors;
 }
 else {
-var valid42 = true;
+var valid44 = true;
 }
-if(valid42){
-if(data50.code !== undefined){
-let data52 = data50.code;
-const _errs127 = errors;
-if(typeof data52 !== "string"){
+if(valid44){
+if(data52.code !== undefined){
+let data54 = data52.code;
+const _errs132 = errors;
+if(typeof data54 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data52 === "INVALID_JSON") || (data52 === "INVALID_MESSAGE")) || (data52 === "INVALID_REQUEST")) || (data52 === "METHOD_NOT_FOUND")) || (data52 === "REQUEST_CANCELLED")) || (data52 === "MESSAGE_TOO_LARGE")) || (data52 === "UNAUTHENTICATED")) || (data52 === "AUTH_FAILED")) || (data52 === "AUTH_TIMEOUT")) || (data52 === "AUTH_RATE_LIMITED")) || (data52 === "FORBIDDEN")) || (data52 === "STEP_UP_REQUIRED")) || (data52 === "RATE_LIMITED")) || (data52 === "PROTOCOL_VERSION_MISMATCH")) || (data52 === "SESSION_NOT_FOUND")) || (data52 === "SESSION_ARCHIVED")) || (data52 === "INVALID_STATE")) || (data52 === "TURN_IN_PROGRESS")) || (data52 === "NO_ACTIVE_TURN")) || (data52 === "QUESTION_NOT_FOUND")) || (data52 === "FILE_NOT_FOUND")) || (data52 === "ITERATION_NOT_FOUND")) || (data52 === "PATH_OUTSIDE_WORKSPACE")) || (data52 === "FILE_TOO_LARGE")) || (data52 === "RANGE_NOT_SATISFIABLE")) || (data52 === "QUOTA_EXCEEDED")) || (data52 === "UNSUPPORTED_MEDIA_TYPE")) || (data52 === "OBJECTS_UNAVAILABLE")) || (data52 === "QUEUE_FULL")) || (data52 === "TURN_NOT_QUEUED")) || (data52 === "TURN_STOPPED")) || (data52 === "TURN_TIMED_OUT")) || (data52 === "OUTPUT_INVALID")) || (data52 === "AGENT_NOT_FOUND")) || (data52 === "AGENT_UNAVAILABLE")) || (data52 === "AGENT_FAILED")) || (data52 === "UPSTREAM_TIMEOUT")) || (data52 === "GATEWAY_RESTARTED")) || (data52 === "INSUFFICIENT_CREDITS")) || (data52 === "BUDGET_EXCEEDED")) || (data52 === "ROOM_NOT_FOUND")) || (data52 === "ROOM_EXISTS")) || (data52 === "ROOM_FULL")) || (data52 === "JOIN_DENIED")) || (data52 === "EVENT_NOT_ALLOWED")) || (data52 === "VALIDATION_FAILED")) || (data52 === "MEMBER_NOT_FOUND")) || (data52 === "LAST_OWNER")) || (data52 === "TENANT_SUSPENDED")) || (data52 === "TENANT_ARCHIVED")) || (data52 === "NOT_FOUND")) || (data52 === "CONFLICT")) || (data52 === "VERSION_CONFLICT")) || (data52 === "PRECONDITION_FAILED")) || (data52 === "INTEGRATION_NOT_CONNECTED")) || (data52 === "INTEGRATION_REFUSED")) || (data52 === "INTEGRATION_UNAVAILABLE")) || (data52 === "CONFIG_UNAVAILABLE")) || (data52 === "COMPACTED")) || (data52 === "SLOW_CONSUMER")) || (data52 === "SHUTTING_DOWN")) || (data52 === "OWNER_UNAVAILABLE")) || (data52 === "OUTCOME_UNKNOWN")) || (data52 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data54 === "INVALID_JSON") || (data54 === "INVALID_MESSAGE")) || (data54 === "INVALID_REQUEST")) || (data54 === "METHOD_NOT_FOUND")) || (data54 === "REQUEST_CANCELLED")) || (data54 === "MESSAGE_TOO_LARGE")) || (data54 === "UNAUTHENTICATED")) || (data54 === "AUTH_FAILED")) || (data54 === "AUTH_TIMEOUT")) || (data54 === "AUTH_RATE_LIMITED")) || (data54 === "FORBIDDEN")) || (data54 === "STEP_UP_REQUIRED")) || (data54 === "RATE_LIMITED")) || (data54 === "PROTOCOL_VERSION_MISMATCH")) || (data54 === "SESSION_NOT_FOUND")) || (data54 === "SESSION_ARCHIVED")) || (data54 === "INVALID_STATE")) || (data54 === "TURN_IN_PROGRESS")) || (data54 === "NO_ACTIVE_TURN")) || (data54 === "QUESTION_NOT_FOUND")) || (data54 === "FILE_NOT_FOUND")) || (data54 === "ITERATION_NOT_FOUND")) || (data54 === "PATH_OUTSIDE_WORKSPACE")) || (data54 === "FILE_TOO_LARGE")) || (data54 === "RANGE_NOT_SATISFIABLE")) || (data54 === "QUOTA_EXCEEDED")) || (data54 === "UNSUPPORTED_MEDIA_TYPE")) || (data54 === "OBJECTS_UNAVAILABLE")) || (data54 === "QUEUE_FULL")) || (data54 === "TURN_NOT_QUEUED")) || (data54 === "TURN_STOPPED")) || (data54 === "TURN_TIMED_OUT")) || (data54 === "OUTPUT_INVALID")) || (data54 === "AGENT_NOT_FOUND")) || (data54 === "AGENT_UNAVAILABLE")) || (data54 === "AGENT_FAILED")) || (data54 === "UPSTREAM_TIMEOUT")) || (data54 === "GATEWAY_RESTARTED")) || (data54 === "INSUFFICIENT_CREDITS")) || (data54 === "BUDGET_EXCEEDED")) || (data54 === "ROOM_NOT_FOUND")) || (data54 === "ROOM_EXISTS")) || (data54 === "ROOM_FULL")) || (data54 === "JOIN_DENIED")) || (data54 === "EVENT_NOT_ALLOWED")) || (data54 === "VALIDATION_FAILED")) || (data54 === "MEMBER_NOT_FOUND")) || (data54 === "LAST_OWNER")) || (data54 === "TENANT_SUSPENDED")) || (data54 === "TENANT_ARCHIVED")) || (data54 === "NOT_FOUND")) || (data54 === "CONFLICT")) || (data54 === "VERSION_CONFLICT")) || (data54 === "PRECONDITION_FAILED")) || (data54 === "INTEGRATION_NOT_CONNECTED")) || (data54 === "INTEGRATION_REFUSED")) || (data54 === "INTEGRATION_UNAVAILABLE")) || (data54 === "CONFIG_UNAVAILABLE")) || (data54 === "COMPACTED")) || (data54 === "SLOW_CONSUMER")) || (data54 === "SHUTTING_DOWN")) || (data54 === "OWNER_UNAVAILABLE")) || (data54 === "OUTCOME_UNKNOWN")) || (data54 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid42 = _errs127 === errors;
+var valid44 = _errs132 === errors;
 }
 else {
-var valid42 = true;
+var valid44 = true;
 }
 }
 }
@@ -10809,45 +10861,45 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed",s
 return false;
 }
 }
-var valid0 = _errs122 === errors;
+var valid0 = _errs127 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["question.asked"] !== undefined){
-const _errs130 = errors;
+const _errs135 = errors;
 if(!(validate_type_RequestData(data["question.asked"], {instancePath:instancePath+"/question.asked",parentData:data,parentDataProperty:"question.asked",rootData}))){
 vErrors = vErrors === null ? validate_type_RequestData.errors : vErrors.concat(validate_type_RequestData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs130 === errors;
+var valid0 = _errs135 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["question.answered"] !== undefined){
-let data54 = data["question.answered"];
-const _errs131 = errors;
-if(errors === _errs131){
-if(data54 && typeof data54 == "object" && !Array.isArray(data54)){
-let missing19;
-if((((data54.turnId === undefined) && (missing19 = "turnId")) || ((data54.requestId === undefined) && (missing19 = "requestId"))) || ((data54.dismissed === undefined) && (missing19 = "dismissed"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/required",keyword:"required",params:{missingProperty: missing19},message:"must have required property '"+missing19+"'"}];
+let data56 = data["question.answered"];
+const _errs136 = errors;
+if(errors === _errs136){
+if(data56 && typeof data56 == "object" && !Array.isArray(data56)){
+let missing20;
+if((((data56.turnId === undefined) && (missing20 = "turnId")) || ((data56.requestId === undefined) && (missing20 = "requestId"))) || ((data56.dismissed === undefined) && (missing20 = "dismissed"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/required",keyword:"required",params:{missingProperty: missing20},message:"must have required property '"+missing20+"'"}];
 return false;
 }
 else {
-if(data54.turnId !== undefined){
-let data55 = data54.turnId;
-const _errs133 = errors;
-const _errs134 = errors;
-if(typeof data55 === "string"){
-func_223810ecdb56(data55, data54, "turnId");
+if(data56.turnId !== undefined){
+let data57 = data56.turnId;
+const _errs138 = errors;
+const _errs139 = errors;
+if(typeof data57 === "string"){
+func_223810ecdb56(data57, data56, "turnId");
 }
-if(errors === _errs134){
-if(typeof data55 === "string"){
-if(!pattern_7048d6116204.test(data55)){
+if(errors === _errs139){
+if(typeof data57 === "string"){
+if(!pattern_7048d6116204.test(data57)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10857,24 +10909,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid45 = _errs133 === errors;
+var valid47 = _errs138 === errors;
 }
 else {
-var valid45 = true;
+var valid47 = true;
 }
-if(valid45){
-if(data54.requestId !== undefined){
-let data56 = data54.requestId;
-const _errs136 = errors;
-const _errs137 = errors;
-if(errors === _errs137){
-if(typeof data56 === "string"){
-if(data56.length > 128 && func_0044e423799d(data56) > 128){
+if(valid47){
+if(data56.requestId !== undefined){
+let data58 = data56.requestId;
+const _errs141 = errors;
+const _errs142 = errors;
+if(errors === _errs142){
+if(typeof data58 === "string"){
+if(data58.length > 128 && func_0044e423799d(data58) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data56.length < 1){
+if(data58.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -10885,22 +10937,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid45 = _errs136 === errors;
+var valid47 = _errs141 === errors;
 }
 else {
-var valid45 = true;
+var valid47 = true;
 }
-if(valid45){
-if(data54.dismissed !== undefined){
-const _errs139 = errors;
-if(typeof data54.dismissed !== "boolean"){
+if(valid47){
+if(data56.dismissed !== undefined){
+const _errs144 = errors;
+if(typeof data56.dismissed !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/dismissed",schemaPath:"#/properties/question.answered/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid45 = _errs139 === errors;
+var valid47 = _errs144 === errors;
 }
 else {
-var valid45 = true;
+var valid47 = true;
 }
 }
 }
@@ -10911,33 +10963,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid0 = _errs131 === errors;
+var valid0 = _errs136 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission.asked"] !== undefined){
-let data58 = data["permission.asked"];
-const _errs141 = errors;
-if(errors === _errs141){
-if(data58 && typeof data58 == "object" && !Array.isArray(data58)){
-let missing20;
-if(((data58.turnId === undefined) && (missing20 = "turnId")) || ((data58.requestId === undefined) && (missing20 = "requestId"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/required",keyword:"required",params:{missingProperty: missing20},message:"must have required property '"+missing20+"'"}];
+let data60 = data["permission.asked"];
+const _errs146 = errors;
+if(errors === _errs146){
+if(data60 && typeof data60 == "object" && !Array.isArray(data60)){
+let missing21;
+if(((data60.turnId === undefined) && (missing21 = "turnId")) || ((data60.requestId === undefined) && (missing21 = "requestId"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
 return false;
 }
 else {
-if(data58.turnId !== undefined){
-let data59 = data58.turnId;
-const _errs143 = errors;
-const _errs144 = errors;
-if(typeof data59 === "string"){
-func_223810ecdb56(data59, data58, "turnId");
+if(data60.turnId !== undefined){
+let data61 = data60.turnId;
+const _errs148 = errors;
+const _errs149 = errors;
+if(typeof data61 === "string"){
+func_223810ecdb56(data61, data60, "turnId");
 }
-if(errors === _errs144){
-if(typeof data59 === "string"){
-if(!pattern_7048d6116204.test(data59)){
+if(errors === _errs149){
+if(typeof data61 === "string"){
+if(!pattern_7048d6116204.test(data61)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10947,24 +10999,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid48 = _errs143 === errors;
+var valid50 = _errs148 === errors;
 }
 else {
-var valid48 = true;
+var valid50 = true;
 }
-if(valid48){
-if(data58.requestId !== undefined){
-let data60 = data58.requestId;
-const _errs146 = errors;
-const _errs147 = errors;
-if(errors === _errs147){
-if(typeof data60 === "string"){
-if(data60.length > 128 && func_0044e423799d(data60) > 128){
+if(valid50){
+if(data60.requestId !== undefined){
+let data62 = data60.requestId;
+const _errs151 = errors;
+const _errs152 = errors;
+if(errors === _errs152){
+if(typeof data62 === "string"){
+if(data62.length > 128 && func_0044e423799d(data62) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data60.length < 1){
+if(data62.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -10975,27 +11027,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid48 = _errs146 === errors;
+var valid50 = _errs151 === errors;
 }
 else {
-var valid48 = true;
+var valid50 = true;
 }
-if(valid48){
-if(data58.kind !== undefined){
-let data61 = data58.kind;
-const _errs149 = errors;
-if(typeof data61 !== "string"){
+if(valid50){
+if(data60.kind !== undefined){
+let data63 = data60.kind;
+const _errs154 = errors;
+if(typeof data63 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((data61 === "read") || (data61 === "edit")) || (data61 === "delete")) || (data61 === "move")) || (data61 === "search")) || (data61 === "execute")) || (data61 === "think")) || (data61 === "fetch")) || (data61 === "switch_mode")) || (data61 === "other"))){
+if(!((((((((((data63 === "read") || (data63 === "edit")) || (data63 === "delete")) || (data63 === "move")) || (data63 === "search")) || (data63 === "execute")) || (data63 === "think")) || (data63 === "fetch")) || (data63 === "switch_mode")) || (data63 === "other"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema_f6ee9c5be26c.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid48 = _errs149 === errors;
+var valid50 = _errs154 === errors;
 }
 else {
-var valid48 = true;
+var valid50 = true;
 }
 }
 }
@@ -11006,33 +11058,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid0 = _errs141 === errors;
+var valid0 = _errs146 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission.answered"] !== undefined){
-let data62 = data["permission.answered"];
-const _errs152 = errors;
-if(errors === _errs152){
-if(data62 && typeof data62 == "object" && !Array.isArray(data62)){
-let missing21;
-if((((data62.turnId === undefined) && (missing21 = "turnId")) || ((data62.requestId === undefined) && (missing21 = "requestId"))) || ((data62.approved === undefined) && (missing21 = "approved"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
+let data64 = data["permission.answered"];
+const _errs157 = errors;
+if(errors === _errs157){
+if(data64 && typeof data64 == "object" && !Array.isArray(data64)){
+let missing22;
+if((((data64.turnId === undefined) && (missing22 = "turnId")) || ((data64.requestId === undefined) && (missing22 = "requestId"))) || ((data64.approved === undefined) && (missing22 = "approved"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
 return false;
 }
 else {
-if(data62.turnId !== undefined){
-let data63 = data62.turnId;
-const _errs154 = errors;
-const _errs155 = errors;
-if(typeof data63 === "string"){
-func_223810ecdb56(data63, data62, "turnId");
+if(data64.turnId !== undefined){
+let data65 = data64.turnId;
+const _errs159 = errors;
+const _errs160 = errors;
+if(typeof data65 === "string"){
+func_223810ecdb56(data65, data64, "turnId");
 }
-if(errors === _errs155){
-if(typeof data63 === "string"){
-if(!pattern_7048d6116204.test(data63)){
+if(errors === _errs160){
+if(typeof data65 === "string"){
+if(!pattern_7048d6116204.test(data65)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11042,24 +11094,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid52 = _errs154 === errors;
+var valid54 = _errs159 === errors;
 }
 else {
-var valid52 = true;
+var valid54 = true;
 }
-if(valid52){
-if(data62.requestId !== undefined){
-let data64 = data62.requestId;
-const _errs157 = errors;
-const _errs158 = errors;
-if(errors === _errs158){
-if(typeof data64 === "string"){
-if(data64.length > 128 && func_0044e423799d(data64) > 128){
+if(valid54){
+if(data64.requestId !== undefined){
+let data66 = data64.requestId;
+const _errs162 = errors;
+const _errs163 = errors;
+if(errors === _errs163){
+if(typeof data66 === "string"){
+if(data66.length > 128 && func_0044e423799d(data66) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data64.length < 1){
+if(data66.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -11070,22 +11122,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid52 = _errs157 === errors;
+var valid54 = _errs162 === errors;
 }
 else {
-var valid52 = true;
+var valid54 = true;
 }
-if(valid52){
-if(data62.approved !== undefined){
-const _errs160 = errors;
-if(typeof data62.approved !== "boolean"){
+if(valid54){
+if(data64.approved !== undefined){
+const _errs165 = errors;
+if(typeof data64.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/approved",schemaPath:"#/properties/permission.answered/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid52 = _errs160 === errors;
+var valid54 = _errs165 === errors;
 }
 else {
-var valid52 = true;
+var valid54 = true;
 }
 }
 }
@@ -11096,71 +11148,17 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid0 = _errs152 === errors;
+var valid0 = _errs157 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.joined"] !== undefined){
-const _errs162 = errors;
+const _errs167 = errors;
 if(!(validate_type_MemberData(data["member.joined"], {instancePath:instancePath+"/member.joined",parentData:data,parentDataProperty:"member.joined",rootData}))){
 vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
 errors = vErrors.length;
-}
-var valid0 = _errs162 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.added"] !== undefined){
-const _errs163 = errors;
-if(!(validate_type_MemberData(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs163 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.role_changed"] !== undefined){
-const _errs164 = errors;
-if(!(validate_type_MemberData(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs164 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.email_changed"] !== undefined){
-let data69 = data["member.email_changed"];
-const _errs165 = errors;
-if(errors === _errs165){
-if(!(data69 && typeof data69 == "object" && !Array.isArray(data69))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs165 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.removed"] !== undefined){
-let data70 = data["member.removed"];
-const _errs167 = errors;
-if(errors === _errs167){
-if(!(data70 && typeof data70 == "object" && !Array.isArray(data70))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
 }
 var valid0 = _errs167 === errors;
 }
@@ -11168,23 +11166,77 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.signed_in"] !== undefined){
-let data71 = data["member.signed_in"];
+if(data["member.added"] !== undefined){
+const _errs168 = errors;
+if(!(validate_type_MemberData(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs168 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.role_changed"] !== undefined){
 const _errs169 = errors;
-if(errors === _errs169){
-if(data71 && typeof data71 == "object" && !Array.isArray(data71)){
-let missing22;
-if(((data71.signInId === undefined) && (missing22 = "signInId")) || ((data71.secondFactor === undefined) && (missing22 = "secondFactor"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
+if(!(validate_type_MemberData(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs169 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.email_changed"] !== undefined){
+let data71 = data["member.email_changed"];
+const _errs170 = errors;
+if(errors === _errs170){
+if(!(data71 && typeof data71 == "object" && !Array.isArray(data71))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs170 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.removed"] !== undefined){
+let data72 = data["member.removed"];
+const _errs172 = errors;
+if(errors === _errs172){
+if(!(data72 && typeof data72 == "object" && !Array.isArray(data72))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs172 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.signed_in"] !== undefined){
+let data73 = data["member.signed_in"];
+const _errs174 = errors;
+if(errors === _errs174){
+if(data73 && typeof data73 == "object" && !Array.isArray(data73)){
+let missing23;
+if(((data73.signInId === undefined) && (missing23 = "signInId")) || ((data73.secondFactor === undefined) && (missing23 = "secondFactor"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
 return false;
 }
 else {
-if(data71.signInId !== undefined){
-let data72 = data71.signInId;
-const _errs171 = errors;
-if(errors === _errs171){
-if(typeof data72 === "string"){
-if(data72.length > 64 && func_0044e423799d(data72) > 64){
+if(data73.signInId !== undefined){
+let data74 = data73.signInId;
+const _errs176 = errors;
+if(errors === _errs176){
+if(typeof data74 === "string"){
+if(data74.length > 64 && func_0044e423799d(data74) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/signInId",schemaPath:"#/properties/member.signed_in/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11194,31 +11246,31 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid55 = _errs171 === errors;
+var valid57 = _errs176 === errors;
 }
 else {
-var valid55 = true;
+var valid57 = true;
 }
-if(valid55){
-if(data71.secondFactor !== undefined){
-const _errs173 = errors;
-if(typeof data71.secondFactor !== "boolean"){
+if(valid57){
+if(data73.secondFactor !== undefined){
+const _errs178 = errors;
+if(typeof data73.secondFactor !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/secondFactor",schemaPath:"#/properties/member.signed_in/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid55 = _errs173 === errors;
+var valid57 = _errs178 === errors;
 }
 else {
-var valid55 = true;
+var valid57 = true;
 }
-if(valid55){
-if(data71.method !== undefined){
-let data74 = data71.method;
-const _errs175 = errors;
-const _errs176 = errors;
-if(errors === _errs176){
-if(typeof data74 === "string"){
-if(data74.length > 64 && func_0044e423799d(data74) > 64){
+if(valid57){
+if(data73.method !== undefined){
+let data76 = data73.method;
+const _errs180 = errors;
+const _errs181 = errors;
+if(errors === _errs181){
+if(typeof data76 === "string"){
+if(data76.length > 64 && func_0044e423799d(data76) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/method",schemaPath:"spec://protocol/#/$defs/SignInMethod/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11228,18 +11280,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid55 = _errs175 === errors;
+var valid57 = _errs180 === errors;
 }
 else {
-var valid55 = true;
+var valid57 = true;
 }
-if(valid55){
-if(data71.provider !== undefined){
-let data75 = data71.provider;
-const _errs178 = errors;
-if(errors === _errs178){
-if(typeof data75 === "string"){
-if(data75.length > 64 && func_0044e423799d(data75) > 64){
+if(valid57){
+if(data73.provider !== undefined){
+let data77 = data73.provider;
+const _errs183 = errors;
+if(errors === _errs183){
+if(typeof data77 === "string"){
+if(data77.length > 64 && func_0044e423799d(data77) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/provider",schemaPath:"#/properties/member.signed_in/properties/provider/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11249,10 +11301,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid55 = _errs178 === errors;
+var valid57 = _errs183 === errors;
 }
 else {
-var valid55 = true;
+var valid57 = true;
 }
 }
 }
@@ -11264,30 +11316,30 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid0 = _errs169 === errors;
+var valid0 = _errs174 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.signed_out"] !== undefined){
-let data76 = data["member.signed_out"];
-const _errs180 = errors;
-const _errs181 = errors;
-if(errors === _errs181){
-if(data76 && typeof data76 == "object" && !Array.isArray(data76)){
-let missing23;
-if((data76.signInId === undefined) && (missing23 = "signInId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
+let data78 = data["member.signed_out"];
+const _errs185 = errors;
+const _errs186 = errors;
+if(errors === _errs186){
+if(data78 && typeof data78 == "object" && !Array.isArray(data78)){
+let missing24;
+if((data78.signInId === undefined) && (missing24 = "signInId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
 return false;
 }
 else {
-if(data76.signInId !== undefined){
-let data77 = data76.signInId;
-const _errs183 = errors;
-if(errors === _errs183){
-if(typeof data77 === "string"){
-if(data77.length > 64 && func_0044e423799d(data77) > 64){
+if(data78.signInId !== undefined){
+let data79 = data78.signInId;
+const _errs188 = errors;
+if(errors === _errs188){
+if(typeof data79 === "string"){
+if(data79.length > 64 && func_0044e423799d(data79) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out/signInId",schemaPath:"spec://protocol/#/$defs/SignInData/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11305,25 +11357,25 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid0 = _errs180 === errors;
+var valid0 = _errs185 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.sign_in_failed"] !== undefined){
-let data78 = data["member.sign_in_failed"];
-const _errs185 = errors;
-if(errors === _errs185){
-if(data78 && typeof data78 == "object" && !Array.isArray(data78)){
-let missing24;
-if((data78.secondFactor === undefined) && (missing24 = "secondFactor")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
+let data80 = data["member.sign_in_failed"];
+const _errs190 = errors;
+if(errors === _errs190){
+if(data80 && typeof data80 == "object" && !Array.isArray(data80)){
+let missing25;
+if((data80.secondFactor === undefined) && (missing25 = "secondFactor")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
 return false;
 }
 else {
-if(data78.secondFactor !== undefined){
-if(typeof data78.secondFactor !== "boolean"){
+if(data80.secondFactor !== undefined){
+if(typeof data80.secondFactor !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed/secondFactor",schemaPath:"#/properties/member.sign_in_failed/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
@@ -11335,104 +11387,65 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in
 return false;
 }
 }
-var valid0 = _errs185 === errors;
+var valid0 = _errs190 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.password_changed"] !== undefined){
-let data80 = data["member.password_changed"];
-const _errs189 = errors;
-if(errors === _errs189){
-if(!(data80 && typeof data80 == "object" && !Array.isArray(data80))){
+let data82 = data["member.password_changed"];
+const _errs194 = errors;
+if(errors === _errs194){
+if(!(data82 && typeof data82 == "object" && !Array.isArray(data82))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.password_changed",schemaPath:"#/properties/member.password_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs189 === errors;
+var valid0 = _errs194 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.passkey_added"] !== undefined){
-let data81 = data["member.passkey_added"];
-const _errs191 = errors;
-if(errors === _errs191){
-if(!(data81 && typeof data81 == "object" && !Array.isArray(data81))){
+let data83 = data["member.passkey_added"];
+const _errs196 = errors;
+if(errors === _errs196){
+if(!(data83 && typeof data83 == "object" && !Array.isArray(data83))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_added",schemaPath:"#/properties/member.passkey_added/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs191 === errors;
+var valid0 = _errs196 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.passkey_removed"] !== undefined){
-let data82 = data["member.passkey_removed"];
-const _errs193 = errors;
-if(errors === _errs193){
-if(!(data82 && typeof data82 == "object" && !Array.isArray(data82))){
+let data84 = data["member.passkey_removed"];
+const _errs198 = errors;
+if(errors === _errs198){
+if(!(data84 && typeof data84 == "object" && !Array.isArray(data84))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_removed",schemaPath:"#/properties/member.passkey_removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs193 === errors;
+var valid0 = _errs198 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.two_factor_enabled"] !== undefined){
-let data83 = data["member.two_factor_enabled"];
-const _errs195 = errors;
-if(errors === _errs195){
-if(!(data83 && typeof data83 == "object" && !Array.isArray(data83))){
+let data85 = data["member.two_factor_enabled"];
+const _errs200 = errors;
+if(errors === _errs200){
+if(!(data85 && typeof data85 == "object" && !Array.isArray(data85))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_enabled",schemaPath:"#/properties/member.two_factor_enabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs195 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.two_factor_disabled"] !== undefined){
-let data84 = data["member.two_factor_disabled"];
-const _errs197 = errors;
-if(errors === _errs197){
-if(!(data84 && typeof data84 == "object" && !Array.isArray(data84))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs197 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["invitation.created"] !== undefined){
-const _errs199 = errors;
-if(!(validate_type_MemberData(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs199 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["invitation.accepted"] !== undefined){
-const _errs200 = errors;
-if(!(validate_type_InvitationAcceptedData(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
-vErrors = vErrors === null ? validate_type_InvitationAcceptedData.errors : vErrors.concat(validate_type_InvitationAcceptedData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs200 === errors;
 }
@@ -11440,37 +11453,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["invitation.deleted"] !== undefined){
-let data87 = data["invitation.deleted"];
-const _errs201 = errors;
-if(errors === _errs201){
-if(!(data87 && typeof data87 == "object" && !Array.isArray(data87))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data["member.two_factor_disabled"] !== undefined){
+let data86 = data["member.two_factor_disabled"];
+const _errs202 = errors;
+if(errors === _errs202){
+if(!(data86 && typeof data86 == "object" && !Array.isArray(data86))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs201 === errors;
+var valid0 = _errs202 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["setting.changed"] !== undefined){
-const _errs203 = errors;
-if(!(validate_type_ConfigurationData(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs203 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["setting.deleted"] !== undefined){
+if(data["invitation.created"] !== undefined){
 const _errs204 = errors;
-if(!(validate_type_ConfigurationData(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+if(!(validate_type_MemberData(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs204 === errors;
@@ -11479,10 +11480,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["project.changed"] !== undefined){
+if(data["invitation.accepted"] !== undefined){
 const _errs205 = errors;
-if(!(validate_type_ConfigurationData(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+if(!(validate_type_InvitationAcceptedData(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
+vErrors = vErrors === null ? validate_type_InvitationAcceptedData.errors : vErrors.concat(validate_type_InvitationAcceptedData.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs205 === errors;
@@ -11491,11 +11492,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["project.deleted"] !== undefined){
+if(data["invitation.deleted"] !== undefined){
+let data89 = data["invitation.deleted"];
 const _errs206 = errors;
-if(!(validate_type_ConfigurationData(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
+if(errors === _errs206){
+if(!(data89 && typeof data89 == "object" && !Array.isArray(data89))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs206 === errors;
 }
@@ -11503,21 +11507,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["skill.changed"] !== undefined){
-const _errs207 = errors;
-if(!(validate_type_ConfigurationData(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs207 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["skill.deleted"] !== undefined){
+if(data["setting.changed"] !== undefined){
 const _errs208 = errors;
-if(!(validate_type_ConfigurationData(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -11527,9 +11519,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.changed"] !== undefined){
+if(data["setting.deleted"] !== undefined){
 const _errs209 = errors;
-if(!(validate_type_ConfigurationData(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
+if(!(validate_type_ConfigurationData(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -11539,9 +11531,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.deleted"] !== undefined){
+if(data["project.changed"] !== undefined){
 const _errs210 = errors;
-if(!(validate_type_ConfigurationData(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -11551,9 +11543,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.changed"] !== undefined){
+if(data["project.deleted"] !== undefined){
 const _errs211 = errors;
-if(!(validate_type_ConfigurationData(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+if(!(validate_type_ConfigurationData(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -11563,9 +11555,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.deleted"] !== undefined){
+if(data["skill.changed"] !== undefined){
 const _errs212 = errors;
-if(!(validate_type_ConfigurationData(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -11575,59 +11567,119 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.skipped"] !== undefined){
-let data98 = data["configuration.skipped"];
+if(data["skill.deleted"] !== undefined){
 const _errs213 = errors;
-if(errors === _errs213){
-if(data98 && typeof data98 == "object" && !Array.isArray(data98)){
-let missing25;
-if(((data98.afterRevision === undefined) && (missing25 = "afterRevision")) || ((data98.untilRevision === undefined) && (missing25 = "untilRevision"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
+if(!(validate_type_ConfigurationData(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs213 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["device.changed"] !== undefined){
+const _errs214 = errors;
+if(!(validate_type_ConfigurationData(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs214 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["device.deleted"] !== undefined){
+const _errs215 = errors;
+if(!(validate_type_ConfigurationData(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs215 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.changed"] !== undefined){
+const _errs216 = errors;
+if(!(validate_type_ConfigurationData(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs216 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.deleted"] !== undefined){
+const _errs217 = errors;
+if(!(validate_type_ConfigurationData(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs217 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.skipped"] !== undefined){
+let data100 = data["configuration.skipped"];
+const _errs218 = errors;
+if(errors === _errs218){
+if(data100 && typeof data100 == "object" && !Array.isArray(data100)){
+let missing26;
+if(((data100.afterRevision === undefined) && (missing26 = "afterRevision")) || ((data100.untilRevision === undefined) && (missing26 = "untilRevision"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
 return false;
 }
 else {
-if(data98.afterRevision !== undefined){
-let data99 = data98.afterRevision;
-const _errs215 = errors;
-const _errs216 = errors;
-if(!(((typeof data99 == "number") && (!(data99 % 1) && !isNaN(data99))) && (isFinite(data99)))){
+if(data100.afterRevision !== undefined){
+let data101 = data100.afterRevision;
+const _errs220 = errors;
+const _errs221 = errors;
+if(!(((typeof data101 == "number") && (!(data101 % 1) && !isNaN(data101))) && (isFinite(data101)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs216){
-if((typeof data99 == "number") && (isFinite(data99))){
-if(data99 < 0 || isNaN(data99)){
+if(errors === _errs221){
+if((typeof data101 == "number") && (isFinite(data101))){
+if(data101 < 0 || isNaN(data101)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid60 = _errs215 === errors;
+var valid62 = _errs220 === errors;
 }
 else {
-var valid60 = true;
+var valid62 = true;
 }
-if(valid60){
-if(data98.untilRevision !== undefined){
-let data100 = data98.untilRevision;
-const _errs218 = errors;
-const _errs219 = errors;
-if(!(((typeof data100 == "number") && (!(data100 % 1) && !isNaN(data100))) && (isFinite(data100)))){
+if(valid62){
+if(data100.untilRevision !== undefined){
+let data102 = data100.untilRevision;
+const _errs223 = errors;
+const _errs224 = errors;
+if(!(((typeof data102 == "number") && (!(data102 % 1) && !isNaN(data102))) && (isFinite(data102)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs219){
-if((typeof data100 == "number") && (isFinite(data100))){
-if(data100 < 0 || isNaN(data100)){
+if(errors === _errs224){
+if((typeof data102 == "number") && (isFinite(data102))){
+if(data102 < 0 || isNaN(data102)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid60 = _errs218 === errors;
+var valid62 = _errs223 === errors;
 }
 else {
-var valid60 = true;
+var valid62 = true;
 }
 }
 }
@@ -11637,29 +11689,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.
 return false;
 }
 }
-var valid0 = _errs213 === errors;
+var valid0 = _errs218 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.uploaded"] !== undefined){
-let data101 = data["file.uploaded"];
-const _errs221 = errors;
-if(errors === _errs221){
-if(data101 && typeof data101 == "object" && !Array.isArray(data101)){
-let missing26;
-if((((data101.mimeType === undefined) && (missing26 = "mimeType")) || ((data101.size === undefined) && (missing26 = "size"))) || ((data101.hash === undefined) && (missing26 = "hash"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
+let data103 = data["file.uploaded"];
+const _errs226 = errors;
+if(errors === _errs226){
+if(data103 && typeof data103 == "object" && !Array.isArray(data103)){
+let missing27;
+if((((data103.mimeType === undefined) && (missing27 = "mimeType")) || ((data103.size === undefined) && (missing27 = "size"))) || ((data103.hash === undefined) && (missing27 = "hash"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
 return false;
 }
 else {
-if(data101.mimeType !== undefined){
-let data102 = data101.mimeType;
-const _errs223 = errors;
-if(errors === _errs223){
-if(typeof data102 === "string"){
-if(data102.length > 127 && func_0044e423799d(data102) > 127){
+if(data103.mimeType !== undefined){
+let data104 = data103.mimeType;
+const _errs228 = errors;
+if(errors === _errs228){
+if(typeof data104 === "string"){
+if(data104.length > 127 && func_0044e423799d(data104) > 127){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/mimeType",schemaPath:"#/properties/file.uploaded/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
 return false;
 }
@@ -11669,41 +11721,41 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/
 return false;
 }
 }
-var valid63 = _errs223 === errors;
+var valid65 = _errs228 === errors;
 }
 else {
-var valid63 = true;
+var valid65 = true;
 }
-if(valid63){
-if(data101.size !== undefined){
-let data103 = data101.size;
-const _errs225 = errors;
-const _errs226 = errors;
-if(!(((typeof data103 == "number") && (!(data103 % 1) && !isNaN(data103))) && (isFinite(data103)))){
+if(valid65){
+if(data103.size !== undefined){
+let data105 = data103.size;
+const _errs230 = errors;
+const _errs231 = errors;
+if(!(((typeof data105 == "number") && (!(data105 % 1) && !isNaN(data105))) && (isFinite(data105)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs226){
-if((typeof data103 == "number") && (isFinite(data103))){
-if(data103 < 0 || isNaN(data103)){
+if(errors === _errs231){
+if((typeof data105 == "number") && (isFinite(data105))){
+if(data105 < 0 || isNaN(data105)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid63 = _errs225 === errors;
+var valid65 = _errs230 === errors;
 }
 else {
-var valid63 = true;
+var valid65 = true;
 }
-if(valid63){
-if(data101.hash !== undefined){
-let data104 = data101.hash;
-const _errs228 = errors;
-const _errs229 = errors;
-if(errors === _errs229){
-if(typeof data104 === "string"){
-if(!pattern_c55edb89f249.test(data104)){
+if(valid65){
+if(data103.hash !== undefined){
+let data106 = data103.hash;
+const _errs233 = errors;
+const _errs234 = errors;
+if(errors === _errs234){
+if(typeof data106 === "string"){
+if(!pattern_c55edb89f249.test(data106)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/hash",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{64}$\""}];
 return false;
 }
@@ -11713,10 +11765,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/
 return false;
 }
 }
-var valid63 = _errs228 === errors;
+var valid65 = _errs233 === errors;
 }
 else {
-var valid63 = true;
+var valid65 = true;
 }
 }
 }
@@ -11727,74 +11779,74 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded"
 return false;
 }
 }
-var valid0 = _errs221 === errors;
+var valid0 = _errs226 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.deleted"] !== undefined){
-let data105 = data["file.deleted"];
-const _errs231 = errors;
-if(errors === _errs231){
-if(!(data105 && typeof data105 == "object" && !Array.isArray(data105))){
+let data107 = data["file.deleted"];
+const _errs236 = errors;
+if(errors === _errs236){
+if(!(data107 && typeof data107 == "object" && !Array.isArray(data107))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.deleted",schemaPath:"#/properties/file.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs231 === errors;
+var valid0 = _errs236 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.restored"] !== undefined){
-let data106 = data["file.restored"];
-const _errs233 = errors;
-if(errors === _errs233){
-if(!(data106 && typeof data106 == "object" && !Array.isArray(data106))){
+let data108 = data["file.restored"];
+const _errs238 = errors;
+if(errors === _errs238){
+if(!(data108 && typeof data108 == "object" && !Array.isArray(data108))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.restored",schemaPath:"#/properties/file.restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs233 === errors;
+var valid0 = _errs238 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.purged"] !== undefined){
-let data107 = data["file.purged"];
-const _errs235 = errors;
-if(errors === _errs235){
-if(!(data107 && typeof data107 == "object" && !Array.isArray(data107))){
+let data109 = data["file.purged"];
+const _errs240 = errors;
+if(errors === _errs240){
+if(!(data109 && typeof data109 == "object" && !Array.isArray(data109))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.purged",schemaPath:"#/properties/file.purged/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs235 === errors;
+var valid0 = _errs240 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.signed"] !== undefined){
-let data108 = data["file.signed"];
-const _errs237 = errors;
-if(errors === _errs237){
-if(data108 && typeof data108 == "object" && !Array.isArray(data108)){
-let missing27;
-if((data108.expiresAt === undefined) && (missing27 = "expiresAt")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
+let data110 = data["file.signed"];
+const _errs242 = errors;
+if(errors === _errs242){
+if(data110 && typeof data110 == "object" && !Array.isArray(data110)){
+let missing28;
+if((data110.expiresAt === undefined) && (missing28 = "expiresAt")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
 return false;
 }
 else {
-if(data108.expiresAt !== undefined){
-let data109 = data108.expiresAt;
-const _errs240 = errors;
-if(errors === _errs240){
-if(typeof data109 === "string"){
-if(!pattern_f1b6aacfe57f.test(data109)){
+if(data110.expiresAt !== undefined){
+let data111 = data110.expiresAt;
+const _errs245 = errors;
+if(errors === _errs245){
+if(typeof data111 === "string"){
+if(!pattern_f1b6aacfe57f.test(data111)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -11812,33 +11864,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",s
 return false;
 }
 }
-var valid0 = _errs237 === errors;
+var valid0 = _errs242 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.spent"] !== undefined){
-let data110 = data["credits.spent"];
-const _errs242 = errors;
-if(errors === _errs242){
-if(data110 && typeof data110 == "object" && !Array.isArray(data110)){
-let missing28;
-if(((data110.turnId === undefined) && (missing28 = "turnId")) || ((data110.amount === undefined) && (missing28 = "amount"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
+let data112 = data["credits.spent"];
+const _errs247 = errors;
+if(errors === _errs247){
+if(data112 && typeof data112 == "object" && !Array.isArray(data112)){
+let missing29;
+if(((data112.turnId === undefined) && (missing29 = "turnId")) || ((data112.amount === undefined) && (missing29 = "amount"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
 return false;
 }
 else {
-if(data110.turnId !== undefined){
-let data111 = data110.turnId;
-const _errs244 = errors;
-const _errs245 = errors;
-if(typeof data111 === "string"){
-func_223810ecdb56(data111, data110, "turnId");
+if(data112.turnId !== undefined){
+let data113 = data112.turnId;
+const _errs249 = errors;
+const _errs250 = errors;
+if(typeof data113 === "string"){
+func_223810ecdb56(data113, data112, "turnId");
 }
-if(errors === _errs245){
-if(typeof data111 === "string"){
-if(!pattern_7048d6116204.test(data111)){
+if(errors === _errs250){
+if(typeof data113 === "string"){
+if(!pattern_7048d6116204.test(data113)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11848,19 +11900,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/
 return false;
 }
 }
-var valid68 = _errs244 === errors;
+var valid70 = _errs249 === errors;
 }
 else {
-var valid68 = true;
+var valid70 = true;
 }
-if(valid68){
-if(data110.amount !== undefined){
-let data112 = data110.amount;
-const _errs247 = errors;
-const _errs248 = errors;
-if(errors === _errs248){
-if(typeof data112 === "string"){
-if(!pattern_be135fba95f1.test(data112)){
+if(valid70){
+if(data112.amount !== undefined){
+let data114 = data112.amount;
+const _errs252 = errors;
+const _errs253 = errors;
+if(errors === _errs253){
+if(typeof data114 === "string"){
+if(!pattern_be135fba95f1.test(data114)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -11870,10 +11922,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/
 return false;
 }
 }
-var valid68 = _errs247 === errors;
+var valid70 = _errs252 === errors;
 }
 else {
-var valid68 = true;
+var valid70 = true;
 }
 }
 }
@@ -11883,29 +11935,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent"
 return false;
 }
 }
-var valid0 = _errs242 === errors;
+var valid0 = _errs247 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["access.denied"] !== undefined){
-let data113 = data["access.denied"];
-const _errs250 = errors;
-if(errors === _errs250){
-if(data113 && typeof data113 == "object" && !Array.isArray(data113)){
-let missing29;
-if(((data113.action === undefined) && (missing29 = "action")) || ((data113.count === undefined) && (missing29 = "count"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
+let data115 = data["access.denied"];
+const _errs255 = errors;
+if(errors === _errs255){
+if(data115 && typeof data115 == "object" && !Array.isArray(data115)){
+let missing30;
+if(((data115.action === undefined) && (missing30 = "action")) || ((data115.count === undefined) && (missing30 = "count"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
 return false;
 }
 else {
-if(data113.action !== undefined){
-let data114 = data113.action;
-const _errs252 = errors;
-if(errors === _errs252){
-if(typeof data114 === "string"){
-if(data114.length > 128 && func_0044e423799d(data114) > 128){
+if(data115.action !== undefined){
+let data116 = data115.action;
+const _errs257 = errors;
+if(errors === _errs257){
+if(typeof data116 === "string"){
+if(data116.length > 128 && func_0044e423799d(data116) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/action",schemaPath:"#/properties/access.denied/properties/action/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -11915,32 +11967,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/
 return false;
 }
 }
-var valid71 = _errs252 === errors;
+var valid73 = _errs257 === errors;
 }
 else {
-var valid71 = true;
+var valid73 = true;
 }
-if(valid71){
-if(data113.count !== undefined){
-let data115 = data113.count;
-const _errs254 = errors;
-const _errs255 = errors;
-if(!(((typeof data115 == "number") && (!(data115 % 1) && !isNaN(data115))) && (isFinite(data115)))){
+if(valid73){
+if(data115.count !== undefined){
+let data117 = data115.count;
+const _errs259 = errors;
+const _errs260 = errors;
+if(!(((typeof data117 == "number") && (!(data117 % 1) && !isNaN(data117))) && (isFinite(data117)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs255){
-if((typeof data115 == "number") && (isFinite(data115))){
-if(data115 < 0 || isNaN(data115)){
+if(errors === _errs260){
+if((typeof data117 == "number") && (isFinite(data117))){
+if(data117 < 0 || isNaN(data117)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid71 = _errs254 === errors;
+var valid73 = _errs259 === errors;
 }
 else {
-var valid71 = true;
+var valid73 = true;
 }
 }
 }
@@ -11950,68 +12002,68 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied"
 return false;
 }
 }
-var valid0 = _errs250 === errors;
+var valid0 = _errs255 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.created"] !== undefined){
-const _errs257 = errors;
+const _errs262 = errors;
 if(!(validate_type_NotificationData(data["notification.created"], {instancePath:instancePath+"/notification.created",parentData:data,parentDataProperty:"notification.created",rootData}))){
 vErrors = vErrors === null ? validate_type_NotificationData.errors : vErrors.concat(validate_type_NotificationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs257 === errors;
+var valid0 = _errs262 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.read"] !== undefined){
-const _errs258 = errors;
+const _errs263 = errors;
 if(!(validate_type_NotificationData(data["notification.read"], {instancePath:instancePath+"/notification.read",parentData:data,parentDataProperty:"notification.read",rootData}))){
 vErrors = vErrors === null ? validate_type_NotificationData.errors : vErrors.concat(validate_type_NotificationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs258 === errors;
+var valid0 = _errs263 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.all_read"] !== undefined){
-let data118 = data["notification.all_read"];
-const _errs259 = errors;
-if(errors === _errs259){
-if(!(data118 && typeof data118 == "object" && !Array.isArray(data118))){
+let data120 = data["notification.all_read"];
+const _errs264 = errors;
+if(errors === _errs264){
+if(!(data120 && typeof data120 == "object" && !Array.isArray(data120))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.all_read",schemaPath:"#/properties/notification.all_read/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs259 === errors;
+var valid0 = _errs264 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.closed"] !== undefined){
-let data119 = data["notification.closed"];
-const _errs261 = errors;
-if(errors === _errs261){
-if(data119 && typeof data119 == "object" && !Array.isArray(data119)){
-let missing30;
-if((data119.key === undefined) && (missing30 = "key")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
+let data121 = data["notification.closed"];
+const _errs266 = errors;
+if(errors === _errs266){
+if(data121 && typeof data121 == "object" && !Array.isArray(data121)){
+let missing31;
+if((data121.key === undefined) && (missing31 = "key")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
 return false;
 }
 else {
-if(data119.key !== undefined){
-let data120 = data119.key;
-const _errs263 = errors;
-if(errors === _errs263){
-if(typeof data120 === "string"){
-if(data120.length > 512 && func_0044e423799d(data120) > 512){
+if(data121.key !== undefined){
+let data122 = data121.key;
+const _errs268 = errors;
+if(errors === _errs268){
+if(typeof data122 === "string"){
+if(data122.length > 512 && func_0044e423799d(data122) > 512){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed/key",schemaPath:"#/properties/notification.closed/properties/key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
@@ -12029,32 +12081,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.c
 return false;
 }
 }
-var valid0 = _errs261 === errors;
+var valid0 = _errs266 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.process_started"] !== undefined){
-let data121 = data["session.process_started"];
-const _errs265 = errors;
-if(errors === _errs265){
-if(data121 && typeof data121 == "object" && !Array.isArray(data121)){
-let missing31;
-if((data121.processId === undefined) && (missing31 = "processId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started",schemaPath:"#/properties/session.process_started/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
+let data123 = data["session.process_started"];
+const _errs270 = errors;
+if(errors === _errs270){
+if(data123 && typeof data123 == "object" && !Array.isArray(data123)){
+let missing32;
+if((data123.processId === undefined) && (missing32 = "processId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started",schemaPath:"#/properties/session.process_started/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
 return false;
 }
 else {
-if(data121.processId !== undefined){
-let data122 = data121.processId;
-const _errs268 = errors;
-if(typeof data122 === "string"){
-func_223810ecdb56(data122, data121, "processId");
+if(data123.processId !== undefined){
+let data124 = data123.processId;
+const _errs273 = errors;
+if(typeof data124 === "string"){
+func_223810ecdb56(data124, data123, "processId");
 }
-if(errors === _errs268){
-if(typeof data122 === "string"){
-if(!pattern_7048d6116204.test(data122)){
+if(errors === _errs273){
+if(typeof data124 === "string"){
+if(!pattern_7048d6116204.test(data124)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started/processId",schemaPath:"spec://protocol/#/$defs/ProcessId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12072,32 +12124,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.proces
 return false;
 }
 }
-var valid0 = _errs265 === errors;
+var valid0 = _errs270 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.process_removed"] !== undefined){
-let data123 = data["session.process_removed"];
-const _errs270 = errors;
-if(errors === _errs270){
-if(data123 && typeof data123 == "object" && !Array.isArray(data123)){
-let missing32;
-if((data123.processId === undefined) && (missing32 = "processId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed",schemaPath:"#/properties/session.process_removed/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
+let data125 = data["session.process_removed"];
+const _errs275 = errors;
+if(errors === _errs275){
+if(data125 && typeof data125 == "object" && !Array.isArray(data125)){
+let missing33;
+if((data125.processId === undefined) && (missing33 = "processId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed",schemaPath:"#/properties/session.process_removed/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
 return false;
 }
 else {
-if(data123.processId !== undefined){
-let data124 = data123.processId;
-const _errs273 = errors;
-if(typeof data124 === "string"){
-func_223810ecdb56(data124, data123, "processId");
+if(data125.processId !== undefined){
+let data126 = data125.processId;
+const _errs278 = errors;
+if(typeof data126 === "string"){
+func_223810ecdb56(data126, data125, "processId");
 }
-if(errors === _errs273){
-if(typeof data124 === "string"){
-if(!pattern_7048d6116204.test(data124)){
+if(errors === _errs278){
+if(typeof data126 === "string"){
+if(!pattern_7048d6116204.test(data126)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed/processId",schemaPath:"spec://protocol/#/$defs/ProcessId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12115,77 +12167,77 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.proces
 return false;
 }
 }
-var valid0 = _errs270 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["repository.created"] !== undefined){
-let data125 = data["repository.created"];
-const _errs275 = errors;
-if(errors === _errs275){
-if(!(data125 && typeof data125 == "object" && !Array.isArray(data125))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.created",schemaPath:"#/properties/repository.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs275 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["repository.created"] !== undefined){
+let data127 = data["repository.created"];
+const _errs280 = errors;
+if(errors === _errs280){
+if(!(data127 && typeof data127 == "object" && !Array.isArray(data127))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.created",schemaPath:"#/properties/repository.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs280 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["repository.changed"] !== undefined){
-let data126 = data["repository.changed"];
-const _errs277 = errors;
-if(errors === _errs277){
-if(!(data126 && typeof data126 == "object" && !Array.isArray(data126))){
+let data128 = data["repository.changed"];
+const _errs282 = errors;
+if(errors === _errs282){
+if(!(data128 && typeof data128 == "object" && !Array.isArray(data128))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.changed",schemaPath:"#/properties/repository.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs277 === errors;
+var valid0 = _errs282 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["repository.deleted"] !== undefined){
-let data127 = data["repository.deleted"];
-const _errs279 = errors;
-if(errors === _errs279){
-if(!(data127 && typeof data127 == "object" && !Array.isArray(data127))){
+let data129 = data["repository.deleted"];
+const _errs284 = errors;
+if(errors === _errs284){
+if(!(data129 && typeof data129 == "object" && !Array.isArray(data129))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.deleted",schemaPath:"#/properties/repository.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs279 === errors;
+var valid0 = _errs284 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.created"] !== undefined){
-let data128 = data["permission_rule.created"];
-const _errs281 = errors;
-if(errors === _errs281){
-if(data128 && typeof data128 == "object" && !Array.isArray(data128)){
-let missing33;
-if((data128.ruleId === undefined) && (missing33 = "ruleId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created",schemaPath:"#/properties/permission_rule.created/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
+let data130 = data["permission_rule.created"];
+const _errs286 = errors;
+if(errors === _errs286){
+if(data130 && typeof data130 == "object" && !Array.isArray(data130)){
+let missing34;
+if((data130.ruleId === undefined) && (missing34 = "ruleId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created",schemaPath:"#/properties/permission_rule.created/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
 return false;
 }
 else {
-if(data128.ruleId !== undefined){
-let data129 = data128.ruleId;
-const _errs284 = errors;
-if(typeof data129 === "string"){
-func_223810ecdb56(data129, data128, "ruleId");
+if(data130.ruleId !== undefined){
+let data131 = data130.ruleId;
+const _errs289 = errors;
+if(typeof data131 === "string"){
+func_223810ecdb56(data131, data130, "ruleId");
 }
-if(errors === _errs284){
-if(typeof data129 === "string"){
-if(!pattern_7048d6116204.test(data129)){
+if(errors === _errs289){
+if(typeof data131 === "string"){
+if(!pattern_7048d6116204.test(data131)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created/ruleId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12203,33 +12255,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs281 === errors;
+var valid0 = _errs286 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.applied"] !== undefined){
-let data130 = data["permission_rule.applied"];
-const _errs286 = errors;
-if(errors === _errs286){
-if(data130 && typeof data130 == "object" && !Array.isArray(data130)){
-let missing34;
-if((data130.turnId === undefined) && (missing34 = "turnId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied",schemaPath:"#/properties/permission_rule.applied/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
+let data132 = data["permission_rule.applied"];
+const _errs291 = errors;
+if(errors === _errs291){
+if(data132 && typeof data132 == "object" && !Array.isArray(data132)){
+let missing35;
+if((data132.turnId === undefined) && (missing35 = "turnId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied",schemaPath:"#/properties/permission_rule.applied/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
 return false;
 }
 else {
-if(data130.turnId !== undefined){
-let data131 = data130.turnId;
-const _errs288 = errors;
-const _errs289 = errors;
-if(typeof data131 === "string"){
-func_223810ecdb56(data131, data130, "turnId");
+if(data132.turnId !== undefined){
+let data133 = data132.turnId;
+const _errs293 = errors;
+const _errs294 = errors;
+if(typeof data133 === "string"){
+func_223810ecdb56(data133, data132, "turnId");
 }
-if(errors === _errs289){
-if(typeof data131 === "string"){
-if(!pattern_7048d6116204.test(data131)){
+if(errors === _errs294){
+if(typeof data133 === "string"){
+if(!pattern_7048d6116204.test(data133)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12239,27 +12291,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid80 = _errs288 === errors;
+var valid82 = _errs293 === errors;
 }
 else {
-var valid80 = true;
+var valid82 = true;
 }
-if(valid80){
-if(data130.kind !== undefined){
-let data132 = data130.kind;
-const _errs291 = errors;
-if(typeof data132 !== "string"){
+if(valid82){
+if(data132.kind !== undefined){
+let data134 = data132.kind;
+const _errs296 = errors;
+if(typeof data134 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((data132 === "read") || (data132 === "edit")) || (data132 === "delete")) || (data132 === "move")) || (data132 === "search")) || (data132 === "execute")) || (data132 === "think")) || (data132 === "fetch")) || (data132 === "switch_mode")) || (data132 === "other"))){
+if(!((((((((((data134 === "read") || (data134 === "edit")) || (data134 === "delete")) || (data134 === "move")) || (data134 === "search")) || (data134 === "execute")) || (data134 === "think")) || (data134 === "fetch")) || (data134 === "switch_mode")) || (data134 === "other"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema_f6ee9c5be26c.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid80 = _errs291 === errors;
+var valid82 = _errs296 === errors;
 }
 else {
-var valid80 = true;
+var valid82 = true;
 }
 }
 }
@@ -12269,32 +12321,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs286 === errors;
+var valid0 = _errs291 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.deleted"] !== undefined){
-let data133 = data["permission_rule.deleted"];
-const _errs294 = errors;
-if(errors === _errs294){
-if(data133 && typeof data133 == "object" && !Array.isArray(data133)){
-let missing35;
-if((data133.ruleId === undefined) && (missing35 = "ruleId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted",schemaPath:"#/properties/permission_rule.deleted/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
+let data135 = data["permission_rule.deleted"];
+const _errs299 = errors;
+if(errors === _errs299){
+if(data135 && typeof data135 == "object" && !Array.isArray(data135)){
+let missing36;
+if((data135.ruleId === undefined) && (missing36 = "ruleId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted",schemaPath:"#/properties/permission_rule.deleted/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
 return false;
 }
 else {
-if(data133.ruleId !== undefined){
-let data134 = data133.ruleId;
-const _errs297 = errors;
-if(typeof data134 === "string"){
-func_223810ecdb56(data134, data133, "ruleId");
+if(data135.ruleId !== undefined){
+let data136 = data135.ruleId;
+const _errs302 = errors;
+if(typeof data136 === "string"){
+func_223810ecdb56(data136, data135, "ruleId");
 }
-if(errors === _errs297){
-if(typeof data134 === "string"){
-if(!pattern_7048d6116204.test(data134)){
+if(errors === _errs302){
+if(typeof data136 === "string"){
+if(!pattern_7048d6116204.test(data136)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted/ruleId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12312,51 +12364,51 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs294 === errors;
+var valid0 = _errs299 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.proposed"] !== undefined){
-let data135 = data["pull_request.proposed"];
-const _errs299 = errors;
-if(errors === _errs299){
-if(data135 && typeof data135 == "object" && !Array.isArray(data135)){
-let missing36;
-if((((((data135.number === undefined) && (missing36 = "number")) || ((data135.commit === undefined) && (missing36 = "commit"))) || ((data135.head === undefined) && (missing36 = "head"))) || ((data135.base === undefined) && (missing36 = "base"))) || ((data135.isNew === undefined) && (missing36 = "isNew"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed",schemaPath:"#/properties/pull_request.proposed/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
+let data137 = data["pull_request.proposed"];
+const _errs304 = errors;
+if(errors === _errs304){
+if(data137 && typeof data137 == "object" && !Array.isArray(data137)){
+let missing37;
+if((((((data137.number === undefined) && (missing37 = "number")) || ((data137.commit === undefined) && (missing37 = "commit"))) || ((data137.head === undefined) && (missing37 = "head"))) || ((data137.base === undefined) && (missing37 = "base"))) || ((data137.isNew === undefined) && (missing37 = "isNew"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed",schemaPath:"#/properties/pull_request.proposed/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
 return false;
 }
 else {
-if(data135.number !== undefined){
-let data136 = data135.number;
-const _errs301 = errors;
-if(!(((typeof data136 == "number") && (!(data136 % 1) && !isNaN(data136))) && (isFinite(data136)))){
+if(data137.number !== undefined){
+let data138 = data137.number;
+const _errs306 = errors;
+if(!(((typeof data138 == "number") && (!(data138 % 1) && !isNaN(data138))) && (isFinite(data138)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs301){
-if((typeof data136 == "number") && (isFinite(data136))){
-if(data136 < 1 || isNaN(data136)){
+if(errors === _errs306){
+if((typeof data138 == "number") && (isFinite(data138))){
+if(data138 < 1 || isNaN(data138)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid85 = _errs301 === errors;
+var valid87 = _errs306 === errors;
 }
 else {
-var valid85 = true;
+var valid87 = true;
 }
-if(valid85){
-if(data135.commit !== undefined){
-let data137 = data135.commit;
-const _errs303 = errors;
-const _errs304 = errors;
-if(errors === _errs304){
-if(typeof data137 === "string"){
-if(!pattern_1401a3e7c43e.test(data137)){
+if(valid87){
+if(data137.commit !== undefined){
+let data139 = data137.commit;
+const _errs308 = errors;
+const _errs309 = errors;
+if(errors === _errs309){
+if(typeof data139 === "string"){
+if(!pattern_1401a3e7c43e.test(data139)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -12366,29 +12418,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid85 = _errs303 === errors;
+var valid87 = _errs308 === errors;
 }
 else {
-var valid85 = true;
+var valid87 = true;
 }
-if(valid85){
-if(data135.head !== undefined){
-let data138 = data135.head;
-const _errs306 = errors;
-const _errs307 = errors;
-if(errors === _errs307){
-if(typeof data138 === "string"){
-if(data138.length > 250 && func_0044e423799d(data138) > 250){
+if(valid87){
+if(data137.head !== undefined){
+let data140 = data137.head;
+const _errs311 = errors;
+const _errs312 = errors;
+if(errors === _errs312){
+if(typeof data140 === "string"){
+if(data140.length > 250 && func_0044e423799d(data140) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data138.length < 1){
+if(data140.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data138)){
+if(!pattern_4ba7c4dde302.test(data140)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12400,29 +12452,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid85 = _errs306 === errors;
+var valid87 = _errs311 === errors;
 }
 else {
-var valid85 = true;
+var valid87 = true;
 }
-if(valid85){
-if(data135.base !== undefined){
-let data139 = data135.base;
-const _errs309 = errors;
-const _errs310 = errors;
-if(errors === _errs310){
-if(typeof data139 === "string"){
-if(data139.length > 250 && func_0044e423799d(data139) > 250){
+if(valid87){
+if(data137.base !== undefined){
+let data141 = data137.base;
+const _errs314 = errors;
+const _errs315 = errors;
+if(errors === _errs315){
+if(typeof data141 === "string"){
+if(data141.length > 250 && func_0044e423799d(data141) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data139.length < 1){
+if(data141.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data139)){
+if(!pattern_4ba7c4dde302.test(data141)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12434,22 +12486,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid85 = _errs309 === errors;
+var valid87 = _errs314 === errors;
 }
 else {
-var valid85 = true;
+var valid87 = true;
 }
-if(valid85){
-if(data135.isNew !== undefined){
-const _errs312 = errors;
-if(typeof data135.isNew !== "boolean"){
+if(valid87){
+if(data137.isNew !== undefined){
+const _errs317 = errors;
+if(typeof data137.isNew !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/isNew",schemaPath:"#/properties/pull_request.proposed/properties/isNew/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid85 = _errs312 === errors;
+var valid87 = _errs317 === errors;
 }
 else {
-var valid85 = true;
+var valid87 = true;
 }
 }
 }
@@ -12462,51 +12514,51 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid0 = _errs299 === errors;
+var valid0 = _errs304 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.merged"] !== undefined){
-let data141 = data["pull_request.merged"];
-const _errs314 = errors;
-if(errors === _errs314){
-if(data141 && typeof data141 == "object" && !Array.isArray(data141)){
-let missing37;
-if((((((data141.number === undefined) && (missing37 = "number")) || ((data141.commit === undefined) && (missing37 = "commit"))) || ((data141.base === undefined) && (missing37 = "base"))) || ((data141.method === undefined) && (missing37 = "method"))) || ((data141.isQueued === undefined) && (missing37 = "isQueued"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged",schemaPath:"#/properties/pull_request.merged/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
+let data143 = data["pull_request.merged"];
+const _errs319 = errors;
+if(errors === _errs319){
+if(data143 && typeof data143 == "object" && !Array.isArray(data143)){
+let missing38;
+if((((((data143.number === undefined) && (missing38 = "number")) || ((data143.commit === undefined) && (missing38 = "commit"))) || ((data143.base === undefined) && (missing38 = "base"))) || ((data143.method === undefined) && (missing38 = "method"))) || ((data143.isQueued === undefined) && (missing38 = "isQueued"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged",schemaPath:"#/properties/pull_request.merged/required",keyword:"required",params:{missingProperty: missing38},message:"must have required property '"+missing38+"'"}];
 return false;
 }
 else {
-if(data141.number !== undefined){
-let data142 = data141.number;
-const _errs316 = errors;
-if(!(((typeof data142 == "number") && (!(data142 % 1) && !isNaN(data142))) && (isFinite(data142)))){
+if(data143.number !== undefined){
+let data144 = data143.number;
+const _errs321 = errors;
+if(!(((typeof data144 == "number") && (!(data144 % 1) && !isNaN(data144))) && (isFinite(data144)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs316){
-if((typeof data142 == "number") && (isFinite(data142))){
-if(data142 < 1 || isNaN(data142)){
+if(errors === _errs321){
+if((typeof data144 == "number") && (isFinite(data144))){
+if(data144 < 1 || isNaN(data144)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid89 = _errs316 === errors;
+var valid91 = _errs321 === errors;
 }
 else {
-var valid89 = true;
+var valid91 = true;
 }
-if(valid89){
-if(data141.commit !== undefined){
-let data143 = data141.commit;
-const _errs318 = errors;
-const _errs319 = errors;
-if(errors === _errs319){
-if(typeof data143 === "string"){
-if(!pattern_1401a3e7c43e.test(data143)){
+if(valid91){
+if(data143.commit !== undefined){
+let data145 = data143.commit;
+const _errs323 = errors;
+const _errs324 = errors;
+if(errors === _errs324){
+if(typeof data145 === "string"){
+if(!pattern_1401a3e7c43e.test(data145)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -12516,29 +12568,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid89 = _errs318 === errors;
+var valid91 = _errs323 === errors;
 }
 else {
-var valid89 = true;
+var valid91 = true;
 }
-if(valid89){
-if(data141.base !== undefined){
-let data144 = data141.base;
-const _errs321 = errors;
-const _errs322 = errors;
-if(errors === _errs322){
-if(typeof data144 === "string"){
-if(data144.length > 250 && func_0044e423799d(data144) > 250){
+if(valid91){
+if(data143.base !== undefined){
+let data146 = data143.base;
+const _errs326 = errors;
+const _errs327 = errors;
+if(errors === _errs327){
+if(typeof data146 === "string"){
+if(data146.length > 250 && func_0044e423799d(data146) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data144.length < 1){
+if(data146.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data144)){
+if(!pattern_4ba7c4dde302.test(data146)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12550,39 +12602,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid89 = _errs321 === errors;
+var valid91 = _errs326 === errors;
 }
 else {
-var valid89 = true;
+var valid91 = true;
 }
-if(valid89){
-if(data141.method !== undefined){
-let data145 = data141.method;
-const _errs324 = errors;
-if(typeof data145 !== "string"){
+if(valid91){
+if(data143.method !== undefined){
+let data147 = data143.method;
+const _errs329 = errors;
+if(typeof data147 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data145 === "merge") || (data145 === "squash")) || (data145 === "rebase")) || (data145 === "fastForward"))){
+if(!((((data147 === "merge") || (data147 === "squash")) || (data147 === "rebase")) || (data147 === "fastForward"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/enum",keyword:"enum",params:{allowedValues: schema_a1c15f938a10.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid89 = _errs324 === errors;
+var valid91 = _errs329 === errors;
 }
 else {
-var valid89 = true;
+var valid91 = true;
 }
-if(valid89){
-if(data141.isQueued !== undefined){
-const _errs327 = errors;
-if(typeof data141.isQueued !== "boolean"){
+if(valid91){
+if(data143.isQueued !== undefined){
+const _errs332 = errors;
+if(typeof data143.isQueued !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/isQueued",schemaPath:"#/properties/pull_request.merged/properties/isQueued/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid89 = _errs327 === errors;
+var valid91 = _errs332 === errors;
 }
 else {
-var valid89 = true;
+var valid91 = true;
 }
 }
 }
@@ -12595,39 +12647,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid0 = _errs314 === errors;
+var valid0 = _errs319 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["branch.renamed"] !== undefined){
-let data147 = data["branch.renamed"];
-const _errs329 = errors;
-if(errors === _errs329){
-if(data147 && typeof data147 == "object" && !Array.isArray(data147)){
-let missing38;
-if((data147.name === undefined) && (missing38 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed",schemaPath:"#/properties/branch.renamed/required",keyword:"required",params:{missingProperty: missing38},message:"must have required property '"+missing38+"'"}];
+let data149 = data["branch.renamed"];
+const _errs334 = errors;
+if(errors === _errs334){
+if(data149 && typeof data149 == "object" && !Array.isArray(data149)){
+let missing39;
+if((data149.name === undefined) && (missing39 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed",schemaPath:"#/properties/branch.renamed/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
 return false;
 }
 else {
-if(data147.name !== undefined){
-let data148 = data147.name;
-const _errs332 = errors;
-if(errors === _errs332){
-if(typeof data148 === "string"){
-if(data148.length > 250 && func_0044e423799d(data148) > 250){
+if(data149.name !== undefined){
+let data150 = data149.name;
+const _errs337 = errors;
+if(errors === _errs337){
+if(typeof data150 === "string"){
+if(data150.length > 250 && func_0044e423799d(data150) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data148.length < 1){
+if(data150.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data148)){
+if(!pattern_4ba7c4dde302.test(data150)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12647,75 +12699,15 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed
 return false;
 }
 }
-var valid0 = _errs329 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.created"] !== undefined){
-const _errs334 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs334 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.ready"] !== undefined){
-const _errs335 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs335 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.feedback_sent"] !== undefined){
-const _errs336 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs336 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.retested"] !== undefined){
-const _errs337 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs337 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.kept"] !== undefined){
-const _errs338 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs338 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.stopped"] !== undefined){
+if(data["comparison.created"] !== undefined){
 const _errs339 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
@@ -12725,10 +12717,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.created"] !== undefined){
+if(data["comparison.ready"] !== undefined){
 const _errs340 = errors;
-if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs340 === errors;
@@ -12737,10 +12729,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.ready"] !== undefined){
+if(data["comparison.feedback_sent"] !== undefined){
 const _errs341 = errors;
-if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs341 === errors;
@@ -12749,10 +12741,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.failed"] !== undefined){
+if(data["comparison.retested"] !== undefined){
 const _errs342 = errors;
-if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs342 === errors;
@@ -12761,10 +12753,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.changed"] !== undefined){
+if(data["comparison.kept"] !== undefined){
 const _errs343 = errors;
-if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs343 === errors;
@@ -12773,10 +12765,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.sent"] !== undefined){
+if(data["comparison.stopped"] !== undefined){
 const _errs344 = errors;
-if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs344 === errors;
@@ -12785,9 +12777,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.retested"] !== undefined){
+if(data["review.created"] !== undefined){
 const _errs345 = errors;
-if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -12797,9 +12789,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.stopped"] !== undefined){
+if(data["review.ready"] !== undefined){
 const _errs346 = errors;
-if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -12809,33 +12801,93 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["agent.changed"] !== undefined){
-let data162 = data["agent.changed"];
+if(data["review.failed"] !== undefined){
 const _errs347 = errors;
-if(errors === _errs347){
-if(data162 && typeof data162 == "object" && !Array.isArray(data162)){
-let missing39;
-if((data162.agentType === undefined) && (missing39 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
+if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs347 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.changed"] !== undefined){
+const _errs348 = errors;
+if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs348 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.sent"] !== undefined){
+const _errs349 = errors;
+if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs349 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.retested"] !== undefined){
+const _errs350 = errors;
+if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs350 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.stopped"] !== undefined){
+const _errs351 = errors;
+if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs351 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["agent.changed"] !== undefined){
+let data164 = data["agent.changed"];
+const _errs352 = errors;
+if(errors === _errs352){
+if(data164 && typeof data164 == "object" && !Array.isArray(data164)){
+let missing40;
+if((data164.agentType === undefined) && (missing40 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
 return false;
 }
 else {
-if(data162.agentType !== undefined){
-let data163 = data162.agentType;
-const _errs350 = errors;
-if(errors === _errs350){
-if(typeof data163 === "string"){
-if(data163.length > 64 && func_0044e423799d(data163) > 64){
+if(data164.agentType !== undefined){
+let data165 = data164.agentType;
+const _errs355 = errors;
+if(errors === _errs355){
+if(typeof data165 === "string"){
+if(data165.length > 64 && func_0044e423799d(data165) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data163.length < 1){
+if(data165.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data163)){
+if(!pattern_2cc762e757a6.test(data165)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -12855,39 +12907,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed"
 return false;
 }
 }
-var valid0 = _errs347 === errors;
+var valid0 = _errs352 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["agent.deleted"] !== undefined){
-let data164 = data["agent.deleted"];
-const _errs352 = errors;
-if(errors === _errs352){
-if(data164 && typeof data164 == "object" && !Array.isArray(data164)){
-let missing40;
-if((data164.agentType === undefined) && (missing40 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
+let data166 = data["agent.deleted"];
+const _errs357 = errors;
+if(errors === _errs357){
+if(data166 && typeof data166 == "object" && !Array.isArray(data166)){
+let missing41;
+if((data166.agentType === undefined) && (missing41 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
 return false;
 }
 else {
-if(data164.agentType !== undefined){
-let data165 = data164.agentType;
-const _errs355 = errors;
-if(errors === _errs355){
-if(typeof data165 === "string"){
-if(data165.length > 64 && func_0044e423799d(data165) > 64){
+if(data166.agentType !== undefined){
+let data167 = data166.agentType;
+const _errs360 = errors;
+if(errors === _errs360){
+if(typeof data167 === "string"){
+if(data167.length > 64 && func_0044e423799d(data167) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data165.length < 1){
+if(data167.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data165)){
+if(!pattern_2cc762e757a6.test(data167)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -12907,39 +12959,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted"
 return false;
 }
 }
-var valid0 = _errs352 === errors;
+var valid0 = _errs357 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.changed"] !== undefined){
-let data166 = data["mcp_server.changed"];
-const _errs357 = errors;
-if(errors === _errs357){
-if(data166 && typeof data166 == "object" && !Array.isArray(data166)){
-let missing41;
-if((data166.name === undefined) && (missing41 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
+let data168 = data["mcp_server.changed"];
+const _errs362 = errors;
+if(errors === _errs362){
+if(data168 && typeof data168 == "object" && !Array.isArray(data168)){
+let missing42;
+if((data168.name === undefined) && (missing42 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
 return false;
 }
 else {
-if(data166.name !== undefined){
-let data167 = data166.name;
-const _errs360 = errors;
-if(errors === _errs360){
-if(typeof data167 === "string"){
-if(data167.length > 64 && func_0044e423799d(data167) > 64){
+if(data168.name !== undefined){
+let data169 = data168.name;
+const _errs365 = errors;
+if(errors === _errs365){
+if(typeof data169 === "string"){
+if(data169.length > 64 && func_0044e423799d(data169) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data167.length < 1){
+if(data169.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data167)){
+if(!pattern_4557c6f7301c.test(data169)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -12959,39 +13011,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.cha
 return false;
 }
 }
-var valid0 = _errs357 === errors;
+var valid0 = _errs362 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
-let data168 = data["mcp_server.deleted"];
-const _errs362 = errors;
-if(errors === _errs362){
-if(data168 && typeof data168 == "object" && !Array.isArray(data168)){
-let missing42;
-if((data168.name === undefined) && (missing42 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
+let data170 = data["mcp_server.deleted"];
+const _errs367 = errors;
+if(errors === _errs367){
+if(data170 && typeof data170 == "object" && !Array.isArray(data170)){
+let missing43;
+if((data170.name === undefined) && (missing43 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
 return false;
 }
 else {
-if(data168.name !== undefined){
-let data169 = data168.name;
-const _errs365 = errors;
-if(errors === _errs365){
-if(typeof data169 === "string"){
-if(data169.length > 64 && func_0044e423799d(data169) > 64){
+if(data170.name !== undefined){
+let data171 = data170.name;
+const _errs370 = errors;
+if(errors === _errs370){
+if(typeof data171 === "string"){
+if(data171.length > 64 && func_0044e423799d(data171) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data169.length < 1){
+if(data171.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data169)){
+if(!pattern_4557c6f7301c.test(data171)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13011,89 +13063,44 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.del
 return false;
 }
 }
-var valid0 = _errs362 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.erased"] !== undefined){
-let data170 = data["member.erased"];
-const _errs367 = errors;
-if(errors === _errs367){
-if(!(data170 && typeof data170 == "object" && !Array.isArray(data170))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs367 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["member.erased"] !== undefined){
+let data172 = data["member.erased"];
+const _errs372 = errors;
+if(errors === _errs372){
+if(!(data172 && typeof data172 == "object" && !Array.isArray(data172))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs372 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["room.changed"] !== undefined){
-const _errs369 = errors;
+const _errs374 = errors;
 if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs369 === errors;
+var valid0 = _errs374 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["room.deleted"] !== undefined){
-const _errs370 = errors;
+const _errs375 = errors;
 if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
-}
-var valid0 = _errs370 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.created"] !== undefined){
-let data173 = data["api_key.created"];
-const _errs371 = errors;
-if(errors === _errs371){
-if(!(data173 && typeof data173 == "object" && !Array.isArray(data173))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs371 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data174 = data["api_key.changed"];
-const _errs373 = errors;
-if(errors === _errs373){
-if(!(data174 && typeof data174 == "object" && !Array.isArray(data174))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs373 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data175 = data["api_key.rotated"];
-const _errs375 = errors;
-if(errors === _errs375){
-if(!(data175 && typeof data175 == "object" && !Array.isArray(data175))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
 }
 var valid0 = _errs375 === errors;
 }
@@ -13101,83 +13108,89 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.deleted"] !== undefined){
-let data176 = data["api_key.deleted"];
-const _errs377 = errors;
-if(errors === _errs377){
+if(data["api_key.created"] !== undefined){
+let data175 = data["api_key.created"];
+const _errs376 = errors;
+if(errors === _errs376){
+if(!(data175 && typeof data175 == "object" && !Array.isArray(data175))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs376 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.changed"] !== undefined){
+let data176 = data["api_key.changed"];
+const _errs378 = errors;
+if(errors === _errs378){
 if(!(data176 && typeof data176 == "object" && !Array.isArray(data176))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs378 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.rotated"] !== undefined){
+let data177 = data["api_key.rotated"];
+const _errs380 = errors;
+if(errors === _errs380){
+if(!(data177 && typeof data177 == "object" && !Array.isArray(data177))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs380 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.deleted"] !== undefined){
+let data178 = data["api_key.deleted"];
+const _errs382 = errors;
+if(errors === _errs382){
+if(!(data178 && typeof data178 == "object" && !Array.isArray(data178))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs377 === errors;
+var valid0 = _errs382 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["role.created"] !== undefined){
-let data177 = data["role.created"];
-const _errs379 = errors;
-if(errors === _errs379){
-if(!(data177 && typeof data177 == "object" && !Array.isArray(data177))){
+let data179 = data["role.created"];
+const _errs384 = errors;
+if(errors === _errs384){
+if(!(data179 && typeof data179 == "object" && !Array.isArray(data179))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs379 === errors;
+var valid0 = _errs384 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["role.changed"] !== undefined){
-let data178 = data["role.changed"];
-const _errs381 = errors;
-if(errors === _errs381){
-if(!(data178 && typeof data178 == "object" && !Array.isArray(data178))){
+let data180 = data["role.changed"];
+const _errs386 = errors;
+if(errors === _errs386){
+if(!(data180 && typeof data180 == "object" && !Array.isArray(data180))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs381 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["role.deleted"] !== undefined){
-let data179 = data["role.deleted"];
-const _errs383 = errors;
-if(errors === _errs383){
-if(!(data179 && typeof data179 == "object" && !Array.isArray(data179))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs383 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.dead"] !== undefined){
-const _errs385 = errors;
-if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs385 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs386 = errors;
-if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs386 === errors;
 }
@@ -13185,24 +13198,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.retried"] !== undefined){
-const _errs387 = errors;
-if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs387 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data183 = data["sign_in_provider.created"];
+if(data["role.deleted"] !== undefined){
+let data181 = data["role.deleted"];
 const _errs388 = errors;
 if(errors === _errs388){
-if(!(data183 && typeof data183 == "object" && !Array.isArray(data183))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data181 && typeof data181 == "object" && !Array.isArray(data181))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13212,14 +13213,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data184 = data["sign_in_provider.changed"];
+if(data["job.dead"] !== undefined){
 const _errs390 = errors;
-if(errors === _errs390){
-if(!(data184 && typeof data184 == "object" && !Array.isArray(data184))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs390 === errors;
 }
@@ -13227,14 +13225,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data185 = data["sign_in_provider.deleted"];
-const _errs392 = errors;
-if(errors === _errs392){
-if(!(data185 && typeof data185 == "object" && !Array.isArray(data185))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["job.cancelled"] !== undefined){
+const _errs391 = errors;
+if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs391 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["job.retried"] !== undefined){
+const _errs392 = errors;
+if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs392 === errors;
 }
@@ -13242,113 +13249,119 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.created"] !== undefined){
-let data186 = data["directory_user.created"];
-const _errs394 = errors;
-if(errors === _errs394){
+if(data["sign_in_provider.created"] !== undefined){
+let data185 = data["sign_in_provider.created"];
+const _errs393 = errors;
+if(errors === _errs393){
+if(!(data185 && typeof data185 == "object" && !Array.isArray(data185))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs393 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.changed"] !== undefined){
+let data186 = data["sign_in_provider.changed"];
+const _errs395 = errors;
+if(errors === _errs395){
 if(!(data186 && typeof data186 == "object" && !Array.isArray(data186))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs395 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.deleted"] !== undefined){
+let data187 = data["sign_in_provider.deleted"];
+const _errs397 = errors;
+if(errors === _errs397){
+if(!(data187 && typeof data187 == "object" && !Array.isArray(data187))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs397 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["directory_user.created"] !== undefined){
+let data188 = data["directory_user.created"];
+const _errs399 = errors;
+if(errors === _errs399){
+if(!(data188 && typeof data188 == "object" && !Array.isArray(data188))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs394 === errors;
+var valid0 = _errs399 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_user.changed"] !== undefined){
-let data187 = data["directory_user.changed"];
-const _errs396 = errors;
-if(errors === _errs396){
-if(!(data187 && typeof data187 == "object" && !Array.isArray(data187))){
+let data189 = data["directory_user.changed"];
+const _errs401 = errors;
+if(errors === _errs401){
+if(!(data189 && typeof data189 == "object" && !Array.isArray(data189))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs396 === errors;
+var valid0 = _errs401 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_user.deleted"] !== undefined){
-let data188 = data["directory_user.deleted"];
-const _errs398 = errors;
-if(errors === _errs398){
-if(!(data188 && typeof data188 == "object" && !Array.isArray(data188))){
+let data190 = data["directory_user.deleted"];
+const _errs403 = errors;
+if(errors === _errs403){
+if(!(data190 && typeof data190 == "object" && !Array.isArray(data190))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs398 === errors;
+var valid0 = _errs403 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_group.created"] !== undefined){
-let data189 = data["directory_group.created"];
-const _errs400 = errors;
-if(errors === _errs400){
-if(!(data189 && typeof data189 == "object" && !Array.isArray(data189))){
+let data191 = data["directory_group.created"];
+const _errs405 = errors;
+if(errors === _errs405){
+if(!(data191 && typeof data191 == "object" && !Array.isArray(data191))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs400 === errors;
+var valid0 = _errs405 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_group.changed"] !== undefined){
-let data190 = data["directory_group.changed"];
-const _errs402 = errors;
-if(errors === _errs402){
-if(!(data190 && typeof data190 == "object" && !Array.isArray(data190))){
+let data192 = data["directory_group.changed"];
+const _errs407 = errors;
+if(errors === _errs407){
+if(!(data192 && typeof data192 == "object" && !Array.isArray(data192))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs402 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["directory_group.deleted"] !== undefined){
-let data191 = data["directory_group.deleted"];
-const _errs404 = errors;
-if(errors === _errs404){
-if(!(data191 && typeof data191 == "object" && !Array.isArray(data191))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs404 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.changed"] !== undefined){
-const _errs406 = errors;
-if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs406 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.deleted"] !== undefined){
-const _errs407 = errors;
-if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs407 === errors;
 }
@@ -13356,29 +13369,68 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["directory_group.deleted"] !== undefined){
+let data193 = data["directory_group.deleted"];
+const _errs409 = errors;
+if(errors === _errs409){
+if(!(data193 && typeof data193 == "object" && !Array.isArray(data193))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs409 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs411 = errors;
+if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs411 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.deleted"] !== undefined){
+const _errs412 = errors;
+if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs412 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["credential.key_rotated"] !== undefined){
-let data194 = data["credential.key_rotated"];
-const _errs408 = errors;
-if(errors === _errs408){
-if(data194 && typeof data194 == "object" && !Array.isArray(data194)){
-let missing43;
-if(((data194.keyId === undefined) && (missing43 = "keyId")) || ((data194.count === undefined) && (missing43 = "count"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
+let data196 = data["credential.key_rotated"];
+const _errs413 = errors;
+if(errors === _errs413){
+if(data196 && typeof data196 == "object" && !Array.isArray(data196)){
+let missing44;
+if(((data196.keyId === undefined) && (missing44 = "keyId")) || ((data196.count === undefined) && (missing44 = "count"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
 return false;
 }
 else {
-if(data194.keyId !== undefined){
-let data195 = data194.keyId;
-const _errs410 = errors;
-const _errs411 = errors;
-if(errors === _errs411){
-if(typeof data195 === "string"){
-if(data195.length > 64 && func_0044e423799d(data195) > 64){
+if(data196.keyId !== undefined){
+let data197 = data196.keyId;
+const _errs415 = errors;
+const _errs416 = errors;
+if(errors === _errs416){
+if(typeof data197 === "string"){
+if(data197.length > 64 && func_0044e423799d(data197) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data195.length < 1){
+if(data197.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -13389,32 +13441,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid103 = _errs410 === errors;
+var valid105 = _errs415 === errors;
 }
 else {
-var valid103 = true;
+var valid105 = true;
 }
-if(valid103){
-if(data194.count !== undefined){
-let data196 = data194.count;
-const _errs413 = errors;
-const _errs414 = errors;
-if(!(((typeof data196 == "number") && (!(data196 % 1) && !isNaN(data196))) && (isFinite(data196)))){
+if(valid105){
+if(data196.count !== undefined){
+let data198 = data196.count;
+const _errs418 = errors;
+const _errs419 = errors;
+if(!(((typeof data198 == "number") && (!(data198 % 1) && !isNaN(data198))) && (isFinite(data198)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs414){
-if((typeof data196 == "number") && (isFinite(data196))){
-if(data196 < 0 || isNaN(data196)){
+if(errors === _errs419){
+if((typeof data198 == "number") && (isFinite(data198))){
+if(data198 < 0 || isNaN(data198)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid103 = _errs413 === errors;
+var valid105 = _errs418 === errors;
 }
 else {
-var valid103 = true;
+var valid105 = true;
 }
 }
 }
@@ -13424,39 +13476,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid0 = _errs408 === errors;
+var valid0 = _errs413 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
-let data197 = data["personal_credential.changed"];
-const _errs416 = errors;
-if(errors === _errs416){
-if(data197 && typeof data197 == "object" && !Array.isArray(data197)){
-let missing44;
-if((data197.name === undefined) && (missing44 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
+let data199 = data["personal_credential.changed"];
+const _errs421 = errors;
+if(errors === _errs421){
+if(data199 && typeof data199 == "object" && !Array.isArray(data199)){
+let missing45;
+if((data199.name === undefined) && (missing45 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
 return false;
 }
 else {
-if(data197.name !== undefined){
-let data198 = data197.name;
-const _errs419 = errors;
-if(errors === _errs419){
-if(typeof data198 === "string"){
-if(data198.length > 100 && func_0044e423799d(data198) > 100){
+if(data199.name !== undefined){
+let data200 = data199.name;
+const _errs424 = errors;
+if(errors === _errs424){
+if(typeof data200 === "string"){
+if(data200.length > 100 && func_0044e423799d(data200) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data198.length < 1){
+if(data200.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data198)){
+if(!pattern_f950d5ebe423.test(data200)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -13476,39 +13528,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs416 === errors;
+var valid0 = _errs421 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
-let data199 = data["personal_credential.deleted"];
-const _errs421 = errors;
-if(errors === _errs421){
-if(data199 && typeof data199 == "object" && !Array.isArray(data199)){
-let missing45;
-if((data199.name === undefined) && (missing45 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
+let data201 = data["personal_credential.deleted"];
+const _errs426 = errors;
+if(errors === _errs426){
+if(data201 && typeof data201 == "object" && !Array.isArray(data201)){
+let missing46;
+if((data201.name === undefined) && (missing46 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
 return false;
 }
 else {
-if(data199.name !== undefined){
-let data200 = data199.name;
-const _errs424 = errors;
-if(errors === _errs424){
-if(typeof data200 === "string"){
-if(data200.length > 100 && func_0044e423799d(data200) > 100){
+if(data201.name !== undefined){
+let data202 = data201.name;
+const _errs429 = errors;
+if(errors === _errs429){
+if(typeof data202 === "string"){
+if(data202.length > 100 && func_0044e423799d(data202) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data200.length < 1){
+if(data202.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data200)){
+if(!pattern_f950d5ebe423.test(data202)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -13528,39 +13580,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs421 === errors;
+var valid0 = _errs426 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
-let data201 = data["personal_sign_in.started"];
-const _errs426 = errors;
-if(errors === _errs426){
-if(data201 && typeof data201 == "object" && !Array.isArray(data201)){
-let missing46;
-if((data201.agentType === undefined) && (missing46 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
+let data203 = data["personal_sign_in.started"];
+const _errs431 = errors;
+if(errors === _errs431){
+if(data203 && typeof data203 == "object" && !Array.isArray(data203)){
+let missing47;
+if((data203.agentType === undefined) && (missing47 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
 return false;
 }
 else {
-if(data201.agentType !== undefined){
-let data202 = data201.agentType;
-const _errs429 = errors;
-if(errors === _errs429){
-if(typeof data202 === "string"){
-if(data202.length > 64 && func_0044e423799d(data202) > 64){
+if(data203.agentType !== undefined){
+let data204 = data203.agentType;
+const _errs434 = errors;
+if(errors === _errs434){
+if(typeof data204 === "string"){
+if(data204.length > 64 && func_0044e423799d(data204) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data202.length < 1){
+if(data204.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data202)){
+if(!pattern_2cc762e757a6.test(data204)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13580,39 +13632,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs426 === errors;
+var valid0 = _errs431 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
-let data203 = data["personal_sign_in.created"];
-const _errs431 = errors;
-if(errors === _errs431){
-if(data203 && typeof data203 == "object" && !Array.isArray(data203)){
-let missing47;
-if((data203.agentType === undefined) && (missing47 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
+let data205 = data["personal_sign_in.created"];
+const _errs436 = errors;
+if(errors === _errs436){
+if(data205 && typeof data205 == "object" && !Array.isArray(data205)){
+let missing48;
+if((data205.agentType === undefined) && (missing48 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
 return false;
 }
 else {
-if(data203.agentType !== undefined){
-let data204 = data203.agentType;
-const _errs434 = errors;
-if(errors === _errs434){
-if(typeof data204 === "string"){
-if(data204.length > 64 && func_0044e423799d(data204) > 64){
+if(data205.agentType !== undefined){
+let data206 = data205.agentType;
+const _errs439 = errors;
+if(errors === _errs439){
+if(typeof data206 === "string"){
+if(data206.length > 64 && func_0044e423799d(data206) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data204.length < 1){
+if(data206.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data204)){
+if(!pattern_2cc762e757a6.test(data206)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13632,39 +13684,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs431 === errors;
+var valid0 = _errs436 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
-let data205 = data["personal_sign_in.deleted"];
-const _errs436 = errors;
-if(errors === _errs436){
-if(data205 && typeof data205 == "object" && !Array.isArray(data205)){
-let missing48;
-if((data205.agentType === undefined) && (missing48 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
+let data207 = data["personal_sign_in.deleted"];
+const _errs441 = errors;
+if(errors === _errs441){
+if(data207 && typeof data207 == "object" && !Array.isArray(data207)){
+let missing49;
+if((data207.agentType === undefined) && (missing49 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
 return false;
 }
 else {
-if(data205.agentType !== undefined){
-let data206 = data205.agentType;
-const _errs439 = errors;
-if(errors === _errs439){
-if(typeof data206 === "string"){
-if(data206.length > 64 && func_0044e423799d(data206) > 64){
+if(data207.agentType !== undefined){
+let data208 = data207.agentType;
+const _errs444 = errors;
+if(errors === _errs444){
+if(typeof data208 === "string"){
+if(data208.length > 64 && func_0044e423799d(data208) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data206.length < 1){
+if(data208.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data206)){
+if(!pattern_2cc762e757a6.test(data208)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13684,74 +13736,35 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs436 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.connected"] !== undefined){
-let data207 = data["integration.connected"];
-const _errs441 = errors;
-if(errors === _errs441){
-if(!(data207 && typeof data207 == "object" && !Array.isArray(data207))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs441 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["integration.connected"] !== undefined){
+let data209 = data["integration.connected"];
+const _errs446 = errors;
+if(errors === _errs446){
+if(!(data209 && typeof data209 == "object" && !Array.isArray(data209))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs446 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["integration.changed"] !== undefined){
-let data208 = data["integration.changed"];
-const _errs443 = errors;
-if(errors === _errs443){
-if(!(data208 && typeof data208 == "object" && !Array.isArray(data208))){
+let data210 = data["integration.changed"];
+const _errs448 = errors;
+if(errors === _errs448){
+if(!(data210 && typeof data210 == "object" && !Array.isArray(data210))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs443 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.disconnected"] !== undefined){
-let data209 = data["integration.disconnected"];
-const _errs445 = errors;
-if(errors === _errs445){
-if(!(data209 && typeof data209 == "object" && !Array.isArray(data209))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs445 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["issue.created"] !== undefined){
-const _errs447 = errors;
-if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs447 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comment.created"] !== undefined){
-const _errs448 = errors;
-if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs448 === errors;
 }
@@ -13759,24 +13772,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["pull_request.created"] !== undefined){
-const _errs449 = errors;
-if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs449 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["webhook.created"] !== undefined){
-let data213 = data["webhook.created"];
+if(data["integration.disconnected"] !== undefined){
+let data211 = data["integration.disconnected"];
 const _errs450 = errors;
 if(errors === _errs450){
-if(!(data213 && typeof data213 == "object" && !Array.isArray(data213))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data211 && typeof data211 == "object" && !Array.isArray(data211))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13786,14 +13787,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.changed"] !== undefined){
-let data214 = data["webhook.changed"];
+if(data["issue.created"] !== undefined){
 const _errs452 = errors;
-if(errors === _errs452){
-if(!(data214 && typeof data214 == "object" && !Array.isArray(data214))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs452 === errors;
 }
@@ -13801,14 +13799,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.rotated"] !== undefined){
-let data215 = data["webhook.rotated"];
-const _errs454 = errors;
-if(errors === _errs454){
-if(!(data215 && typeof data215 == "object" && !Array.isArray(data215))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["comment.created"] !== undefined){
+const _errs453 = errors;
+if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs453 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["pull_request.created"] !== undefined){
+const _errs454 = errors;
+if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs454 === errors;
 }
@@ -13816,46 +13823,91 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["webhook.created"] !== undefined){
+let data215 = data["webhook.created"];
+const _errs455 = errors;
+if(errors === _errs455){
+if(!(data215 && typeof data215 == "object" && !Array.isArray(data215))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs455 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.changed"] !== undefined){
+let data216 = data["webhook.changed"];
+const _errs457 = errors;
+if(errors === _errs457){
+if(!(data216 && typeof data216 == "object" && !Array.isArray(data216))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs457 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.rotated"] !== undefined){
+let data217 = data["webhook.rotated"];
+const _errs459 = errors;
+if(errors === _errs459){
+if(!(data217 && typeof data217 == "object" && !Array.isArray(data217))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs459 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["webhook.disabled"] !== undefined){
-let data216 = data["webhook.disabled"];
-const _errs456 = errors;
-if(errors === _errs456){
-if(data216 && typeof data216 == "object" && !Array.isArray(data216)){
-let missing49;
-if(((data216.reason === undefined) && (missing49 = "reason")) || ((data216.owner === undefined) && (missing49 = "owner"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
+let data218 = data["webhook.disabled"];
+const _errs461 = errors;
+if(errors === _errs461){
+if(data218 && typeof data218 == "object" && !Array.isArray(data218)){
+let missing50;
+if(((data218.reason === undefined) && (missing50 = "reason")) || ((data218.owner === undefined) && (missing50 = "owner"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
 return false;
 }
 else {
-if(data216.reason !== undefined){
-let data217 = data216.reason;
-const _errs458 = errors;
-if(typeof data217 !== "string"){
+if(data218.reason !== undefined){
+let data219 = data218.reason;
+const _errs463 = errors;
+if(typeof data219 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data217 === "gone") || (data217 === "failing"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_4964c8308e18.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
+if(!((data219 === "gone") || (data219 === "failing"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_13697d3346e2.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid116 = _errs458 === errors;
+var valid118 = _errs463 === errors;
 }
 else {
-var valid116 = true;
+var valid118 = true;
 }
-if(valid116){
-if(data216.owner !== undefined){
-let data218 = data216.owner;
-const _errs460 = errors;
-const _errs461 = errors;
-if(errors === _errs461){
-if(typeof data218 === "string"){
-if(data218.length > 255 && func_0044e423799d(data218) > 255){
+if(valid118){
+if(data218.owner !== undefined){
+let data220 = data218.owner;
+const _errs465 = errors;
+const _errs466 = errors;
+if(errors === _errs466){
+if(typeof data220 === "string"){
+if(data220.length > 255 && func_0044e423799d(data220) > 255){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data218.length < 1){
+if(data220.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -13866,10 +13918,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid116 = _errs460 === errors;
+var valid118 = _errs465 === errors;
 }
 else {
-var valid116 = true;
+var valid118 = true;
 }
 }
 }
@@ -13879,59 +13931,59 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid0 = _errs456 === errors;
+var valid0 = _errs461 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.tested"] !== undefined){
-let data219 = data["webhook.tested"];
-const _errs463 = errors;
-if(errors === _errs463){
-if(!(data219 && typeof data219 == "object" && !Array.isArray(data219))){
+let data221 = data["webhook.tested"];
+const _errs468 = errors;
+if(errors === _errs468){
+if(!(data221 && typeof data221 == "object" && !Array.isArray(data221))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs463 === errors;
+var valid0 = _errs468 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.deleted"] !== undefined){
-let data220 = data["webhook.deleted"];
-const _errs465 = errors;
-if(errors === _errs465){
-if(!(data220 && typeof data220 == "object" && !Array.isArray(data220))){
+let data222 = data["webhook.deleted"];
+const _errs470 = errors;
+if(errors === _errs470){
+if(!(data222 && typeof data222 == "object" && !Array.isArray(data222))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs465 === errors;
+var valid0 = _errs470 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data221 = data["credits.granted"];
-const _errs467 = errors;
-if(errors === _errs467){
-if(data221 && typeof data221 == "object" && !Array.isArray(data221)){
-let missing50;
-if((data221.amount === undefined) && (missing50 = "amount")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
+let data223 = data["credits.granted"];
+const _errs472 = errors;
+if(errors === _errs472){
+if(data223 && typeof data223 == "object" && !Array.isArray(data223)){
+let missing51;
+if((data223.amount === undefined) && (missing51 = "amount")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
 return false;
 }
 else {
-if(data221.amount !== undefined){
-let data222 = data221.amount;
-const _errs470 = errors;
-if(errors === _errs470){
-if(typeof data222 === "string"){
-if(!pattern_be135fba95f1.test(data222)){
+if(data223.amount !== undefined){
+let data224 = data223.amount;
+const _errs475 = errors;
+if(errors === _errs475){
+if(typeof data224 === "string"){
+if(!pattern_be135fba95f1.test(data224)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -13949,46 +14001,46 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.grante
 return false;
 }
 }
-var valid0 = _errs467 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["budget.changed"] !== undefined){
-let data223 = data["budget.changed"];
-const _errs472 = errors;
-if(errors === _errs472){
-if(!(data223 && typeof data223 == "object" && !Array.isArray(data223))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs472 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["budget.changed"] !== undefined){
+let data225 = data["budget.changed"];
+const _errs477 = errors;
+if(errors === _errs477){
+if(!(data225 && typeof data225 == "object" && !Array.isArray(data225))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs477 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data224 = data["budget.exceeded"];
-const _errs474 = errors;
-if(errors === _errs474){
-if(data224 && typeof data224 == "object" && !Array.isArray(data224)){
-let missing51;
-if((data224.period === undefined) && (missing51 = "period")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
+let data226 = data["budget.exceeded"];
+const _errs479 = errors;
+if(errors === _errs479){
+if(data226 && typeof data226 == "object" && !Array.isArray(data226)){
+let missing52;
+if((data226.period === undefined) && (missing52 = "period")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
 return false;
 }
 else {
-if(data224.period !== undefined){
-let data225 = data224.period;
-if(typeof data225 !== "string"){
+if(data226.period !== undefined){
+let data227 = data226.period;
+if(typeof data227 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data225 === "day") || (data225 === "month"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_4964c8308e18.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
+if(!((data227 === "day") || (data227 === "month"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_13697d3346e2.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 }
@@ -13999,108 +14051,108 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceede
 return false;
 }
 }
-var valid0 = _errs474 === errors;
+var valid0 = _errs479 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.created"] !== undefined){
-let data226 = data["automation.created"];
-const _errs478 = errors;
-if(errors === _errs478){
-if(!(data226 && typeof data226 == "object" && !Array.isArray(data226))){
+let data228 = data["automation.created"];
+const _errs483 = errors;
+if(errors === _errs483){
+if(!(data228 && typeof data228 == "object" && !Array.isArray(data228))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs478 === errors;
+var valid0 = _errs483 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.changed"] !== undefined){
-let data227 = data["automation.changed"];
-const _errs480 = errors;
-if(errors === _errs480){
-if(!(data227 && typeof data227 == "object" && !Array.isArray(data227))){
+let data229 = data["automation.changed"];
+const _errs485 = errors;
+if(errors === _errs485){
+if(!(data229 && typeof data229 == "object" && !Array.isArray(data229))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs480 === errors;
+var valid0 = _errs485 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.paused"] !== undefined){
-let data228 = data["automation.paused"];
-const _errs482 = errors;
-if(errors === _errs482){
-if(!(data228 && typeof data228 == "object" && !Array.isArray(data228))){
+let data230 = data["automation.paused"];
+const _errs487 = errors;
+if(errors === _errs487){
+if(!(data230 && typeof data230 == "object" && !Array.isArray(data230))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs482 === errors;
+var valid0 = _errs487 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.resumed"] !== undefined){
-let data229 = data["automation.resumed"];
-const _errs484 = errors;
-if(errors === _errs484){
-if(!(data229 && typeof data229 == "object" && !Array.isArray(data229))){
+let data231 = data["automation.resumed"];
+const _errs489 = errors;
+if(errors === _errs489){
+if(!(data231 && typeof data231 == "object" && !Array.isArray(data231))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs484 === errors;
+var valid0 = _errs489 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.deleted"] !== undefined){
-let data230 = data["automation.deleted"];
-const _errs486 = errors;
-if(errors === _errs486){
-if(!(data230 && typeof data230 == "object" && !Array.isArray(data230))){
+let data232 = data["automation.deleted"];
+const _errs491 = errors;
+if(errors === _errs491){
+if(!(data232 && typeof data232 == "object" && !Array.isArray(data232))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs486 === errors;
+var valid0 = _errs491 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.created"] !== undefined){
-let data231 = data["automation_run.created"];
-const _errs488 = errors;
-if(errors === _errs488){
-if(data231 && typeof data231 == "object" && !Array.isArray(data231)){
-let missing52;
-if(((data231.runId === undefined) && (missing52 = "runId")) || ((data231.cause === undefined) && (missing52 = "cause"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
+let data233 = data["automation_run.created"];
+const _errs493 = errors;
+if(errors === _errs493){
+if(data233 && typeof data233 == "object" && !Array.isArray(data233)){
+let missing53;
+if(((data233.runId === undefined) && (missing53 = "runId")) || ((data233.cause === undefined) && (missing53 = "cause"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
 return false;
 }
 else {
-if(data231.runId !== undefined){
-let data232 = data231.runId;
-const _errs490 = errors;
-const _errs491 = errors;
-if(typeof data232 === "string"){
-func_223810ecdb56(data232, data231, "runId");
+if(data233.runId !== undefined){
+let data234 = data233.runId;
+const _errs495 = errors;
+const _errs496 = errors;
+if(typeof data234 === "string"){
+func_223810ecdb56(data234, data233, "runId");
 }
-if(errors === _errs491){
-if(typeof data232 === "string"){
-if(!pattern_7048d6116204.test(data232)){
+if(errors === _errs496){
+if(typeof data234 === "string"){
+if(!pattern_7048d6116204.test(data234)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14110,27 +14162,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid121 = _errs490 === errors;
+var valid123 = _errs495 === errors;
 }
 else {
-var valid121 = true;
+var valid123 = true;
 }
-if(valid121){
-if(data231.cause !== undefined){
-let data233 = data231.cause;
-const _errs493 = errors;
-if(typeof data233 !== "string"){
+if(valid123){
+if(data233.cause !== undefined){
+let data235 = data233.cause;
+const _errs498 = errors;
+if(typeof data235 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((data233 === "schedule") || (data233 === "interval")) || (data233 === "event")) || (data233 === "webhook")) || (data233 === "user"))){
+if(!(((((data235 === "schedule") || (data235 === "interval")) || (data235 === "event")) || (data235 === "webhook")) || (data235 === "user"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema_1cc7928049bb.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid121 = _errs493 === errors;
+var valid123 = _errs498 === errors;
 }
 else {
-var valid121 = true;
+var valid123 = true;
 }
 }
 }
@@ -14140,33 +14192,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs488 === errors;
+var valid0 = _errs493 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.held"] !== undefined){
-let data234 = data["automation_run.held"];
-const _errs496 = errors;
-if(errors === _errs496){
-if(data234 && typeof data234 == "object" && !Array.isArray(data234)){
-let missing53;
-if(((data234.runId === undefined) && (missing53 = "runId")) || ((data234.heldBy === undefined) && (missing53 = "heldBy"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
+let data236 = data["automation_run.held"];
+const _errs501 = errors;
+if(errors === _errs501){
+if(data236 && typeof data236 == "object" && !Array.isArray(data236)){
+let missing54;
+if(((data236.runId === undefined) && (missing54 = "runId")) || ((data236.heldBy === undefined) && (missing54 = "heldBy"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
 return false;
 }
 else {
-if(data234.runId !== undefined){
-let data235 = data234.runId;
-const _errs498 = errors;
-const _errs499 = errors;
-if(typeof data235 === "string"){
-func_223810ecdb56(data235, data234, "runId");
+if(data236.runId !== undefined){
+let data237 = data236.runId;
+const _errs503 = errors;
+const _errs504 = errors;
+if(typeof data237 === "string"){
+func_223810ecdb56(data237, data236, "runId");
 }
-if(errors === _errs499){
-if(typeof data235 === "string"){
-if(!pattern_7048d6116204.test(data235)){
+if(errors === _errs504){
+if(typeof data237 === "string"){
+if(!pattern_7048d6116204.test(data237)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14176,27 +14228,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid124 = _errs498 === errors;
+var valid126 = _errs503 === errors;
 }
 else {
-var valid124 = true;
+var valid126 = true;
 }
-if(valid124){
-if(data234.heldBy !== undefined){
-let data236 = data234.heldBy;
-const _errs501 = errors;
-if(typeof data236 !== "string"){
+if(valid126){
+if(data236.heldBy !== undefined){
+let data238 = data236.heldBy;
+const _errs506 = errors;
+if(typeof data238 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data236 === "pause") || (data236 === "dailyLimit")) || (data236 === "overload"))){
+if(!(((data238 === "pause") || (data238 === "dailyLimit")) || (data238 === "overload"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/enum",keyword:"enum",params:{allowedValues: schema_d557c4e0fc15.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid124 = _errs501 === errors;
+var valid126 = _errs506 === errors;
 }
 else {
-var valid124 = true;
+var valid126 = true;
 }
 }
 }
@@ -14206,69 +14258,69 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs496 === errors;
+var valid0 = _errs501 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.released"] !== undefined){
-const _errs504 = errors;
+const _errs509 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs504 === errors;
+var valid0 = _errs509 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.started"] !== undefined){
-const _errs505 = errors;
+const _errs510 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs505 === errors;
+var valid0 = _errs510 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.waiting"] !== undefined){
-const _errs506 = errors;
+const _errs511 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs506 === errors;
+var valid0 = _errs511 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.decided"] !== undefined){
-let data240 = data["automation_run.decided"];
-const _errs507 = errors;
-if(errors === _errs507){
-if(data240 && typeof data240 == "object" && !Array.isArray(data240)){
-let missing54;
-if(((data240.runId === undefined) && (missing54 = "runId")) || ((data240.approved === undefined) && (missing54 = "approved"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
+let data242 = data["automation_run.decided"];
+const _errs512 = errors;
+if(errors === _errs512){
+if(data242 && typeof data242 == "object" && !Array.isArray(data242)){
+let missing55;
+if(((data242.runId === undefined) && (missing55 = "runId")) || ((data242.approved === undefined) && (missing55 = "approved"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
 return false;
 }
 else {
-if(data240.runId !== undefined){
-let data241 = data240.runId;
-const _errs509 = errors;
-const _errs510 = errors;
-if(typeof data241 === "string"){
-func_223810ecdb56(data241, data240, "runId");
+if(data242.runId !== undefined){
+let data243 = data242.runId;
+const _errs514 = errors;
+const _errs515 = errors;
+if(typeof data243 === "string"){
+func_223810ecdb56(data243, data242, "runId");
 }
-if(errors === _errs510){
-if(typeof data241 === "string"){
-if(!pattern_7048d6116204.test(data241)){
+if(errors === _errs515){
+if(typeof data243 === "string"){
+if(!pattern_7048d6116204.test(data243)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14278,22 +14330,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid127 = _errs509 === errors;
+var valid129 = _errs514 === errors;
 }
 else {
-var valid127 = true;
+var valid129 = true;
 }
-if(valid127){
-if(data240.approved !== undefined){
-const _errs512 = errors;
-if(typeof data240.approved !== "boolean"){
+if(valid129){
+if(data242.approved !== undefined){
+const _errs517 = errors;
+if(typeof data242.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid127 = _errs512 === errors;
+var valid129 = _errs517 === errors;
 }
 else {
-var valid127 = true;
+var valid129 = true;
 }
 }
 }
@@ -14303,45 +14355,45 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs507 === errors;
+var valid0 = _errs512 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.succeeded"] !== undefined){
-const _errs514 = errors;
+const _errs519 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs514 === errors;
+var valid0 = _errs519 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.posted"] !== undefined){
-let data244 = data["automation_run.posted"];
-const _errs515 = errors;
-if(errors === _errs515){
-if(data244 && typeof data244 == "object" && !Array.isArray(data244)){
-let missing55;
-if(((data244.runId === undefined) && (missing55 = "runId")) || ((data244.url === undefined) && (missing55 = "url"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
+let data246 = data["automation_run.posted"];
+const _errs520 = errors;
+if(errors === _errs520){
+if(data246 && typeof data246 == "object" && !Array.isArray(data246)){
+let missing56;
+if(((data246.runId === undefined) && (missing56 = "runId")) || ((data246.url === undefined) && (missing56 = "url"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing56},message:"must have required property '"+missing56+"'"}];
 return false;
 }
 else {
-if(data244.runId !== undefined){
-let data245 = data244.runId;
-const _errs517 = errors;
-const _errs518 = errors;
-if(typeof data245 === "string"){
-func_223810ecdb56(data245, data244, "runId");
+if(data246.runId !== undefined){
+let data247 = data246.runId;
+const _errs522 = errors;
+const _errs523 = errors;
+if(typeof data247 === "string"){
+func_223810ecdb56(data247, data246, "runId");
 }
-if(errors === _errs518){
-if(typeof data245 === "string"){
-if(!pattern_7048d6116204.test(data245)){
+if(errors === _errs523){
+if(typeof data247 === "string"){
+if(!pattern_7048d6116204.test(data247)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14351,18 +14403,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid129 = _errs517 === errors;
+var valid131 = _errs522 === errors;
 }
 else {
-var valid129 = true;
+var valid131 = true;
 }
-if(valid129){
-if(data244.url !== undefined){
-let data246 = data244.url;
-const _errs520 = errors;
-if(errors === _errs520){
-if(typeof data246 === "string"){
-if(data246.length > 2000 && func_0044e423799d(data246) > 2000){
+if(valid131){
+if(data246.url !== undefined){
+let data248 = data246.url;
+const _errs525 = errors;
+if(errors === _errs525){
+if(typeof data248 === "string"){
+if(data248.length > 2000 && func_0044e423799d(data248) > 2000){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/url",schemaPath:"#/properties/automation_run.posted/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -14372,10 +14424,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid129 = _errs520 === errors;
+var valid131 = _errs525 === errors;
 }
 else {
-var valid129 = true;
+var valid131 = true;
 }
 }
 }
@@ -14385,33 +14437,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs515 === errors;
+var valid0 = _errs520 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
-let data247 = data["automation_run.failed"];
-const _errs522 = errors;
-if(errors === _errs522){
-if(data247 && typeof data247 == "object" && !Array.isArray(data247)){
-let missing56;
-if(((data247.runId === undefined) && (missing56 = "runId")) || ((data247.code === undefined) && (missing56 = "code"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing56},message:"must have required property '"+missing56+"'"}];
+let data249 = data["automation_run.failed"];
+const _errs527 = errors;
+if(errors === _errs527){
+if(data249 && typeof data249 == "object" && !Array.isArray(data249)){
+let missing57;
+if(((data249.runId === undefined) && (missing57 = "runId")) || ((data249.code === undefined) && (missing57 = "code"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing57},message:"must have required property '"+missing57+"'"}];
 return false;
 }
 else {
-if(data247.runId !== undefined){
-let data248 = data247.runId;
-const _errs524 = errors;
-const _errs525 = errors;
-if(typeof data248 === "string"){
-func_223810ecdb56(data248, data247, "runId");
+if(data249.runId !== undefined){
+let data250 = data249.runId;
+const _errs529 = errors;
+const _errs530 = errors;
+if(typeof data250 === "string"){
+func_223810ecdb56(data250, data249, "runId");
 }
-if(errors === _errs525){
-if(typeof data248 === "string"){
-if(!pattern_7048d6116204.test(data248)){
+if(errors === _errs530){
+if(typeof data250 === "string"){
+if(!pattern_7048d6116204.test(data250)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14421,27 +14473,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid131 = _errs524 === errors;
+var valid133 = _errs529 === errors;
 }
 else {
-var valid131 = true;
+var valid133 = true;
 }
-if(valid131){
-if(data247.code !== undefined){
-let data249 = data247.code;
-const _errs527 = errors;
-if(typeof data249 !== "string"){
+if(valid133){
+if(data249.code !== undefined){
+let data251 = data249.code;
+const _errs532 = errors;
+if(typeof data251 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data249 === "INVALID_JSON") || (data249 === "INVALID_MESSAGE")) || (data249 === "INVALID_REQUEST")) || (data249 === "METHOD_NOT_FOUND")) || (data249 === "REQUEST_CANCELLED")) || (data249 === "MESSAGE_TOO_LARGE")) || (data249 === "UNAUTHENTICATED")) || (data249 === "AUTH_FAILED")) || (data249 === "AUTH_TIMEOUT")) || (data249 === "AUTH_RATE_LIMITED")) || (data249 === "FORBIDDEN")) || (data249 === "STEP_UP_REQUIRED")) || (data249 === "RATE_LIMITED")) || (data249 === "PROTOCOL_VERSION_MISMATCH")) || (data249 === "SESSION_NOT_FOUND")) || (data249 === "SESSION_ARCHIVED")) || (data249 === "INVALID_STATE")) || (data249 === "TURN_IN_PROGRESS")) || (data249 === "NO_ACTIVE_TURN")) || (data249 === "QUESTION_NOT_FOUND")) || (data249 === "FILE_NOT_FOUND")) || (data249 === "ITERATION_NOT_FOUND")) || (data249 === "PATH_OUTSIDE_WORKSPACE")) || (data249 === "FILE_TOO_LARGE")) || (data249 === "RANGE_NOT_SATISFIABLE")) || (data249 === "QUOTA_EXCEEDED")) || (data249 === "UNSUPPORTED_MEDIA_TYPE")) || (data249 === "OBJECTS_UNAVAILABLE")) || (data249 === "QUEUE_FULL")) || (data249 === "TURN_NOT_QUEUED")) || (data249 === "TURN_STOPPED")) || (data249 === "TURN_TIMED_OUT")) || (data249 === "OUTPUT_INVALID")) || (data249 === "AGENT_NOT_FOUND")) || (data249 === "AGENT_UNAVAILABLE")) || (data249 === "AGENT_FAILED")) || (data249 === "UPSTREAM_TIMEOUT")) || (data249 === "GATEWAY_RESTARTED")) || (data249 === "INSUFFICIENT_CREDITS")) || (data249 === "BUDGET_EXCEEDED")) || (data249 === "ROOM_NOT_FOUND")) || (data249 === "ROOM_EXISTS")) || (data249 === "ROOM_FULL")) || (data249 === "JOIN_DENIED")) || (data249 === "EVENT_NOT_ALLOWED")) || (data249 === "VALIDATION_FAILED")) || (data249 === "MEMBER_NOT_FOUND")) || (data249 === "LAST_OWNER")) || (data249 === "TENANT_SUSPENDED")) || (data249 === "TENANT_ARCHIVED")) || (data249 === "NOT_FOUND")) || (data249 === "CONFLICT")) || (data249 === "VERSION_CONFLICT")) || (data249 === "PRECONDITION_FAILED")) || (data249 === "INTEGRATION_NOT_CONNECTED")) || (data249 === "INTEGRATION_REFUSED")) || (data249 === "INTEGRATION_UNAVAILABLE")) || (data249 === "CONFIG_UNAVAILABLE")) || (data249 === "COMPACTED")) || (data249 === "SLOW_CONSUMER")) || (data249 === "SHUTTING_DOWN")) || (data249 === "OWNER_UNAVAILABLE")) || (data249 === "OUTCOME_UNKNOWN")) || (data249 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data251 === "INVALID_JSON") || (data251 === "INVALID_MESSAGE")) || (data251 === "INVALID_REQUEST")) || (data251 === "METHOD_NOT_FOUND")) || (data251 === "REQUEST_CANCELLED")) || (data251 === "MESSAGE_TOO_LARGE")) || (data251 === "UNAUTHENTICATED")) || (data251 === "AUTH_FAILED")) || (data251 === "AUTH_TIMEOUT")) || (data251 === "AUTH_RATE_LIMITED")) || (data251 === "FORBIDDEN")) || (data251 === "STEP_UP_REQUIRED")) || (data251 === "RATE_LIMITED")) || (data251 === "PROTOCOL_VERSION_MISMATCH")) || (data251 === "SESSION_NOT_FOUND")) || (data251 === "SESSION_ARCHIVED")) || (data251 === "INVALID_STATE")) || (data251 === "TURN_IN_PROGRESS")) || (data251 === "NO_ACTIVE_TURN")) || (data251 === "QUESTION_NOT_FOUND")) || (data251 === "FILE_NOT_FOUND")) || (data251 === "ITERATION_NOT_FOUND")) || (data251 === "PATH_OUTSIDE_WORKSPACE")) || (data251 === "FILE_TOO_LARGE")) || (data251 === "RANGE_NOT_SATISFIABLE")) || (data251 === "QUOTA_EXCEEDED")) || (data251 === "UNSUPPORTED_MEDIA_TYPE")) || (data251 === "OBJECTS_UNAVAILABLE")) || (data251 === "QUEUE_FULL")) || (data251 === "TURN_NOT_QUEUED")) || (data251 === "TURN_STOPPED")) || (data251 === "TURN_TIMED_OUT")) || (data251 === "OUTPUT_INVALID")) || (data251 === "AGENT_NOT_FOUND")) || (data251 === "AGENT_UNAVAILABLE")) || (data251 === "AGENT_FAILED")) || (data251 === "UPSTREAM_TIMEOUT")) || (data251 === "GATEWAY_RESTARTED")) || (data251 === "INSUFFICIENT_CREDITS")) || (data251 === "BUDGET_EXCEEDED")) || (data251 === "ROOM_NOT_FOUND")) || (data251 === "ROOM_EXISTS")) || (data251 === "ROOM_FULL")) || (data251 === "JOIN_DENIED")) || (data251 === "EVENT_NOT_ALLOWED")) || (data251 === "VALIDATION_FAILED")) || (data251 === "MEMBER_NOT_FOUND")) || (data251 === "LAST_OWNER")) || (data251 === "TENANT_SUSPENDED")) || (data251 === "TENANT_ARCHIVED")) || (data251 === "NOT_FOUND")) || (data251 === "CONFLICT")) || (data251 === "VERSION_CONFLICT")) || (data251 === "PRECONDITION_FAILED")) || (data251 === "INTEGRATION_NOT_CONNECTED")) || (data251 === "INTEGRATION_REFUSED")) || (data251 === "INTEGRATION_UNAVAILABLE")) || (data251 === "CONFIG_UNAVAILABLE")) || (data251 === "COMPACTED")) || (data251 === "SLOW_CONSUMER")) || (data251 === "SHUTTING_DOWN")) || (data251 === "OWNER_UNAVAILABLE")) || (data251 === "OUTCOME_UNKNOWN")) || (data251 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid131 = _errs527 === errors;
+var valid133 = _errs532 === errors;
 }
 else {
-var valid131 = true;
+var valid133 = true;
 }
 }
 }
@@ -14451,84 +14503,84 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs522 === errors;
+var valid0 = _errs527 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.cancelled"] !== undefined){
-const _errs530 = errors;
+const _errs535 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs530 === errors;
+var valid0 = _errs535 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.created"] !== undefined){
-const _errs531 = errors;
+const _errs536 = errors;
 if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
 vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs531 === errors;
+var valid0 = _errs536 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.completed"] !== undefined){
-const _errs532 = errors;
+const _errs537 = errors;
 if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs532 === errors;
+var valid0 = _errs537 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.failed"] !== undefined){
-let data253 = data["export.failed"];
-const _errs533 = errors;
-if(errors === _errs533){
-if(!(data253 && typeof data253 == "object" && !Array.isArray(data253))){
+let data255 = data["export.failed"];
+const _errs538 = errors;
+if(errors === _errs538){
+if(!(data255 && typeof data255 == "object" && !Array.isArray(data255))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs533 === errors;
+var valid0 = _errs538 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.created"] !== undefined){
-let data254 = data["import.created"];
-const _errs535 = errors;
-if(errors === _errs535){
-if(data254 && typeof data254 == "object" && !Array.isArray(data254)){
-let missing57;
-if(((data254.fileId === undefined) && (missing57 = "fileId")) || ((data254.dryRun === undefined) && (missing57 = "dryRun"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing57},message:"must have required property '"+missing57+"'"}];
+let data256 = data["import.created"];
+const _errs540 = errors;
+if(errors === _errs540){
+if(data256 && typeof data256 == "object" && !Array.isArray(data256)){
+let missing58;
+if(((data256.fileId === undefined) && (missing58 = "fileId")) || ((data256.dryRun === undefined) && (missing58 = "dryRun"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing58},message:"must have required property '"+missing58+"'"}];
 return false;
 }
 else {
-if(data254.fileId !== undefined){
-let data255 = data254.fileId;
-const _errs537 = errors;
-const _errs538 = errors;
-if(typeof data255 === "string"){
-func_223810ecdb56(data255, data254, "fileId");
+if(data256.fileId !== undefined){
+let data257 = data256.fileId;
+const _errs542 = errors;
+const _errs543 = errors;
+if(typeof data257 === "string"){
+func_223810ecdb56(data257, data256, "fileId");
 }
-if(errors === _errs538){
-if(typeof data255 === "string"){
-if(!pattern_7048d6116204.test(data255)){
+if(errors === _errs543){
+if(typeof data257 === "string"){
+if(!pattern_7048d6116204.test(data257)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14538,22 +14590,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid134 = _errs537 === errors;
+var valid136 = _errs542 === errors;
 }
 else {
-var valid134 = true;
+var valid136 = true;
 }
-if(valid134){
-if(data254.dryRun !== undefined){
-const _errs540 = errors;
-if(typeof data254.dryRun !== "boolean"){
+if(valid136){
+if(data256.dryRun !== undefined){
+const _errs545 = errors;
+if(typeof data256.dryRun !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid134 = _errs540 === errors;
+var valid136 = _errs545 === errors;
 }
 else {
-var valid134 = true;
+var valid136 = true;
 }
 }
 }
@@ -14563,37 +14615,38 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid0 = _errs535 === errors;
+var valid0 = _errs540 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.completed"] !== undefined){
-const _errs542 = errors;
+const _errs547 = errors;
 if(!(validate_type_TransferEntryData(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs542 === errors;
+var valid0 = _errs547 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.failed"] !== undefined){
-let data258 = data["import.failed"];
-const _errs543 = errors;
-if(errors === _errs543){
-if(!(data258 && typeof data258 == "object" && !Array.isArray(data258))){
+let data260 = data["import.failed"];
+const _errs548 = errors;
+if(errors === _errs548){
+if(!(data260 && typeof data260 == "object" && !Array.isArray(data260))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs543 === errors;
+var valid0 = _errs548 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

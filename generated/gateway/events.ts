@@ -25,6 +25,7 @@ import type {
   ComparisonUpdated,
   Connected,
   ContextRestored,
+  ConversationStarted,
   CreateSession,
   DeleteSession,
   DetachProcess,
@@ -100,6 +101,7 @@ import type {
   SetMode,
   SetOption,
   SettingsUpdated,
+  StartConversation,
   StateSnapshot,
   Steer,
   Steered,
@@ -158,6 +160,7 @@ export type AnyClientMessage =
   | GetFileAtIteration
   | RestoreFile
   | RewindSession
+  | StartConversation
   | ManageMembers
   | WatchSessions
   | UnwatchSessions
@@ -194,6 +197,7 @@ export type AnyServerEvent =
   | SessionSynced
   | SessionState
   | SessionRewound
+  | ConversationStarted
   | SessionActivity
   | ActivitySynced
   | TurnQueued
@@ -278,6 +282,7 @@ export type EventType = AnyServerEvent["type"];
 export const DURABLE_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   "session_state",
   "session_rewound",
+  "conversation.started",
   "queue.updated",
   "turn_started",
   "text_delta",

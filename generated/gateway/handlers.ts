@@ -47,6 +47,7 @@ import type {
   SessionUpdated,
   SetMode,
   SetOption,
+  StartConversation,
   StateSnapshot,
   Steer,
   StopTurn,
@@ -125,6 +126,9 @@ export type RestoreFileReceived = RestoreFile;
 
 /** `rewind_session` after validation, with defaults filled in. */
 export type RewindSessionReceived = WithDefaults<RewindSession, "confirm">;
+
+/** `start_conversation` after validation, with defaults filled in. */
+export type StartConversationReceived = StartConversation;
 
 /** `manage_members` after validation, with defaults filled in. */
 export type ManageMembersReceived = ManageMembers;
@@ -307,6 +311,14 @@ export interface RestoringHandlers<Call> {
   readonly rewindSession: (message: RewindSessionReceived, call: Call) => Promise<ReplyBody<Ack>>;
 }
 
+export interface ConversationsHandlers<Call> {
+  /**
+   * Starts a new conversation on the same files. The agent then knows none of the earlier turns. `conversation.started` reports it. Does the
+   * same as `POST /api/v1/sessions/{sessionId}/conversations`, and fails in the same way.
+   */
+  readonly startConversation: (message: StartConversationReceived, call: Call) => Promise<ReplyBody<Ack>>;
+}
+
 export interface MembersHandlers<Call> {
   /**
    * Lists, adds or removes members of the tenant, or changes their roles. The reply lists the members after the change.
@@ -405,6 +417,7 @@ export interface Handlers<Call> {
   readonly history: HistoryHandlers<Call>;
   readonly files: FilesHandlers<Call>;
   readonly restoring: RestoringHandlers<Call>;
+  readonly conversations: ConversationsHandlers<Call>;
   readonly members: MembersHandlers<Call>;
   readonly activity: ActivityHandlers<Call>;
   readonly settings: SettingsHandlers<Call>;

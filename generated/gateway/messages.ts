@@ -50,6 +50,7 @@ export type MessageType =
   | "file_at_iteration"
   | "restore_file"
   | "rewind_session"
+  | "start_conversation"
   | "manage_members"
   | "watch_sessions"
   | "unwatch_sessions"
@@ -352,6 +353,18 @@ export const MESSAGES: Readonly<Record<MessageType, MessageRow>> = {
     reply: "ack",
     serializeReply: serializeAck,
     handle: (handlers, message, call) => handlers.restoring.rewindSession(message as handler.RewindSessionReceived, call),
+  },
+  start_conversation: {
+    type: "start_conversation",
+    validate: validators.StartConversation,
+    permission: "session:write",
+    permissionWhen: null,
+    isPublic: false,
+    sessionScoped: true,
+    beforeAuthentication: false,
+    reply: "ack",
+    serializeReply: serializeAck,
+    handle: (handlers, message, call) => handlers.conversations.startConversation(message as handler.StartConversationReceived, call),
   },
   manage_members: {
     type: "manage_members",

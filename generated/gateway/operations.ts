@@ -49,6 +49,7 @@ import type {
   ComparisonSide,
   ComparisonState,
   ContentHash,
+  ConversationReference,
   Count,
   Credential,
   CredentialName,
@@ -150,6 +151,7 @@ import type {
   NewBranchUpdate,
   NewCommit,
   NewComparison,
+  NewConversation,
   NewCredential,
   NewDelivery,
   NewDevice,
@@ -268,6 +270,7 @@ import type {
   SkillScope,
   StepDecision,
   StepName,
+  SummaryDraft,
   TakeoverMovePage,
   TakeoverPage,
   Tenant,
@@ -821,6 +824,36 @@ export interface SessionRewindsPreviewInput {
 }
 
 export type SessionRewindsPreviewResult = { status: 200; body: RewindPreview };
+
+export interface SessionConversationsStartInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: NewConversation;
+}
+
+export type SessionConversationsStartResult = { status: 202; body: ConversationReference };
+
+export interface SessionConversationsSummarizeInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
+}
+
+export type SessionConversationsSummarizeResult = { status: 200; body: SummaryDraft };
 
 export interface SessionPreviewsCreateInput {
   sessionId: SessionId;
@@ -3778,6 +3811,22 @@ export interface SessionRewindsOperations<Call> {
   readonly preview: (input: SessionRewindsPreviewInput, call: Call) => Promise<SessionRewindsPreviewResult>;
 }
 
+export interface SessionConversationsOperations<Call> {
+  /**
+   * Starts a new conversation on the same files. The agent then knows none of the earlier turns, which remain in the history. Workspace,
+   * branch, terminals and pull request stay. Fails with `TURN_IN_PROGRESS` while a turn is running or queued. Another agent fails with
+   * `INVALID_MESSAGE` if it cannot use an MCP server of the session, and with `CONFLICT` if the session would lose its sandbox, if running
+   * terminals have other rules than its sandbox, or if it cannot work in the folder of a session that works in place.
+   */
+  readonly start: (input: SessionConversationsStartInput, call: Call) => Promise<SessionConversationsStartResult>;
+
+  /**
+   * Drafts a summary of the current conversation, for the start of the next one. The session's agent writes it outside of the conversation
+   * and without tools. Its usage is charged to the caller. If it fails, the response has a plain summary and a `problem`.
+   */
+  readonly summarize: (input: SessionConversationsSummarizeInput, call: Call) => Promise<SessionConversationsSummarizeResult>;
+}
+
 export interface SessionPreviewsOperations<Call> {
   /**
    * Creates a link that shows a server or a file of the session in a browser, on a separate origin. The link is valid once, within
@@ -5057,6 +5106,7 @@ export interface Operations<Call> {
   readonly sessionFiles: SessionFilesOperations<Call>;
   readonly sessionFolders: SessionFoldersOperations<Call>;
   readonly sessionRewinds: SessionRewindsOperations<Call>;
+  readonly sessionConversations: SessionConversationsOperations<Call>;
   readonly sessionPreviews: SessionPreviewsOperations<Call>;
   readonly sessionProcesses: SessionProcessesOperations<Call>;
   readonly repositories: RepositoriesOperations<Call>;

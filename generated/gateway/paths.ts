@@ -48,6 +48,8 @@ export const PATHS = {
   "SessionFiles.kept": "/api/v1/sessions/{sessionId}/files/kept/{hash}",
   "SessionFolders.read": "/api/v1/sessions/{sessionId}/folder",
   "SessionRewinds.preview": "/api/v1/sessions/{sessionId}/rewind",
+  "SessionConversations.start": "/api/v1/sessions/{sessionId}/conversations",
+  "SessionConversations.summarize": "/api/v1/sessions/{sessionId}/conversations/summary",
   "SessionPreviews.create": "/api/v1/sessions/{sessionId}/previews",
   "SessionProcesses.list": "/api/v1/sessions/{sessionId}/processes",
   "SessionProcesses.create": "/api/v1/sessions/{sessionId}/processes",

@@ -54,6 +54,8 @@ export const SCALARS = {
   ConfigKeyPrefix: { pattern: "^[^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*(?:[\\ud800-\\udbff][\\udc00-\\udfff][^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*)*$", maxLength: 512, maxBytes: 512 },
   /** SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits. */
   ContentHash: { pattern: "^[0-9a-f]{64}$" },
+  /** Summary of the earlier work that the agent of a new conversation receives. */
+  ConversationSummary: { minLength: 1, maxLength: 20000 },
   /** Pattern of files, written like a line of `.gitignore`. */
   CopyFilePattern: { minLength: 1, maxLength: 500 },
   /** Name of a credential, and of the environment variable by which agents receive it. */

@@ -87,6 +87,8 @@ import type {
   Connected,
   ContextRestored,
   ContextSize,
+  ConversationReference,
+  ConversationStarted,
   Cost,
   Count,
   Credential,
@@ -354,6 +356,7 @@ import type {
   StateSnapshot,
   Steered,
   SubagentText,
+  SummaryDraft,
   Takeover,
   TakeoverMove,
   TakeoverMovePage,
@@ -786,6 +789,17 @@ export function serializeSessionFolder(value: SessionFolder): string {
 export function serializeRewindPreview(value: RewindPreview): string {
   let json = "{\"deleted\":" + serializeAffectedFiles(value.deleted) + ",\"restored\":" + serializeAffectedFiles(value.restored) + ",\"left\":" + serializeAffectedFiles(value.left) + ",\"commits\":" + `[${value.commits.map(serializeCommitSummary).join(",")}]` + ",\"deliveredCommits\":" + (JSON.stringify(value.deliveredCommits) ?? "null");
   if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
+  return json + "}";
+}
+
+export function serializeConversationReference(value: ConversationReference): string {
+  return "{\"seq\":" + jsonNumber(value.seq) + ",\"agentType\":" + JSON.stringify(value.agentType) + "}";
+}
+
+export function serializeSummaryDraft(value: SummaryDraft): string {
+  let json = "{\"source\":\"" + value.source + "\"";
+  if (value.summary !== undefined) json += ",\"summary\":" + JSON.stringify(value.summary);
+  if (value.problem !== undefined) json += ",\"problem\":" + serializeDraftProblem(value.problem);
   return json + "}";
 }
 
@@ -1938,6 +1952,10 @@ export function serializeCommitSummary(value: CommitSummary): string {
   return "{\"commit\":" + JSON.stringify(value.commit) + ",\"subject\":" + JSON.stringify(value.subject) + "}";
 }
 
+export function serializeDraftProblem(value: DraftProblem): string {
+  return "{\"code\":\"" + value.code + "\",\"message\":" + JSON.stringify(value.message) + "}";
+}
+
 export function serializeProcessNotice(value: ProcessNotice): string {
   let json = "{\"title\":" + JSON.stringify(value.title);
   if (value.description !== undefined) json += ",\"description\":" + JSON.stringify(value.description);
@@ -2000,10 +2018,6 @@ export function serializeUnpushedCommits(value: UnpushedCommits): string {
 
 export function serializeDiffHunk(value: DiffHunk): string {
   return "{\"oldStart\":" + jsonNumber(value.oldStart) + ",\"oldLines\":" + jsonNumber(value.oldLines) + ",\"newStart\":" + jsonNumber(value.newStart) + ",\"newLines\":" + jsonNumber(value.newLines) + ",\"lines\":" + (JSON.stringify(value.lines) ?? "null") + "}";
-}
-
-export function serializeDraftProblem(value: DraftProblem): string {
-  return "{\"code\":\"" + value.code + "\",\"message\":" + JSON.stringify(value.message) + "}";
 }
 
 export function serializeBranchComparison(value: BranchComparison): string {
@@ -2657,6 +2671,13 @@ function logSessionRewound(value: LogBody<SessionRewound>, head: string): string
   return json + "}";
 }
 
+function logConversationStarted(value: LogBody<ConversationStarted>, head: string): string {
+  let json = "{\"type\":\"conversation.started\"" + head + ",\"agentType\":" + JSON.stringify(value.agentType) + ",\"userId\":" + JSON.stringify(value.userId);
+  if (value.previousAgentType !== undefined) json += ",\"previousAgentType\":" + JSON.stringify(value.previousAgentType);
+  if (value.summary !== undefined) json += ",\"summary\":" + JSON.stringify(value.summary);
+  return json + "}";
+}
+
 function logQueueUpdated(value: LogBody<QueueUpdated>, head: string): string {
   let json = "{\"type\":\"queue.updated\"" + head + ",\"order\":" + (JSON.stringify(value.order) ?? "null") + ",\"userId\":" + JSON.stringify(value.userId);
   if (value.changed !== undefined) json += ",\"changed\":" + serializeChangedTurn(value.changed);
@@ -2958,6 +2979,7 @@ function logContextRestored(value: LogBody<ContextRestored>, head: string): stri
   let json = "{\"type\":\"context.restored\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"how\":\"" + value.how + "\",\"messages\":" + jsonNumber(value.messages);
   if (value.leftOut !== undefined) json += ",\"leftOut\":" + jsonNumber(value.leftOut);
   if (value.reason !== undefined) json += ",\"reason\":" + JSON.stringify(value.reason);
+  if (value.isIntended !== undefined) json += ",\"isIntended\":" + value.isIntended;
   return json + "}";
 }
 
@@ -3006,6 +3028,8 @@ export function serializeDurable(event: DurableEventBody, head: string): string 
       return logSessionState(event, head);
     case "session_rewound":
       return logSessionRewound(event, head);
+    case "conversation.started":
+      return logConversationStarted(event, head);
     case "queue.updated":
       return logQueueUpdated(event, head);
     case "turn_started":

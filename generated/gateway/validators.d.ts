@@ -24,6 +24,7 @@ export declare const GetFileHistory: Validator;
 export declare const GetFileAtIteration: Validator;
 export declare const RestoreFile: Validator;
 export declare const RewindSession: Validator;
+export declare const StartConversation: Validator;
 export declare const ManageMembers: Validator;
 export declare const WatchSessions: Validator;
 export declare const UnwatchSessions: Validator;

@@ -137,7 +137,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/changes/checkpoint-history.ts: 'commit.created'",
       "server/sessions/changes/checkpoint-history.ts: 'commit.delivered'",
       "server/sessions/history/discards.ts: '$.discardId'",
-      "server/sessions/history/history.ts: SELECT count(*) AS messages",
+      "server/sessions/history/history.ts: 'conversation.started' ORDER BY seq DESC",
       "server/sessions/history/history.ts: WHERE type = 'session_rewound'",
       "server/sessions/restoring/rewind-queries.ts: WITH earlier",
       "server/sessions/restoring/rewind-queries.ts: GROUP BY kind",
@@ -195,7 +195,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/restoring/rewind-queries.ts: json ->> '$.turnId' = ?",
       "server/sessions/restoring/rewind-queries.ts: AS code FROM events",
       "server/files/workspace/versions/file-versions.ts: AS code FROM events",
-      "server/sessions/agent/settings/last-settings.ts: WHERE type IN (?, ?) ORDER BY seq DESC LIMIT 1",
+      "server/sessions/agent/settings/last-settings.ts: WHERE type IN (?, ?, ?) ORDER BY seq DESC LIMIT 1",
     ],
   },
   {

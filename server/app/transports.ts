@@ -66,6 +66,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
       directory,
       catalogues: modules.sessions.catalogues,
       projects: modules.editorProjects,
+      conversations: modules.sessions.conversations,
       mcpNetworks: config.webhookNetworks,
       broadcaster,
       events: storage.sessionEvents,

@@ -1,4 +1,5 @@
 import type { UsageGroup, UsageItem } from "../../generated/gateway/types.ts";
+import { USAGE_MODEL } from "../core/storage/credit-entries.ts";
 import type { SqlValue } from "../core/storage/requests.ts";
 import { IS_VISIBLE } from "../core/storage/session-visibility.ts";
 import type { Storage } from "../core/storage/storage.ts";
@@ -37,7 +38,7 @@ const GROUPS: Readonly<Record<UsageGroup, readonly [column: string, name: string
   user: ["user_id", "(SELECT email FROM members WHERE user_id = key)"],
   project: ["project_id", "NULL"],
   agent: ["agent_type", "NULL"],
-  model: ["model", "NULL"],
+  model: [USAGE_MODEL, "NULL"],
 };
 
 /** Sums up the usage of a tenant's turns. */

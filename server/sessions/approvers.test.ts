@@ -134,6 +134,8 @@ test("only approvers discard the mode of a session or a project", async () => {
   expect(await reset(BOB)).toBe(200);
   await ada.request({ type: "set_mode", sessionId, modeId: "auto" }, "ack");
   expect([await reset(BOB), await reset(ADA)]).toEqual([403, 200]);
+  const clear = (token: string, agentType: string) => status(token, "POST", `sessions/${sessionId}/conversations`, { agentType });
+  expect([await clear(BOB, "echo"), await clear(BOB, "coding-agent"), await clear(ADA, "echo")]).toEqual([403, 202, 202]);
 
   const created = await gateway.request("POST", "/api/v1/projects", { token: ADA, body: { name: "Safe", settings: { modeId: "ask" } } });
   const path = `projects/${((await created.json()) as { id: string }).id}`;

@@ -25,7 +25,7 @@ export interface Approval {
   readonly creator: string | null;
   /** User who has started the turn. Default: the creator. */
   readonly starter?: string;
-  readonly action: "approve requests" | "choose the mode";
+  readonly action: "approve requests" | "choose the mode" | "change the type";
 }
 
 export function isApproverList(value: unknown): value is ApproverList {

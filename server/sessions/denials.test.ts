@@ -24,6 +24,7 @@ test("only its creator directs a session with a personal key, on every interface
     [`POST ${path}/commits`, { message: "Work", tree: "0".repeat(40) }],
   ];
   for (const request of requests) await tenant.expectDenied("ada", request, "personal key", path);
+  await tenant.expectDenied("ada", [`POST ${path}/conversations`, {}], "personal key", path);
   const ada = await tenant.gateway.connect("acme~ada");
   const messages = [
     { type: "set_mode", sessionId, modeId: "auto" },
@@ -89,7 +90,7 @@ test.each([
     stub({
       loop: { state: { active: { turn } }, dispatch },
       log: { whenCommitted: ignore },
-      driver: { prompt: () => steps.push("prompt"), reportUnpromptedActivity: ignore },
+      driver: () => ({ prompt: () => steps.push("prompt"), reportUnpromptedActivity: ignore }),
       charges: { has: () => false, reserve: ignore, prompted: ignore },
       workspace: { beforeTurn: () => null },
       storage: { query: async (_registry: unknown, _sql: string, [userId]: string[]) => (userId === "ben" ? [{}] : []) },

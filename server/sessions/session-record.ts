@@ -24,7 +24,8 @@ export type CredentialScope = "shared" | "undecided" | "personal";
 export interface SessionRecord {
   readonly id: string;
   name: string;
-  readonly agentType: string;
+  /** Changes only with `conversation.started`. */
+  agentType: string;
   projectId: string | null;
   metadata: Record<string, unknown>;
   /** Instructions for the agent; null if there are none. */

@@ -7,6 +7,8 @@ import { AgentChecks } from "./agent/agent-checks.ts";
 import { OfferedSettings } from "./agent/settings/offered-settings.ts";
 import { ActivityOperations, ActivityService } from "./api/activity-service.ts";
 import { type BackgroundSessions, type BackgroundSessionsOptions, backgroundSessions } from "./api/background/background-sessions.ts";
+import { SideQuestions } from "./api/background/side-questions.ts";
+import { ConversationsOperations, ConversationsService } from "./api/conversations-service.ts";
 import { EventStreams } from "./api/event-streams.ts";
 import { SessionForker } from "./api/forking/session-forker.ts";
 import { PreparedSessions } from "./api/prepared-sessions.ts";
@@ -48,6 +50,7 @@ export interface Sessions extends SessionParts {
   readonly accessChanges: AccessChanges;
   readonly attemptAccess: AttemptAccess;
   readonly rewinds: RewindService;
+  readonly conversations: ConversationsService;
 }
 
 /** The services that sessions need from modules of higher layers. */
@@ -154,6 +157,8 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
   const files = new FilesService(storage, (sessionId) => versionBlobs(storage.layout, sessionId));
   const rewinds = new RewindService({ storage, checkpoints: parts.git.checkpoints, copies, logger });
   const restoring = new RestoreService({ storage, files, rewinds, logger });
+  const questions = new SideQuestions({ ...parts, storage, logger, now });
+  const conversations = new ConversationsService({ ...parts, storage, copies, mcpServers, questions, defaultsOf: settings.defaultsOf });
   const { approvers, git } = parts;
   const forker = new SessionForker({
     catalogues,
@@ -191,6 +196,7 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
     accessChanges,
     attemptAccess,
     rewinds,
+    conversations,
     background: backgroundSessions({ owners, turns, broadcaster, members: people.members, logger }),
     operations: {
       sessions: new SessionsOperations({ sessions, turns, restoring, history, layout, streams, forker }),
@@ -204,6 +210,7 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
       agentMcpServers: new AgentMcpServersOperations(mcpServers, catalogues),
       mcpServers: new TenantMcpServersOperations(tenantServers),
       sessionRewinds: new RewindsOperations(rewinds),
+      sessionConversations: new ConversationsOperations(conversations),
       sessionFiles: new SessionFilesOperations(files, new FileSaver(layout)),
       sessionFolders: new SessionFoldersOperations(layout, config.devMode),
       agentSignIns: new AgentSignInsOperations(signIns, { isPersonal: false }),
@@ -225,10 +232,19 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
           (await credentials.read(caller.tenantId, name).catch(() => undefined)) !== null,
       }),
     },
-    messages: { sessions, activity: new ActivityService(activity), turns, settings: new SettingsService(), history, files, restoring },
+    messages: {
+      sessions,
+      activity: new ActivityService(activity),
+      turns,
+      settings: new SettingsService(),
+      history,
+      files,
+      restoring,
+      conversations,
+    },
     jobs: [copies.job],
     sweep: (tenantIds) => homes.sweep(tenantIds),
-    stop: () => Promise.all([signIns.close(), prepared.discardAll()]),
+    stop: () => Promise.all([signIns.close(), prepared.discardAll(), questions.stop()]),
     stopTenant: (tenantId) => prepared.discardAll(tenantId),
     close: () => parts.git.sandboxes.releaseAll(),
     encryptedColumns: [MCP_SECRETS],

@@ -77,6 +77,7 @@ test("turns, answers and a rewound session are not repeated after a kill, and th
   await send(`/sessions/${sessionId}/steer`, { content: "Be quick" });
   await send(`/sessions/${sessionId}/stop`, {});
   await send(`/sessions/${echo}/rewind`, { turnId });
+  await send(`/sessions/${echo}/conversations`, { agentType: "coding-agent" });
   expect(answers.map(({ status, replayed }) => [status, replayed])).toEqual(answers.map(() => [202, null]));
   await gateway.restart();
 
@@ -91,6 +92,8 @@ test("turns, answers and a rewound session are not repeated after a kill, and th
   }
   const rewound = await gateway.get(`/sessions/${echo}/events?limit=200`);
   expect(rewound.filter(({ type }) => type === "session_rewound")).toHaveLength(1);
+  expect(rewound.filter(({ type }) => type === "conversation.started")).toHaveLength(1);
+  expect(await gateway.get("/sessions")).toMatchObject([{ agentType: "coding-agent" }, { agentType: "coding-agent" }]);
 });
 
 test("a fork that a kill has interrupted is gone, and repeating it makes one", async () => {

@@ -30,11 +30,11 @@ const UNRECORDED: Readonly<Record<string, readonly string[]>> = {
   "Stores nothing: its link opens what the caller can already use.": ["SessionPreviews.create"],
   "A prepared session is recorded when it is created.": ["PreparedSession.prepare", "PreparedSession.discard"],
   "Changes nothing.": ["Agents.check", "Automations.preview", "Comparisons.estimate", "ModelLists.create"],
-  "Changes no resource. What the agent uses is recorded as usage.": ["SessionDrafts.create"],
+  "Changes no resource. What the agent uses is recorded as usage.": ["SessionDrafts.create", "SessionConversations.summarize"],
   "Is an event in the log of a session, from which the journal gets its entries later.": [
     ...["runTurn", "stop", "steer", "answer", "rewind", "restoreFile"].map((name) => `Sessions.${name}`),
     ...["SessionQueue.update", "SessionQueue.withdraw", "SessionSettings.update", "SessionFiles.save"],
-    ...["SessionDiscards.create", "SessionDiscards.undo", "SessionBranch.update"],
+    ...["SessionDiscards.create", "SessionDiscards.undo", "SessionBranch.update", "SessionConversations.start"],
     ...["SessionPullRequests.push", "SessionPullRequests.sendFeedback", "SessionCommits.create", "SessionCommits.deliver"],
   ],
   "The start of a sign-in is recorded.": ["AgentSignIns", "PersonalSignIns"].flatMap((name) => [`${name}.sendCode`, `${name}.cancel`]),

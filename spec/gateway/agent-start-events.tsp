@@ -54,4 +54,7 @@ model ContextRestored {
 
   /** Reason why the agent did not reopen its former session, or why the conversation is lost. */
   reason?: ErrorMessage;
+
+  /** True if `how` is `lost` because a user has asked for that: see `conversation.started`. Absent otherwise. */
+  isIntended?: boolean;
 }

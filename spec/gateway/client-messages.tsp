@@ -500,6 +500,22 @@ model RewindSession {
 }
 
 /**
+ * Starts a new conversation on the same files. The agent then knows none of the earlier turns. `conversation.started` reports it. Does the
+ * same as `POST /api/v1/sessions/{sessionId}/conversations`, and fails in the same way.
+ */
+@message
+@chapter("Sessions")
+@handledBy("conversations")
+@reply(Ack)
+@announces(ConversationStarted, Topic.session)
+@permission(Permission.sessionWrite)
+@sessionScoped
+model StartConversation {
+  ...SessionMessage<"start_conversation">;
+  ...NewConversation;
+}
+
+/**
  * Lists, adds or removes members of the tenant, or changes their roles. The reply lists the members after the change.
  * Only an owner can add, change or remove an owner, and the last owner cannot be removed or demoted (`LAST_OWNER`).
  * An API key, or a member with a custom role, must have all permissions of the role that is assigned, and of the member

@@ -207,3 +207,31 @@ model SessionRewound {
   /** User who rewound the turns. */
   userId: UserId;
 }
+
+/** Summary of the earlier work that the agent of a new conversation receives. */
+@minLength(1)
+@maxLength(20000)
+scalar ConversationSummary extends string;
+
+/**
+ * A user started a new conversation. The agent knows none of the turns before this event, which `get_history` still returns. A rewind of
+ * one of those turns continues its conversation, with the agent that the session has at the time of the rewind.
+ */
+@event
+@durable
+@chapter("Sessions")
+model ConversationStarted {
+  ...SessionEvent<"conversation.started">;
+
+  /** Agent type of the session from this event on. */
+  agentType: AgentType;
+
+  /** Agent type of the session before this event. Absent if it is the same. */
+  previousAgentType?: AgentType;
+
+  /** Summary that the agent receives. Absent if there is none. */
+  summary?: ConversationSummary;
+
+  /** User who started the conversation. */
+  userId: UserId;
+}

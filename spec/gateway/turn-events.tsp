@@ -661,6 +661,7 @@ union DurableEvent {
   FileRestored,
   FileSaved,
   SessionRewound,
+  ConversationStarted,
   CheckpointCreated,
   CheckpointFailed,
   ChangesDiscarded,

@@ -51,6 +51,11 @@ export const OUTPUT_MUTANTS: readonly Mutant[] = [
     if (frame["type"] === "text_delta") return changed(frame, { text: String(frame["text"]).replace(/^\n\n/, "") });
     return frame["type"] === "turn_complete" ? changed(frame, { finalText: String(frame["finalText"]).replaceAll("\n\n", "") }) : frame;
   }),
+  onServerFrame(
+    { name: "conversation-of-former-agent", rule: "WS-CONVERSATION-1", about: "A new conversation names the former agent." },
+    (frame) =>
+      frame["type"] === "conversation.started" ? changed(frame, { agentType: frame["previousAgentType"] ?? frame["agentType"] }) : frame,
+  ),
   onServerFrame({ name: "plan-forgotten", rule: "WS-PLAN-1", about: "A snapshot lacks the plan." }, (frame) =>
     frame["type"] === "state_snapshot" ? changed(frame, { plan: undefined }) : frame,
   ),

@@ -47,6 +47,10 @@ export const CHANGE_MUTANTS: readonly Mutant[] = [
     answer: (request, answer) =>
       request.path.endsWith("/drafts") ? { ...answer, body: { ...(answer.body as object), message: "" } } : answer,
   })),
+  onHttp({ name: "conversation-keeps-agent", rule: "REST-CONVERSATION-1", about: "Ignores the agent of a new conversation." }, () => ({
+    request: (request) =>
+      request.path.endsWith("/conversations") ? { ...request, body: Buffer.from("{}".padEnd(request.body.length)) } : request,
+  })),
   onHttp({ name: "progress-without-key", rule: "REST-SLOW-1", about: "Reports progress to a client that cannot ask again." }, () => ({
     request: (request) =>
       request.path.endsWith("/drafts") && "prefer" in request.headers

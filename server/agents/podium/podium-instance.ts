@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { promptContent } from "../acp/prompt-content.ts";
 import type { AgentContext, AgentInstance, TurnInput, TurnOutput } from "../runtime/agent-runtime.ts";
+import { emptyContext } from "../runtime/agent-runtime.ts";
 import type { TurnFailure, TurnOutcome } from "../runtime/turn-outcome.ts";
 import { AgentConnection } from "./agent-connection.ts";
 import { FileMirror } from "./file-mirror.ts";
@@ -204,7 +205,11 @@ export class PodiumInstance implements AgentInstance {
     if (!this.#isContextDue) return;
     this.#isContextDue = false;
     const total = await this.#options.context.conversation.count();
-    if (total === 0) return;
+    if (total === 0) {
+      const empty = emptyContext(this.#options.context.launchSettings);
+      if (empty !== null) output.emit(empty);
+      return;
+    }
     const type = "context.restored";
     if (this.#opened?.isNew !== true) output.emit({ type, how: "loaded", messages: 0 });
     else output.emit({ type, how: "retold", messages, leftOut: total - messages, reason: "The agent runs in a new instance." });

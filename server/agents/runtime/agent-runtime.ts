@@ -121,6 +121,8 @@ export interface TurnOutput {
 
 /** Things that an agent receives from its tenant when it starts, beside its entry in the catalogue. */
 export interface AgentLaunchSettings {
+  /** Number of the messages of earlier conversations in the session, which the agent does not receive. None by default. */
+  readonly clearedMessages?: number;
   /** Variables for the environment of the agent's process. */
   readonly environment: Readonly<Record<string, string>>;
   /** Whether the session's programs use the environment of Python in its workspace. See `withVirtualEnvironment`. */
@@ -280,7 +282,14 @@ export interface MessageHistory {
   newest(maxBytes: number): Promise<EarlierMessage[]>;
 }
 
-/** The session before the running turn, without turns that were rewound. All methods fail if the log cannot be read. */
+/** Returns the report of an agent whose own conversation is still empty; null if the session has had no other. */
+export function emptyContext({ clearedMessages = 0 }: AgentLaunchSettings): Extract<AgentEvent, { type: "context.restored" }> | null {
+  if (clearedMessages === 0) return null;
+  const reason = "A user has started a new conversation.";
+  return { type: "context.restored", how: "lost", messages: 0, leftOut: clearedMessages, reason, isIntended: true };
+}
+
+/** The current conversation before the running turn, without turns that were rewound. All methods fail if the log cannot be read. */
 export interface Conversation extends MessageHistory {
   /** Returns the events after `afterSeq` in their order; only the latest ones if all of them exceed `maxBytes`. */
   events(afterSeq: number, maxBytes: number): Promise<ConversationEvent[]>;

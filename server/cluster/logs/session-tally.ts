@@ -6,7 +6,7 @@ import type { Actor } from "../../core/storage/journal-entry.ts";
 import { type KeptAnswer, storeLoggedAnswer } from "../../core/storage/kept-answer.ts";
 import { eventTypeOf } from "../../core/storage/projections/event-json.ts";
 import { deletionOf, updateTotals } from "../../core/storage/projections/registry-projection.ts";
-import { isRecorded, journalStatements } from "../../core/storage/projections/session-entries.ts";
+import { agentAfter, isRecorded, journalStatements } from "../../core/storage/projections/session-entries.ts";
 import { addEvent, type CountedEvent, isCounted, isUpdate, type SessionTotals } from "../../core/storage/projections/session-totals.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 
@@ -25,16 +25,18 @@ export class SessionTally {
   readonly #start: TallyStart;
   readonly #queued: Set<string>;
   #totals: SessionTotals;
+  #agentType: string;
 
   constructor(start: TallyStart) {
     this.#start = start;
     this.#totals = start.totals;
+    this.#agentType = start.agentType;
     this.#queued = new Set(start.queuedTurnIds);
   }
 
   /** Returns the statements for the sections of a commit; none for what a running turn merely streams. */
   add(drafts: readonly SectionDraft[]): Statement[] {
-    const { sessionId, agentType } = this.#start;
+    const { sessionId } = this.#start;
     const recorded: DurableEvent[] = [];
     const answers: Statement[] = [];
     let deletion: Statement[] = [];
@@ -57,7 +59,9 @@ export class SessionTally {
     if (!isNotable && this.#totals.status === "running") return [];
     if (lastEvent !== undefined) this.#totals = { ...this.#totals, updatedAt: (JSON.parse(lastEvent) as { ts: number }).ts };
     const update = updateTotals({ ...this.#totals, sessionId, queuedTurns: this.#queued.size, epoch: null });
-    return [update, ...journalStatements(recorded, agentType), ...answers, ...recorded.flatMap(accountingStatements), ...deletion];
+    const entries = journalStatements(recorded, this.#agentType);
+    this.#agentType = recorded.reduce(agentAfter, this.#agentType);
+    return [update, ...entries, ...answers, ...recorded.flatMap(accountingStatements), ...deletion];
   }
 
   /** Returns whether an event changes more than the length of the log. */

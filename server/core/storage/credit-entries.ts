@@ -15,10 +15,20 @@ const MAX_TURN_TOKENS = 1e12;
 
 const CREDIT_FIELDS = ["credits", "unchargedCredits"] as const;
 
+/**
+ * The model of a row of `usage`. The key of that table lacks the agent, so the second agent that uses a model in one session on one day
+ * appends its type to the column.
+ */
+export const USAGE_MODEL = "replace(model, ' @ ' || agent_type, '')";
+
 const ADD_USAGE = `
   INSERT INTO usage (day, session_id, user_id, project_id, model, agent_type, turns, model_turns,
     input_tokens, cached_tokens, cache_write_tokens, output_tokens, credits, uncharged_credits)
-  SELECT ?, id, coalesce(?, turn_user, ''), coalesce(project_id, ''), ?, agent_type, ?, ?, ?, ?, ?, ?, ?, ? FROM sessions WHERE id = ?
+  SELECT ?, id, coalesce(?, turn_user, ''), coalesce(project_id, ''),
+    CAST(? AS TEXT) || CASE WHEN EXISTS (
+      SELECT 1 FROM usage AS other WHERE other.day = ? AND other.session_id = ? AND other.model = ? AND other.agent_type <> sessions.agent_type
+    ) THEN ' @ ' || agent_type ELSE '' END,
+    agent_type, ?, ?, ?, ?, ?, ?, ?, ? FROM sessions WHERE id = ?
   ON CONFLICT (day, session_id, user_id, project_id, model)
   DO UPDATE SET turns = usage.turns + excluded.turns, model_turns = usage.model_turns + excluded.model_turns,
     input_tokens = usage.input_tokens + excluded.input_tokens, cached_tokens = usage.cached_tokens + excluded.cached_tokens,
@@ -83,6 +93,9 @@ export function accountingStatements(event: DurableEvent): Statement[] {
       const userId = event.startedBy === "agent" ? null : event.userId;
       return [{ sql: "UPDATE sessions SET turn_user = ? WHERE id = ?", params: [userId, event.sessionId] }];
     }
+    case "conversation.started":
+      // In the order of the log, so that each turn counts for the agent that has run it.
+      return [{ sql: "UPDATE sessions SET agent_type = ? WHERE id = ?", params: [event.agentType, event.sessionId] }];
     case "turn_complete":
     case "turn_stopped":
     case "turn_error": {
@@ -134,7 +147,7 @@ function usageRows(usage: TurnUsage, sessionId: string, time: number, asker: str
     const credits = CREDIT_FIELDS.map((field) => toMicroCredits(own[field]) + (isFirst ? restOf(field) : 0));
     return {
       sql: ADD_USAGE,
-      params: [day, asker, model, isFirst ? turns : 0, turns, ...tokens, ...credits, sessionId],
+      params: [day, asker, model, day, sessionId, model, isFirst ? turns : 0, turns, ...tokens, ...credits, sessionId],
     };
   });
 }

@@ -69,12 +69,13 @@ export class LaunchSettings {
     let all = own
       ? { ...NO_LAUNCH_SETTINGS, tenantLimits: own.limits, environment: given.isTerminal ? {} : (own.definition.env ?? {}) }
       : NO_LAUNCH_SETTINGS;
-    for (const source of [...this.#sources, ...this.#last]) all = merged(all, await source(starting, all));
+    for (const source of [...this.#sources, ...this.#last]) all = mergeLaunchSettings(all, await source(starting, all));
     return all;
   }
 }
 
-function merged(all: AgentLaunchSettings, given: Partial<AgentLaunchSettings>): AgentLaunchSettings {
+/** Adds the result of a source to the settings so far. */
+export function mergeLaunchSettings(all: AgentLaunchSettings, given: Partial<AgentLaunchSettings>): AgentLaunchSettings {
   const { environment = {}, apiKey = null, secrets = [], instructions = "", notices, ...others } = given;
   return {
     ...all,

@@ -18,4 +18,6 @@ export interface SessionDriver
   clientChanged?(turnId: string): void;
   /** Records for the next gateway that the agent has to be started again before the next turn. */
   outdate?(): void;
+  /** Stops reporting to the session, which continues with another driver. The agent must have exited. */
+  detach?(): void;
 }

@@ -20,7 +20,7 @@ const NEW_SESSION = "Create a new session.";
 const MCP_SERVERS = "Use the session's endpoint /mcp-servers.";
 /** Fields of a session, or of its creation, that `update` cannot change. Of a clone only the remote counts: its state changes by itself. */
 const FIXED_FIELDS = {
-  agentType: NEW_SESSION,
+  agentType: "Use the session's endpoint /conversations.",
   instructions: NEW_SESSION,
   branchHint: NEW_SESSION,
   "source/repositoryId": NEW_SESSION,

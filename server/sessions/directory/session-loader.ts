@@ -39,11 +39,13 @@ export class SessionLoader {
     const { storage, eventLog, catalogues, sandboxPolicy, hosts, owners } = this.#services;
     const stored = await readSession(storage, tenantId, sessionId);
     if (stored === null) throw sessionNotFound(sessionId);
-    const entry = (await catalogues.of(tenantId, stored.agentType)).outliving(stored.agentType);
+    const agents = await catalogues.of(tenantId, stored.agentType);
     const hydrated = await (owners ?? storage).hydrate(tenantId, sessionId);
     if (hydrated !== null) await this.#finishRestore(tenantId, stored);
     const row = await readSession(storage, tenantId, sessionId);
     if (hydrated === null || row === null) throw sessionNotFound(sessionId);
+    // The end of the log may have changed the agent.
+    const entry = (row.agentType === stored.agentType ? agents : await catalogues.of(tenantId, row.agentType)).outliving(row.agentType);
     if (owners !== undefined) await this.#settleClaimed(tenantId, row, hydrated.row.lastSeq);
     const { running } = hydrated;
     const { status, lastSeq, inputTokens, outputTokens, cost, epoch } = hydrated.row;
@@ -97,7 +99,7 @@ export class SessionLoader {
     const sessionId = session.id;
     const { storage, logger } = this.#services;
     const isCommitted = async (afterSeq: number) => {
-      const sql = "SELECT seq FROM events WHERE seq > ? AND type IN ('session_rewound', 'file_restored') LIMIT 1";
+      const sql = "SELECT seq FROM events WHERE seq > ? AND type IN ('session_rewound', 'conversation.started', 'file_restored') LIMIT 1";
       return (await storage.query({ kind: "session", sessionId }, sql, [afterSeq])).length > 0;
     };
     await StagedRestore.finish(

@@ -6,12 +6,13 @@ type DiscardEvent = ChangesDiscarded | ChangesRestored;
 /** Maximum number of discards that a note lists. */
 const MAX_LISTED = 50;
 
-/** The events since the last prompt that the agent remembers. A command has no note. */
+/** The events since the last prompt that the agent remembers, or since the start of its conversation. A command has no note. */
 const UNREPORTED = `
   SELECT json FROM events
   WHERE seq > coalesce((
       SELECT seq FROM ${CONVERSATION}
-      WHERE type = 'turn_started' AND ${HAS_TEXT} AND json ->> '$.turnId' <> ? AND substr(json ->> '$.text', 1, 1) <> '/'
+      WHERE type = 'conversation.started'
+        OR (type = 'turn_started' AND ${HAS_TEXT} AND json ->> '$.turnId' <> ? AND substr(json ->> '$.text', 1, 1) <> '/')
       ORDER BY seq DESC LIMIT 1), 0)
     AND type IN ('changes.discarded', 'changes.restored', 'session_rewound') ORDER BY seq`;
 

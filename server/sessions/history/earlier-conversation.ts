@@ -3,7 +3,7 @@ import type { Conversation, ConversationEvent, EarlierMessage } from "../../agen
 import { addCost } from "../../core/storage/projections/session-totals.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { readLinkedFile } from "../../files/workspace/kept-files.ts";
-import { countMessagesBefore, type Query, readHistoryBefore, readTurnStartAt } from "./history.ts";
+import { countMessagesBefore, type Query, readConversationStart, readHistoryBefore, readTurnStartAt } from "./history.ts";
 
 const PAGE_MESSAGES = 100;
 /** Number of the newest messages that include the output of their tool calls. */
@@ -12,7 +12,8 @@ const MESSAGES_WITH_OUTPUT = 6;
 /** Last reported cost of each turn since the agent's process was last replaced. */
 const COSTS = `
   SELECT max(seq), json ->> '$.cost.amount' AS amount, json ->> '$.cost.currency' AS currency FROM events
-  WHERE seq > coalesce((SELECT seq FROM events WHERE type IN ('context.restored', 'session_rewound') ORDER BY seq DESC LIMIT 1), 0)
+  WHERE seq > coalesce((
+      SELECT seq FROM events WHERE type IN ('context.restored', 'session_rewound', 'conversation.started') ORDER BY seq DESC LIMIT 1), 0)
     AND type = 'usage.updated' AND amount IS NOT NULL GROUP BY json ->> '$.turnId'`;
 
 /** Number of turns that are read at once. */
@@ -56,7 +57,7 @@ const TOOL_OUTPUTS = `
     substr(coalesce(group_concat(piece, '' ORDER BY seq) FILTER (WHERE type = 'terminal.stream'), max(piece)), -${MAX_OUTPUT_LENGTH}) AS text
   FROM pieces WHERE toolCallId IS NOT NULL AND piece <> '' GROUP BY toolCallId ORDER BY min(seq) DESC LIMIT ${MAX_TOOL_CALLS}`;
 
-/** The conversation of a session without the running turn. */
+/** The current conversation of a session without the running turn. */
 export class EarlierConversation implements Conversation {
   readonly #storage: Pick<Storage, "applyWal" | "query" | "layout">;
   readonly #sessionId: string;
@@ -68,16 +69,18 @@ export class EarlierConversation implements Conversation {
 
   async count(): Promise<number> {
     const query = await this.#upToDate();
-    return countMessagesBefore(query, await endOfConversation(query));
+    return countMessagesBefore(query, await endOfConversation(query), await startOfConversation(query));
   }
 
   async newest(maxBytes: number): Promise<EarlierMessage[]> {
     const query = await this.#upToDate();
     const newest: EarlierMessage[] = [];
+    const start = await startOfConversation(query);
     let bytes = 0;
     for (let before: number | null = await endOfConversation(query); before !== null && bytes <= maxBytes; ) {
       const { messages, nextBeforeSeq } = await readHistoryBefore(query, before, PAGE_MESSAGES);
       for (const { separatedText, ...message } of messages.reverse()) {
+        if (message.seq < start) return newest;
         const text = separatedText ?? message.text;
         const hasOutput = message.toolCalls !== undefined && newest.length < MESSAGES_WITH_OUTPUT;
         newest.push({ ...(hasOutput ? await withToolOutputs(query, message) : message), text });
@@ -90,7 +93,7 @@ export class EarlierConversation implements Conversation {
 
   async events(afterSeq: number, maxBytes: number): Promise<ConversationEvent[]> {
     const query = await this.#upToDate();
-    return readConversationEvents(query, afterSeq, await endOfConversation(query), maxBytes);
+    return readConversationEvents(query, await startOfConversation(query, afterSeq), await endOfConversation(query), maxBytes);
   }
 
   async cost(): Promise<Cost | null> {
@@ -108,6 +111,11 @@ export class EarlierConversation implements Conversation {
     await this.#storage.applyWal({ sessionId });
     return (sql, params) => this.#storage.query({ kind: "session", sessionId }, sql, params);
   }
+}
+
+/** Returns the `seq` after which the current conversation begins, but at least `afterSeq`. */
+async function startOfConversation(query: Query, afterSeq = 0): Promise<number> {
+  return (await readConversationStart(query, afterSeq))?.seq ?? afterSeq;
 }
 
 /** Returns the `seq` at which the running turn starts, or a number greater than any `seq` if there is none. */

@@ -1,4 +1,4 @@
-import type { HistoryMessage } from "../../../generated/gateway/types.ts";
+import type { ConversationStarted, HistoryMessage } from "../../../generated/gateway/types.ts";
 import type { SessionRef } from "../../core/request/call.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { embedKeptFiles } from "../../files/workspace/kept-files.ts";
@@ -38,11 +38,18 @@ export async function* exportMarkdown(history: HistoryService, session: SessionR
   yield `# ${oneLine(name)}\n`;
   for (let after = 0; ; ) {
     const messages = await history.messagesAfter(session, after, PAGE_MESSAGES);
-    for (const message of messages) yield messageMarkdown(message);
-    const last = messages.at(-1);
-    if (last === undefined || messages.length < PAGE_MESSAGES) return;
+    const last = messages[PAGE_MESSAGES - 1];
+    const starts = await history.conversationStarts(session, { afterSeq: after, untilSeq: last?.seq ?? session.log.committedSeq });
+    for (const part of [...messages, ...starts].sort((one, other) => one.seq - other.seq)) {
+      yield "role" in part ? messageMarkdown(part) : startMarkdown(part);
+    }
+    if (last === undefined) return;
     after = last.seq;
   }
+}
+
+function startMarkdown({ agentType, ts, summary }: ConversationStarted): string {
+  return `\n## New conversation with ${agentType}, ${new Date(ts).toISOString()}\n${summary === undefined ? "" : `\n${summary}\n`}`;
 }
 
 function messageMarkdown({ role, ts, text, separatedText = text, toolCalls = [], stopReason }: HistoryMessage): string {

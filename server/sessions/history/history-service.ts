@@ -1,6 +1,6 @@
 import type { GetEventsReceived, GetHistoryReceived, HistoryHandlers } from "../../../generated/gateway/handlers.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { DurableEvent, HistoryMessage } from "../../../generated/gateway/types.ts";
+import type { ConversationStarted, DurableEvent, HistoryMessage } from "../../../generated/gateway/types.ts";
 import { payloads } from "../../../packages/event-log/text-frame.ts";
 import type { Call, SessionRef } from "../../core/request/call.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -9,6 +9,7 @@ import type { SessionCall } from "../session-call.ts";
 import {
   type LogRange,
   type Query,
+  readConversationStarts,
   readHistoryAfter,
   readHistoryBefore,
   readRewound,
@@ -62,6 +63,11 @@ export class HistoryService implements HistoryHandlers<SessionCall> {
   /** Returns the parts of the log that belong to turns that were rewound. */
   async rewound(session: SessionRef): Promise<LogRange[]> {
     return session.log.committedSeq === 0 ? [] : readRewound(await this.#upToDate(session));
+  }
+
+  /** Returns the starts of conversations in a part of the log that were not rewound, oldest first. */
+  async conversationStarts(session: SessionRef, range: LogRange): Promise<ConversationStarted[]> {
+    return session.log.committedSeq === 0 ? [] : readConversationStarts(await this.#upToDate(session), range);
   }
 
   /** Returns the first messages after an event, in chronological order, at most `limit`. */

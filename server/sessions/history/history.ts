@@ -1,5 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type {
+  ConversationStarted,
   DurableEvent,
   HistoryMessage,
   HistoryToolCall,
@@ -31,8 +32,8 @@ export interface LogRange {
 
 /** Joins the events that form the conversation. `CROSS` keeps SQLite from reading all events first. */
 export const CONVERSATION = "said CROSS JOIN events USING (seq)";
-/** Excludes the start of turns that the agent has started by itself, which has no text, and turns that were withdrawn. */
-export const HAS_TEXT = `NOT (type = 'turn_started' AND json ->> '$.startedBy' IS NOT NULL)
+/** Excludes the starts of conversations and of turns that the agent has started by itself, which have no text, and withdrawn turns. */
+export const HAS_TEXT = `type <> 'conversation.started' AND NOT (type = 'turn_started' AND json ->> '$.startedBy' IS NOT NULL)
   AND NOT (type IN ('turn_started', 'turn_stopped') AND json ->> '$.withdrawn' IS NOT NULL)`;
 
 /** Start of the turn that ends at an event. */
@@ -103,11 +104,22 @@ export async function readLatestPrompts(query: Query): Promise<string[]> {
   return (await query<{ text: string }>(sql, [])).map(({ text }) => text);
 }
 
-/** Counts the messages of the conversation before an event. */
-export async function countMessagesBefore(query: Query, beforeSeq: number): Promise<number> {
-  const [row] = await query<{ messages: number }>(`SELECT count(*) AS messages FROM ${CONVERSATION} WHERE seq < ? AND ${HAS_TEXT}`, [
-    beforeSeq,
-  ]);
+/** Returns the start of the current conversation; null if it is the first one, or has not started after `afterSeq`. */
+export async function readConversationStart(query: Query, afterSeq = 0): Promise<ConversationStarted | null> {
+  const sql = `SELECT json FROM ${CONVERSATION} WHERE seq > ? AND type = 'conversation.started' ORDER BY seq DESC LIMIT 1`;
+  return parse<ConversationStarted>(await query(sql, [afterSeq]))[0] ?? null;
+}
+
+/** Returns the starts of conversations in a part of the log that were not rewound, oldest first. */
+export async function readConversationStarts(query: Query, { afterSeq, untilSeq }: LogRange): Promise<ConversationStarted[]> {
+  const sql = `SELECT json FROM ${CONVERSATION} WHERE seq > ? AND seq <= ? AND type = 'conversation.started' ORDER BY seq`;
+  return parse<ConversationStarted>(await query(sql, [afterSeq, untilSeq]));
+}
+
+/** Counts the messages before an event, and after `afterSeq`. */
+export async function countMessagesBefore(query: Query, beforeSeq: number, afterSeq = 0): Promise<number> {
+  const sql = `SELECT count(*) AS messages FROM ${CONVERSATION} WHERE seq > ? AND seq < ? AND ${HAS_TEXT}`;
+  const [row] = await query<{ messages: number }>(sql, [afterSeq, beforeSeq]);
   return row?.messages ?? 0;
 }
 

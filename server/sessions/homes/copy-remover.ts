@@ -63,7 +63,7 @@ export class CopyRemover {
    */
   async after(
     { session, membership: { tenantId, userId } }: SessionCall,
-    reason: "deleted" | "rewound",
+    reason: "deleted" | "rewound" | "cleared",
     change: () => Promise<void>,
   ): Promise<void> {
     const { storage, homes, logger } = this.#options;
@@ -81,7 +81,7 @@ export class CopyRemover {
       if (home === null || home.hasOutsideCopies) await schedule({ agentType, userId, copies });
       if (home === null || reason === "deleted") return;
       if (home.hasOutsideCopies) await writeHomeRecord(storage.layout, sessionId, { ...home, hasOutsideCopies: false });
-      if (await homes.removeConversations(sessionId, agentType, copies.program)) return;
+      if (await homes.removeConversations(sessionId, agentType, copies.program, agentType !== session.record.agentType)) return;
       // The agent must not store another person's key in this home.
       await schedule({ agentType, userId: session.record.createdBy, copies, homeOf: sessionId });
     } catch (error) {

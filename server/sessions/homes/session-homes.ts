@@ -145,17 +145,21 @@ export class SessionHomes {
   }
 
   /**
-   * Removes the conversations of a known agent from the home of a session that was rewound.
+   * Removes the conversations of a known agent from the home of a session that was rewound, or has a new conversation.
    *
    * @param program name that the agent has announced
+   * @param isReplaced whether the session has another agent now, which must not find the sign-ins and keys of this one
    * @returns false if the agent is unknown, and has to delete them itself
    */
-  async removeConversations(sessionId: string, agentType: string, program = ""): Promise<boolean> {
+  async removeConversations(sessionId: string, agentType: string, program = "", isReplaced = false): Promise<boolean> {
     const { layout, catalogue } = this.#options;
     const { entry } = catalogue.driven(agentType);
     const known = (entry && knownAgentOf(entry)) ?? knownAgentNamed(program);
-    for (const folder of known?.home.data ?? []) await removeFromHome(layout.home(sessionId), folder).catch(this.#warning(sessionId));
-    return known !== undefined;
+    if (known === undefined) return false;
+    const { data, signIn, signInFields = {}, keyFiles = [] } = known.home;
+    const paths = isReplaced ? [...data, ...signIn, ...Object.keys(signInFields), ...keyFiles] : data;
+    for (const path of paths) await removeFromHome(layout.home(sessionId), path).catch(this.#warning(sessionId));
+    return true;
   }
 
   /** Removes the package caches that are no longer used, and the homes of checks and sign-ins that killed gateways have left. */

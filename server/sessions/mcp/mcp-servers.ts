@@ -131,7 +131,7 @@ export class McpServers {
     names?: readonly string[],
     isOtherAgent = false,
   ): Promise<StoreServers> {
-    const { store, catalogues } = this.#options;
+    const { store } = this.#options;
     const { tenantId } = caller.membership;
     const copy = (server: SealedServer) =>
       store.open(tenantId, server).then(
@@ -141,11 +141,7 @@ export class McpServers {
       );
     const servers = await store.list(tenantId, { sessionId });
     const own = servers.filter(({ summary }) => !summary.ofTenant);
-    const inherited = names === undefined ? servers : own;
-    for (const { name, summary } of isOtherAgent ? inherited : []) {
-      const rejection = (await catalogues.of(tenantId, agentType)).mcpRejection(agentType, summary.type);
-      if (rejection !== null) throw invalidField("/agentType", `cannot use the session's MCP server ${name}: ${rejection}`);
-    }
+    if (isOtherAgent) await this.#checkUsable(tenantId, agentType, names === undefined ? servers : own);
     const chosen =
       names === undefined
         ? await Promise.all(servers.filter(({ summary }) => summary.ofTenant).map(({ name }) => store.refer(tenantId, name)))
@@ -156,6 +152,18 @@ export class McpServers {
             own.map(({ name }) => name),
           );
     return storing(caller, [...(await Promise.all(own.map(copy))), ...chosen]);
+  }
+
+  /** Checks that another agent can use the servers of a session. @throws GatewayError INVALID_MESSAGE */
+  async checkAgent(tenantId: string, { agentType, sessionId }: Required<McpTarget>): Promise<void> {
+    await this.#checkUsable(tenantId, agentType, await this.#options.store.list(tenantId, { sessionId }));
+  }
+
+  async #checkUsable(tenantId: string, agentType: string, servers: readonly SealedServer[]): Promise<void> {
+    for (const { name, summary } of servers) {
+      const rejection = (await this.#options.catalogues.of(tenantId, agentType)).mcpRejection(agentType, summary.type);
+      if (rejection !== null) throw invalidField("/agentType", `cannot use the session's MCP server ${name}: ${rejection}`);
+    }
   }
 
   /** @param at path in the request, below which the paths of the problems and servers are */

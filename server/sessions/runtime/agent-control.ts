@@ -13,7 +13,8 @@ export interface AgentControlOptions {
   readonly record: SessionRecord;
   readonly loop: SessionLoop;
   readonly log: SessionLog;
-  readonly driver: SessionDriver;
+  /** Returns the driver of the current agent. */
+  readonly driver: () => SessionDriver;
   readonly approvers: Approvers;
 }
 
@@ -62,15 +63,15 @@ export class AgentControl {
     for (const [optionId, value] of changed) checkOption(loop.state.settings, optionId, value, fields(optionId));
     const modes = modeChoices({ ...omitUndefined({ modeId }), options }, loop.state.settings);
     if (modes.length > 0) await approvers.admit({ tenantId: log.tenantId, userId, creator: record.createdBy, action: "choose the mode" });
-    if (modeId !== undefined) await driver.setMode(modeId, userId);
-    for (const [optionId, value] of changed) await driver.setOption(optionId, value, userId);
+    if (modeId !== undefined) await driver().setMode(modeId, userId);
+    for (const [optionId, value] of changed) await driver().setOption(optionId, value, userId);
     await log.whenPersisted();
   }
 
   /** Shuts the agent down as soon as no turn runs, so that the next turn starts it with its current launch settings. */
   outdate(): void {
     const { loop, driver } = this.#options;
-    driver.outdate?.();
+    driver().outdate?.();
     loop.dispatch({ kind: "outdated" });
   }
 

@@ -16,7 +16,8 @@ import { hasLeft, hasLostAccess, userOfTurn } from "./turn-access.ts";
 export interface EffectRunnerOptions extends Pick<ModuleContext, "storage"> {
   readonly loop: SessionLoop;
   readonly log: SessionLog;
-  readonly driver: SessionDriver;
+  /** Returns the driver of the current agent. */
+  readonly driver: () => SessionDriver;
   readonly charges: TurnCharges;
   readonly hosts: TurnHosts;
   readonly workspace: SessionWorkspace;
@@ -72,10 +73,10 @@ export class EffectRunner {
     if (active?.turn.turnId !== turn.turnId) return;
     if (active.phase === "stopping") {
       loop.dispatch({ kind: "finished", turnId: turn.turnId, outcome: { kind: "cancelled" } });
-      driver.reportUnpromptedActivity();
+      driver().reportUnpromptedActivity();
     } else {
       charges.prompted(turn.turnId, turn.startedBy === "agent");
-      void driver.prompt(turn);
+      void driver().prompt(turn);
     }
   }
 
@@ -104,7 +105,7 @@ export class EffectRunner {
     } else {
       const { code, message } = rejection;
       loop.dispatch({ kind: "finished", turnId, outcome: { kind: "failed", code, message } });
-      driver.reportUnpromptedActivity();
+      driver().reportUnpromptedActivity();
     }
   }
 
@@ -113,7 +114,7 @@ export class EffectRunner {
     switch (effect.kind) {
       case "activate":
         // The start may have been abandoned while its event was being committed.
-        if (loop.state.status === "activating" && loop.state.activations === effect.activation) void driver.activate();
+        if (loop.state.status === "activating" && loop.state.activations === effect.activation) void driver().activate();
         break;
       case "name":
         onTitle(effect.title);
@@ -123,26 +124,26 @@ export class EffectRunner {
         else void this.#promptIfAdmitted(effect.turn);
         break;
       case "make_way":
-        driver.finishSoon();
+        driver().finishSoon();
         break;
       case "steer":
-        driver.steer(effect.content);
+        driver().steer(effect.content);
         break;
       case "answer":
-        driver.answer(effect.requestId, effect.answer);
+        driver().answer(effect.requestId, effect.answer);
         break;
       case "cancel":
         this.#waiting?.abort();
-        driver.cancel(effect.turnId, effect.timeoutMs);
+        driver().cancel(effect.turnId, effect.timeoutMs);
         break;
       case "deactivate":
-        driver.deactivate();
+        driver().deactivate();
         break;
       case "kill":
-        driver.kill();
+        driver().kill();
         break;
       case "abandon":
-        driver.abandon();
+        driver().abandon();
         break;
       case "settle":
         if (effect.isWithdrawn) charges.release(effect.turn.turnId);

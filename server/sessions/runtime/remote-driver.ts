@@ -127,6 +127,10 @@ export class RemoteDriver implements SessionDriver, HostListener {
     this.#command("outdate");
   }
 
+  detach(): void {
+    this.#link?.forget(this.#sessionId, this);
+  }
+
   deactivate(): void {
     this.#command("deactivate");
   }

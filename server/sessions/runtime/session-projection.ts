@@ -54,6 +54,9 @@ export class SessionProjection {
       case "session_state":
         record.status = event.status;
         break;
+      case "conversation.started":
+        record.agentType = event.agentType;
+        break;
       case "turn_started":
         this.#failure = null;
         break;

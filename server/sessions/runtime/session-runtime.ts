@@ -90,14 +90,17 @@ export class SessionRuntime {
   hadProcesses = false;
   /** False if the agent is known to have been informed of all discards, so that a turn need not read the log. */
   mayHaveDiscards: boolean;
-  readonly #services: SessionServices;
+  /** False if the session is known to be in its first conversation, so that the start of an agent need not read the log. */
+  mayBeCleared: boolean;
+  readonly #services: SessionRuntimeOptions["services"];
   readonly #logger: Logger;
   /** The agent if it runs in the gateway; null if it runs in an agent host. */
-  readonly #localAgent: DrivenAgent | null;
+  #localAgent: DrivenAgent | null = null;
   readonly #files: FileVersions;
   readonly #editor: FileEditor;
   readonly #telemetry: SessionTelemetry;
-  readonly #driver: SessionDriver;
+  readonly #workspace: SessionWorkspace;
+  #driver: SessionDriver;
   readonly #projection: SessionProjection;
   readonly #intake: TurnIntake;
   readonly #loop: SessionLoop;
@@ -109,19 +112,16 @@ export class SessionRuntime {
   #change: Promise<void> | null = null;
 
   constructor({ services, record, log, openTurns, isNew }: SessionRuntimeOptions) {
-    const { storage, catalogues, broadcaster, approvers, hooks, now } = services;
+    const { storage, broadcaster, approvers, hooks, now } = services;
     const { tenantId, id: sessionId } = log;
-    const { agentType } = record;
     const { queued, withdrawn, hadTurns, hasRunTurns } = openTurns;
     const logger = services.logger.child({ tenantId, sessionId });
     this.record = record;
     this.log = log;
     this.mayHaveDiscards = !isNew;
+    this.mayBeCleared = !isNew;
     this.#services = services;
     this.#logger = logger;
-    // The agents of a tenant can change while a session is loaded. All of them outlive the gateway.
-    const { operator } = catalogues;
-    this.#localAgent = operator.entries.has(agentType) && operator.outliving(agentType) === null ? operator.driven(agentType) : null;
     const checkpoints = new CheckpointFiles(storage.layout, sessionId);
     this.#files = new FileVersions(storage, sessionId, { isNew, hasRunTurns, project: record, checkpoints });
     this.#editor = new FileEditor(this.#files);
@@ -157,17 +157,42 @@ export class SessionRuntime {
     const change = () => (loop.state.isHeld ? null : this.#change);
     this.#intake = new TurnIntake({ services, loop, log, charges, hosts, logger, isNew, change });
     const workspace = new SessionWorkspace({ services, session: this, loop, files: this.#files, lastSettings: this.lastSettings, logger });
-    const mcpServers = () => this.#mcpServers;
-    const startInBackground = (processId: string, command: string) => hooks.startInBackground(this, processId, command);
-    const parts = { loop, log, workspace, charges, turnHosts: hosts, turn: this.turn };
-    const driver =
-      this.#localAgent === null
-        ? new RemoteDriver({ ...parts, services, agentType, logger, mcpServers, startInBackground })
-        : this.#localDriver(this.#localAgent, workspace);
-    this.#driver = driver;
+    this.#workspace = workspace;
+    this.#driver = this.#createDriver();
+    const driver = () => this.#driver;
     this.agent = new AgentControl({ record, loop, log, driver, approvers });
     const onTitle = (title: string) => hooks.onTitle(title, this, log.tenantId);
     this.#effects = new EffectRunner({ storage, loop, log, driver, charges, hosts, workspace, access: record, onTitle, logger });
+  }
+
+  /** Creates the driver of the agent that the record names. */
+  #createDriver(): SessionDriver {
+    const services = this.#services;
+    const { agentType } = this.record;
+    // The agents of a tenant can change while a session is loaded. All of them outlive the gateway.
+    const { operator } = services.catalogues;
+    this.#localAgent = operator.entries.has(agentType) && operator.outliving(agentType) === null ? operator.driven(agentType) : null;
+    if (this.#localAgent !== null) return this.#localDriver(this.#localAgent, this.#workspace);
+    return new RemoteDriver({
+      services,
+      agentType,
+      loop: this.#loop,
+      log: this.log,
+      workspace: this.#workspace,
+      charges: this.#charges,
+      turnHosts: this.#hosts,
+      turn: this.turn,
+      logger: this.#logger,
+      mcpServers: () => this.#mcpServers,
+      startInBackground: (processId, command) => services.hooks.startInBackground(this, processId, command),
+    });
+  }
+
+  /** Continues with the agent that the record names now. Call it in `betweenTurns`, after the former one was shut down. */
+  replaceAgent(): void {
+    this.#driver.detach?.();
+    this.#driver = this.#createDriver();
+    this.#loop.dispatch({ kind: "replaced" });
   }
 
   /** Creates the driver of an agent in the gateway. It takes functions, because it also runs in agent hosts, which have no services. */
@@ -221,6 +246,11 @@ export class SessionRuntime {
   /** Whether the agent runs in a process that outlives the gateway. */
   get outlivesGateway(): boolean {
     return this.#localAgent === null;
+  }
+
+  /** Whether the agent follows a fixed script, and so has no context. */
+  get hasDemoAgent(): boolean {
+    return this.#localAgent?.entry?.runtime === "demo";
   }
 
   /** Whether a turn started by a user is running, queued or being recorded, or the session is changed between two turns. */
@@ -377,6 +407,7 @@ export class SessionRuntime {
       this.#projection.apply(event, appended);
       this.lastSettings.apply(event, appended);
       this.mayHaveDiscards ||= event.type === "session_rewound" || event.type.startsWith("changes.");
+      this.mayBeCleared ||= event.type === "conversation.started";
     }
   }
 

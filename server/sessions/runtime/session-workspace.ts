@@ -1,3 +1,4 @@
+import type { AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
@@ -6,6 +7,7 @@ import type { CaptureReport, FileChange, FileVersions } from "../../files/worksp
 import { createWorkspace } from "../../files/workspace/workspace.ts";
 import type { AgentEnvironment } from "../agent/agent-driver.ts";
 import { MemoryFile, transcriptFiles } from "../agent/agent-files.ts";
+import { mergeLaunchSettings } from "../agent/launch-settings.ts";
 import { NO_CHOICES, type WantedSetting, wantedSettings } from "../agent/settings/chosen-settings.ts";
 import type { LastSettings } from "../agent/settings/last-settings.ts";
 import { readChoices } from "../agent/settings/read-choices.ts";
@@ -13,14 +15,15 @@ import { readingOf } from "../git/checkpoint-files.ts";
 import type { CheckpointedSession } from "../git/checkpoints.ts";
 import { discardNote, unreportedDiscards } from "../history/discards.ts";
 import { EarlierConversation } from "../history/earlier-conversation.ts";
-import { upToDateQuery } from "../history/history.ts";
+import { countMessagesBefore, readConversationStart, upToDateQuery } from "../history/history.ts";
+import { summaryNote } from "../history/summaries.ts";
 import { workspaceOf } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
 import type { SessionLoop } from "./session-loop.ts";
 
 export interface SessionWorkspaceOptions {
   readonly services: SessionServices;
-  readonly session: CheckpointedSession & { hadProcesses: boolean; mayHaveDiscards: boolean };
+  readonly session: CheckpointedSession & { hadProcesses: boolean; mayHaveDiscards: boolean; readonly mayBeCleared: boolean };
   readonly loop: SessionLoop;
   readonly files: FileVersions;
   readonly lastSettings: LastSettings;
@@ -62,7 +65,7 @@ export class SessionWorkspace {
     return {
       sessionId,
       tenantId,
-      launchSettings: provided,
+      launchSettings: mergeLaunchSettings(provided, await this.#ofEarlierConversations()),
       workspace,
       signal,
       memory: new MemoryFile(layout, sessionId),
@@ -127,6 +130,22 @@ export class SessionWorkspace {
     // The end of the turn follows.
     session.log.deferCommit(capturing);
     await capturing;
+  }
+
+  /** Returns what the agent gets of the conversations before its own. Never rejects. */
+  async #ofEarlierConversations(): Promise<Partial<AgentLaunchSettings>> {
+    const { services, session, logger } = this.#options;
+    if (!session.mayBeCleared) return {};
+    try {
+      const query = await upToDateQuery(services.storage, session.record.id);
+      const start = await readConversationStart(query);
+      if (start === null) return {};
+      const instructions = start.summary === undefined ? "" : summaryNote(start.summary);
+      return { instructions, clearedMessages: await countMessagesBefore(query, start.seq) };
+    } catch (error) {
+      logger.warn({ error }, "reading the start of a conversation failed");
+      return {};
+    }
   }
 
   /** Rejects if the log cannot be read, so that the agent does not start with its defaults. */

@@ -83,6 +83,8 @@ export type Input =
   | { readonly kind: "idle" }
   /** The launch settings of the agent have changed. */
   | { readonly kind: "outdated" }
+  /** The session has got another agent, while none was running. */
+  | { readonly kind: "replaced" }
   | { readonly kind: "close"; readonly reason: ClosingReason }
   | { readonly kind: "drain" }
   | { readonly kind: "hold"; readonly isHeld: boolean }
@@ -187,6 +189,9 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       break;
     case "outdated":
       builder.set({ isAgentOutdated: true });
+      break;
+    case "replaced":
+      builder.set({ settings: null, commands: [], heldEvents: [] });
       break;
     case "close":
       if (builder.state.closing !== "deleted") builder.set({ closing: input.reason });

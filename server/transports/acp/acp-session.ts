@@ -88,7 +88,7 @@ export class AcpSession implements Subscriber {
       logger,
       host: clientHost(client, session.record.id, () => this.cwd),
       onOwnTurn: (turnId) => this.#subscription?.updates.ownTurn(turnId),
-      reached: (seq) => this.#reached(seq),
+      reached: (seq) => this.reached(seq),
     });
   }
 
@@ -114,7 +114,11 @@ export class AcpSession implements Subscriber {
     // No event is appended before the next `await`, so snapshot, cursor and subscription are consistent.
     const snapshot = session.snapshot();
     const plan = planReplay(cursor, snapshot);
-    const updates = new SessionUpdates({ cwd, takesBooleans: client.offers("session", "configOptions", "boolean") });
+    const updates = new SessionUpdates({
+      cwd,
+      takesBooleans: client.offers("session", "configOptions", "boolean"),
+      offersClear: () => !session.hasDemoAgent,
+    });
     for (const turnId of this.prompts.turns) updates.ownTurn(turnId);
     updates.replaying = isLoad;
     const requests = this.#createRequests(updates);
@@ -268,7 +272,7 @@ export class AcpSession implements Subscriber {
   }
 
   /** Resolves when an event has been handled, or the session was closed. */
-  #reached(seq: number): Promise<void> {
+  reached(seq: number): Promise<void> {
     if (this.#isClosed || seq <= this.#position) return Promise.resolve();
     return new Promise((resolve) => this.#awaited.push({ seq, resolve }));
   }

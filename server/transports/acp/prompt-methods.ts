@@ -6,6 +6,7 @@ import { sessionArchived } from "../../sessions/errors.ts";
 import type { TurnEnd } from "../../sessions/history/history.ts";
 import type { AcpCaller, AcpConnection } from "./acp-connection.ts";
 import type { AcpSession } from "./acp-session.ts";
+import { readClear } from "./mapping/clear-command.ts";
 import { toTurnPrompt } from "./mapping/prompt.ts";
 import { promptMeta } from "./meta.ts";
 import type { SessionMethods } from "./session-methods.ts";
@@ -19,7 +20,7 @@ export class PromptMethods {
   }
 
   /**
-   * Runs a turn. Resolves when it has ended and all its updates were sent.
+   * Runs a turn. Resolves when it has ended and all its updates were sent. `/clear` starts a new conversation instead.
    *
    * @param cancelled aborted when the client cancels the call
    * @throws GatewayError like `run_turn`; if the turn fails, with its error code
@@ -33,6 +34,11 @@ export class PromptMethods {
       throw sessionArchived(session.record.id);
     }
     const input = { ...toTurnPrompt(prompt, view.cwd), ...promptMeta(_meta) };
+    const conversation = readClear(input.text);
+    if (conversation !== null) {
+      await this.#sessions.clear(conversation, view, caller);
+      return { stopReason: "end_turn" };
+    }
     view.sendNotice();
     const naming = this.#sessions.nameAfter(input.text, session, caller);
     // The client gets the new name before any output of the turn.

@@ -15,7 +15,7 @@ import type {
 } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
-import type { AcpSessionMeta } from "../../../generated/gateway/types.ts";
+import type { AcpSessionMeta, NewConversation } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
 import type { EventSource } from "../../../packages/event-log/replay.ts";
 import type { Catalogues } from "../../agents/catalogue.ts";
@@ -26,6 +26,7 @@ import { canonicalId, type SessionFinder } from "../../core/request/authorize.ts
 import { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
+import type { ConversationsService } from "../../sessions/api/conversations-service.ts";
 import type { SessionsService } from "../../sessions/api/sessions-service.ts";
 import type { EditorProjects } from "../../sessions/editor-projects.ts";
 import { sessionNotFound } from "../../sessions/errors.ts";
@@ -35,6 +36,7 @@ import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import type { AcpCaller } from "./acp-connection.ts";
 import { AcpSession, type OpenOptions, type OpenResult } from "./acp-session.ts";
+import { withClear } from "./mapping/clear-command.ts";
 import { isAbsoluteFolder } from "./mapping/client-folder.ts";
 import { toSessionInfo } from "./mapping/session-info.ts";
 import { commandsUpdate, configOptions, modeState } from "./mapping/settings.ts";
@@ -50,6 +52,7 @@ export interface SessionMethodsOptions extends Pick<ModuleContext, "logger"> {
   readonly sessions: SessionsService;
   readonly directory: SessionFinder<SessionRuntime>;
   readonly catalogues: Catalogues;
+  readonly conversations: Pick<ConversationsService, "start">;
   readonly projects: EditorProjects;
   /** Private addresses and ranges in which MCP servers may be. */
   readonly mcpNetworks: readonly string[];
@@ -106,6 +109,12 @@ export class SessionMethods {
       await sessions.deleteSession({ type: "delete_session", sessionId: created.id }, this.#call(caller, session));
       throw error;
     }
+  }
+
+  /** Starts a new conversation in an open session. Resolves when the client has received its updates. */
+  async clear(request: NewConversation, view: AcpSession, caller: AcpCaller): Promise<void> {
+    const { seq } = await this.#options.conversations.start(request, this.#call(caller, view.session));
+    await view.reached(seq);
   }
 
   /** Opens a session and replays its log. */
@@ -262,8 +271,9 @@ function isDown({ record: { status } }: SessionRuntime): boolean {
 }
 
 /** Returns the update with the agent's commands to send when a client opens a session. Null if there are none. */
-export function announcedCommands({ commands }: SessionRuntime): object | null {
-  return commands.length === 0 ? null : commandsUpdate(commands);
+export function announcedCommands({ commands, hasDemoAgent }: SessionRuntime): object | null {
+  // The traces of `acp-v1` permit no update for an agent without commands, and no further command for a demo agent.
+  return commands.length === 0 ? null : commandsUpdate(hasDemoAgent ? commands : withClear(commands));
 }
 
 function checkOpenParams({ cwd, additionalDirectories, mcpServers }: OpenParams): void {

@@ -57,6 +57,13 @@ model SessionEntries {
     turnId: TurnId;
   };
 
+  /** A user started a new conversation in a session. */
+  @withoutContent
+  `session.conversation_started`: {
+    /** Agent type of the new conversation. */
+    agentType: AgentType;
+  };
+
   /** A user restored an earlier version of a file in the workspace. */
   `session.file_restored`: {
     /** The new version of the file. */

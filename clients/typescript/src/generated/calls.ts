@@ -45,6 +45,7 @@ import type {
   SessionUpdated,
   SetMode,
   SetOption,
+  StartConversation,
   StateSnapshot,
   Steer,
   StopTurn,
@@ -82,6 +83,7 @@ export interface Calls {
   file_at_iteration: { message: GetFileAtIteration; reply: FileContent };
   restore_file: { message: RestoreFile; reply: Ack };
   rewind_session: { message: RewindSession; reply: Ack };
+  start_conversation: { message: StartConversation; reply: Ack };
   manage_members: { message: ManageMembers; reply: MemberList };
   watch_sessions: { message: WatchSessions; reply: Ack };
   unwatch_sessions: { message: UnwatchSessions; reply: Ack };

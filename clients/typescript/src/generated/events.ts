@@ -20,6 +20,7 @@ import type {
   ComparisonUpdated,
   Connected,
   ContextRestored,
+  ConversationStarted,
   Error,
   Events,
   FileChanged,
@@ -117,6 +118,7 @@ export interface EventMap {
   session_synced: SessionSynced;
   session_state: SessionState;
   session_rewound: SessionRewound;
+  "conversation.started": ConversationStarted;
   session_activity: SessionActivity;
   activity_synced: ActivitySynced;
   turn_queued: TurnQueued;
@@ -206,6 +208,7 @@ export type DurableEventMap = Pick<
   EventMap,
   | "session_state"
   | "session_rewound"
+  | "conversation.started"
   | "queue.updated"
   | "turn_started"
   | "text_delta"

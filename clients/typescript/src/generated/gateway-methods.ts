@@ -227,6 +227,16 @@ export abstract class GatewayMethods {
   }
 
   /**
+   * Starts a new conversation on the same files. The agent then knows none of the earlier turns. `conversation.started` reports it. Does the
+   * same as `POST /api/v1/sessions/{sessionId}/conversations`, and fails in the same way.
+   *
+   * Requires `session:write`. The reply is `ack`.
+   */
+  startConversation(fields: Fields<"start_conversation">): Promise<ReplyTo<"start_conversation">> {
+    return this.request("start_conversation", fields);
+  }
+
+  /**
    * Lists, adds or removes members of the tenant, or changes their roles. The reply lists the members after the change.
    * Only an owner can add, change or remove an owner, and the last owner cannot be removed or demoted (`LAST_OWNER`).
    * An API key, or a member with a custom role, must have all permissions of the role that is assigned, and of the member

@@ -51,6 +51,7 @@ import type {
   ComparisonSide,
   ComparisonState,
   ContentHash,
+  ConversationReference,
   Count,
   Credential,
   CredentialName,
@@ -164,6 +165,7 @@ import type {
   NewBranchUpdate,
   NewCommit,
   NewComparison,
+  NewConversation,
   NewCredential,
   NewDelivery,
   NewDevice,
@@ -291,6 +293,7 @@ import type {
   SkillScope,
   StepDecision,
   StepName,
+  SummaryDraft,
   Takeover,
   TakeoverMove,
   TakeoverMovePage,
@@ -745,6 +748,27 @@ export interface SessionRewindsPreviewParams {
   readonly sessionId: SessionId;
   /** First turn to rewind. */
   readonly turnId: TurnId;
+}
+
+export interface SessionConversationsStartParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewConversation;
+}
+
+export interface SessionConversationsSummarizeParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SessionPreviewsCreateParams {
@@ -3411,6 +3435,36 @@ export class SessionRewindsRest {
    */
   preview(input: SessionRewindsPreviewParams, options?: RequestOptions): Promise<Answer<RewindPreview>> {
     return this.#rest.request<RewindPreview>({"method":"GET","path":"/api/v1/sessions/{sessionId}/rewind","body":"json","query":["turnId"]}, input, options);
+  }
+}
+
+export class SessionConversationsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Starts a new conversation on the same files. The agent then knows none of the earlier turns, which remain in the history. Workspace,
+   * branch, terminals and pull request stay. Fails with `TURN_IN_PROGRESS` while a turn is running or queued. Another agent fails with
+   * `INVALID_MESSAGE` if it cannot use an MCP server of the session, and with `CONFLICT` if the session would lose its sandbox, if running
+   * terminals have other rules than its sandbox, or if it cannot work in the folder of a session that works in place.
+   *
+   * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/conversations`.
+   */
+  start(input: SessionConversationsStartParams, options?: RequestOptions): Promise<Answer<ConversationReference>> {
+    return this.#rest.request<ConversationReference>({"method":"POST","path":"/api/v1/sessions/{sessionId}/conversations","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
+  }
+
+  /**
+   * Drafts a summary of the current conversation, for the start of the next one. The session's agent writes it outside of the conversation
+   * and without tools. Its usage is charged to the caller. If it fails, the response has a plain summary and a `problem`.
+   *
+   * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/conversations/summary`.
+   */
+  summarize(input: SessionConversationsSummarizeParams, options?: RequestOptions): Promise<Answer<SummaryDraft>> {
+    return this.#rest.request<SummaryDraft>({"method":"POST","path":"/api/v1/sessions/{sessionId}/conversations/summary","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
   }
 }
 
@@ -6468,6 +6522,7 @@ export class RestResources {
   readonly sessionFiles: SessionFilesRest;
   readonly sessionFolders: SessionFoldersRest;
   readonly sessionRewinds: SessionRewindsRest;
+  readonly sessionConversations: SessionConversationsRest;
   readonly sessionPreviews: SessionPreviewsRest;
   readonly sessionProcesses: SessionProcessesRest;
   readonly repositories: RepositoriesRest;
@@ -6546,6 +6601,7 @@ export class RestResources {
     this.sessionFiles = new SessionFilesRest(rest);
     this.sessionFolders = new SessionFoldersRest(rest);
     this.sessionRewinds = new SessionRewindsRest(rest);
+    this.sessionConversations = new SessionConversationsRest(rest);
     this.sessionPreviews = new SessionPreviewsRest(rest);
     this.sessionProcesses = new SessionProcessesRest(rest);
     this.repositories = new RepositoriesRest(rest);

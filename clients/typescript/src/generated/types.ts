@@ -1894,6 +1894,8 @@ export interface ContextRestored {
   leftOut?: Count;
   /** Reason why the agent did not reopen its former session, or why the conversation is lost. */
   reason?: ErrorMessage;
+  /** True if `how` is `lost` because a user has asked for that: see `conversation.started`. Absent otherwise. */
+  isIntended?: boolean;
 }
 
 /** Size of the conversation that an agent's model reads, in tokens. */
@@ -1903,6 +1905,37 @@ export interface ContextSize {
   /** Tokens that the context can hold. */
   size: number;
 }
+
+/** A conversation that was started. */
+export interface ConversationReference {
+  /** `seq` of its `conversation.started`. */
+  seq: Seq;
+  /** Agent type of the conversation. */
+  agentType: AgentType;
+}
+
+/**
+ * A user started a new conversation. The agent knows none of the turns before this event, which `get_history` still returns. A rewind of
+ * one of those turns continues its conversation, with the agent that the session has at the time of the rewind.
+ */
+export interface ConversationStarted {
+  type: "conversation.started";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  /** Agent type of the session from this event on. */
+  agentType: AgentType;
+  /** Agent type of the session before this event. Absent if it is the same. */
+  previousAgentType?: AgentType;
+  /** Summary that the agent receives. Absent if there is none. */
+  summary?: ConversationSummary;
+  /** User who started the conversation. */
+  userId: UserId;
+}
+
+/** Summary of the earlier work that the agent of a new conversation receives. */
+export type ConversationSummary = string;
 
 /** Pattern of files, written like a line of `.gitignore`. */
 export type CopyFilePattern = string;
@@ -2207,7 +2240,7 @@ export interface DraftProblem {
 }
 
 /** Any event of a session's log. */
-export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | CheckpointCreated | CheckpointFailed | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ReviewUpdated | ProcessStarted | ProcessOutput | ProcessExited;
+export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | ConversationStarted | CheckpointCreated | CheckpointFailed | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ReviewUpdated | ProcessStarted | ProcessOutput | ProcessExited;
 
 /**
  * Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in
@@ -3721,6 +3754,11 @@ export interface JournalData {
     /** First turn that was removed from the conversation. */
     turnId: TurnId;
   };
+  /** A user started a new conversation in a session. */
+  "session.conversation_started": {
+    /** Agent type of the new conversation. */
+    agentType: AgentType;
+  };
   /** A user restored an earlier version of a file in the workspace. */
   "session.file_restored": {
     /** The new version of the file. */
@@ -4904,6 +4942,17 @@ export interface NewComparison {
   attempts: NewAttempt[];
   /** Policy for the agents' permission requests, as in `TurnRequest`. */
   permissions?: "ask" | "allow" | "reject";
+}
+
+/** Request body for starting a new conversation in a session. */
+export interface NewConversation {
+  /** Summary that the agent receives in place of the earlier turns. By default it receives nothing of them. */
+  summary?: ConversationSummary;
+  /**
+   * Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
+   * session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
+   */
+  agentType?: AgentType;
 }
 
 /** Request body for creating or replacing a credential. */
@@ -7961,6 +8010,24 @@ export interface SpendingLimits {
   month?: SpendingLimit;
 }
 
+/**
+ * Starts a new conversation on the same files. The agent then knows none of the earlier turns. `conversation.started` reports it. Does the
+ * same as `POST /api/v1/sessions/{sessionId}/conversations`, and fails in the same way.
+ */
+export interface StartConversation {
+  type: "start_conversation";
+  /** Correlation ID. The reply or error echoes it. */
+  ref?: Ref;
+  sessionId: SessionId;
+  /** Summary that the agent receives in place of the earlier turns. By default it receives nothing of them. */
+  summary?: ConversationSummary;
+  /**
+   * Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
+   * session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
+   */
+  agentType?: AgentType;
+}
+
 /** State of a session as of `lastSeq`. Sent first when a client joins the session or opens its event stream. */
 export interface StateSnapshot {
   type: "state_snapshot";
@@ -8086,6 +8153,16 @@ export interface SubscribeRoom {
   roomId: RoomAddress;
   /** Names of the events to receive from now on. */
   events: RoomSubscriptions;
+}
+
+/** Proposed summary of a conversation. */
+export interface SummaryDraft {
+  /** The summary. Absent if there is nothing to summarize. */
+  summary?: ConversationSummary;
+  /** Origin of the summary: `agent` if the agent has written it, `plain` if it consists of excerpts of the latest messages. */
+  source: "agent" | "plain";
+  /** Present if the agent could not be asked, or has failed. Absent for an agent that cannot draft. */
+  problem?: DraftProblem;
 }
 
 /** The end of a gateway, after which others have taken over what it owned. */

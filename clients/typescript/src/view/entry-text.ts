@@ -30,6 +30,7 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "session.opened": "opened the private session",
   "session.archived": "archived the session",
   "session.unarchived": "unarchived the session",
+  "session.conversation_started": "started a new conversation in the session",
   "session.rewound": "rewound the session",
   "session.file_restored": "restored a file in the session",
   "session.file_saved": "saved a file in the session",

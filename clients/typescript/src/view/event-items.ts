@@ -41,6 +41,7 @@ type EventWithoutItems = Extract<
       | "comparison.updated"
       | "review.updated"
       | `process.${string}`
+      | "conversation.started"
       | "session_rewound";
   }
 >;
@@ -101,7 +102,6 @@ export function itemsOf(event: DurableEvent): readonly TurnItem[] {
       return [{ ...request(event.requestId), answer: event }];
     case "steered":
     case "agent.notice":
-    case "context.restored":
     case "mcp_server.failed":
     case "files_skipped":
     case "sandbox.provisioning":
@@ -109,6 +109,9 @@ export function itemsOf(event: DurableEvent): readonly TurnItem[] {
     case "sandbox.removed":
     case "sandbox.limit_exceeded":
       return [{ type: "note", key: `note ${event.seq}`, event } satisfies NoteItem];
+    case "context.restored":
+      // The view has the start of the conversation already.
+      return event.isIntended ? [] : [{ type: "note", key: `note ${event.seq}`, event }];
     default:
       // Events of later versions are skipped, too.
       event satisfies EventWithoutItems;

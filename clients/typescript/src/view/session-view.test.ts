@@ -263,3 +263,17 @@ test("turns that were rewound are gone, and restored files are among the changed
   expect(view).toMatchObject({ plan: null, usage: { inputTokens: 2, outputTokens: 4 }, files: [{ path: "a" }] });
   expect(view.files.map(changeOf)).toEqual([null]);
 });
+
+test("a new conversation keeps the turns but not the plan, and a rewind across it removes its start", () => {
+  const events: Parameters<typeof viewOf> = [
+    { ...STARTED, turnId: "turn-1" },
+    { type: "plan.updated", entries: [], turnId: "turn-1" },
+    { ...DONE, turnId: "turn-1" },
+    { type: "conversation.started", agentType: "echo", userId: "dana" },
+    { ...STARTED, turnId: "turn-2" },
+    { type: "context.restored", how: "lost", messages: 0, isIntended: true, turnId: "turn-2" },
+    { ...DONE, turnId: "turn-2" },
+  ];
+  expect(viewOf(...events)).toMatchObject({ plan: null, turns: [{}, { items: [] }], workspaceEvents: [{ seq: 4 }] });
+  expect(viewOf(...events, { type: "session_rewound", fromTurnId: "turn-1", afterSeq: 0, userId: "dana" }).workspaceEvents).toEqual([]);
+});

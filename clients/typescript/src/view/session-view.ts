@@ -12,6 +12,7 @@ import type {
   CommitDelivered,
   ContextRestored,
   ContextSize,
+  ConversationStarted,
   DurableEvent,
   FileChanged,
   FileRestored,
@@ -87,7 +88,7 @@ export interface SessionView {
   readonly requests: readonly PendingRequest[];
   /** Turns that wait for other turns to end, in the order in which they will run. */
   readonly queue: readonly QueuedTurn[];
-  /** The latest plan, of the turn `turnId`; null if the agent has made none since turns were rewound. */
+  /** The latest plan, of the turn `turnId`; null if the agent has made none since the last rewind or new conversation. */
   readonly plan: PlanUpdated | null;
   /** Changed files, in the order of their first change. */
   readonly files: readonly ChangedFile[];
@@ -101,7 +102,7 @@ export interface SessionView {
   readonly settings: AgentSettings | null;
   /** Commands that the agent understands; null if it has reported none. */
   readonly commands: readonly AgentCommand[] | null;
-  /** Latest size of the agent's context. Absent if it has reported none since turns were rewound. */
+  /** Latest size of the agent's context. Absent if it has reported none since the last rewind or new conversation. */
   readonly context?: ContextSize | undefined;
   /** Total usage of all turns up to event `usageSeq`. Failed turns are not included. */
   readonly usage: SessionUsage;
@@ -110,7 +111,10 @@ export interface SessionView {
   readonly rewoundTo: number | null;
 }
 
-/** A discard, a commit, a delivery, a change of the pull request, a failed checkpoint, or an event of a command that the gateway runs. */
+/**
+ * A discard, a commit, a delivery, a change of the pull request, a failed checkpoint, the start of a new conversation, or an event of a
+ * command that the gateway runs.
+ */
 export type WorkspaceEvent =
   | ChangesDiscarded
   | ChangesRestored
@@ -118,6 +122,7 @@ export type WorkspaceEvent =
   | CommitCreated
   | CommitDelivered
   | BranchUpdated
+  | ConversationStarted
   | PullRequestUpdated
   | ProcessStarted
   | ProcessOutput

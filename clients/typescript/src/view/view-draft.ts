@@ -122,6 +122,10 @@ export class ViewDraft {
       case "process.exited":
         this.#allWorkspaceEvents.push(event);
         return;
+      case "conversation.started":
+        this.#allWorkspaceEvents.push(event);
+        this.#forgetContext();
+        return;
       case "usage.updated":
         if (event.context !== undefined) this.#set({ context: event.context });
         break;
@@ -162,6 +166,7 @@ export class ViewDraft {
     const spent = this.#view.usage;
     const { rewoundTo } = later;
     if (rewoundTo !== null) this.#rewind({ afterSeq: rewoundTo });
+    if (later.workspaceEvents.some(({ type }) => type === "conversation.started")) this.#forgetContext();
     for (const turn of later.turns) this.#appendTurn(turn, later.firstSeq);
     for (const file of later.files) this.#addFile(file);
     for (const event of later.workspaceEvents) if (event.seq >= later.firstSeq) this.#allWorkspaceEvents.push(event);
@@ -196,12 +201,17 @@ export class ViewDraft {
     // A turn without its start began before the view.
     this.#turns = this.#allTurns.filter(({ start }) => (start?.seq ?? firstSeq) <= afterSeq);
     this.#workspaceEvents = this.#allWorkspaceEvents.filter(
-      ({ type, seq }) => seq <= afterSeq || !/^(commit\.created|branch\.updated|changes\.)/.test(type),
+      ({ type, seq }) => seq <= afterSeq || !/^(commit\.created|branch\.updated|changes\.|conversation\.)/.test(type),
     );
     if (this.#view.checkpoint !== undefined) this.#set({ checkpoint: undefined });
-    if (this.#view.context !== undefined) this.#set({ context: undefined });
-    this.#set({ plan: null, rewoundTo: Math.min(afterSeq, rewoundTo ?? afterSeq) });
+    this.#forgetContext();
+    this.#set({ rewoundTo: Math.min(afterSeq, rewoundTo ?? afterSeq) });
     this.#hasNewRequests = true;
+  }
+
+  #forgetContext(): void {
+    if (this.#view.context !== undefined) this.#set({ context: undefined });
+    this.#set({ plan: null });
   }
 
   #appendTurn(turn: TurnView, firstSeq: number): void {

@@ -3,6 +3,7 @@ import type { ContentBlock } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import type { AgentContext, AgentEvent, MessageHistory } from "../../runtime/agent-runtime.ts";
+import { emptyContext } from "../../runtime/agent-runtime.ts";
 import type { SessionWriter, StoredSession } from "./agent-memory.ts";
 import { formatConversation } from "./conversation-text.ts";
 import type { OpenSession } from "./handshake.ts";
@@ -122,7 +123,7 @@ export class ContextRestorer {
     const { isFormer, reason } = this.#session;
     try {
       const total = await conversation.count();
-      if (total === 0) return { event: null, history: null };
+      if (total === 0) return { event: emptyContext(this.#context.launchSettings), history: null };
       if (isFormer) return { event: { type, how: "loaded", messages: 0 }, history: null };
       if (this.#attempts >= MAX_ATTEMPTS) {
         const failed = "The agent failed each time the conversation was sent to it.";

@@ -28,7 +28,12 @@ export interface ConversationText {
  * @param total number of messages in the conversation
  * @param maxBytes maximum size of the messages; only the newest one is shortened if it does not fit
  */
-export function formatConversation(newest: readonly EarlierMessage[], total: number, maxBytes: number): ConversationText {
+export function formatConversation(
+  newest: readonly EarlierMessage[],
+  total: number,
+  maxBytes: number,
+  introduction: string = INTRODUCTION,
+): ConversationText {
   const tag = freeTag(newest);
   const included: string[] = [];
   let room = maxBytes;
@@ -49,7 +54,7 @@ export function formatConversation(newest: readonly EarlierMessage[], total: num
   }
   const leftOut = total - included.length;
   const gap = leftOut > 0 ? [`(${leftOut} earlier messages are left out.)`] : [];
-  const text = [INTRODUCTION, `<${tag}>`, ...gap, ...included.reverse(), `</${tag}>`].join("\n");
+  const text = [introduction, `<${tag}>`, ...gap, ...included.reverse(), `</${tag}>`].join("\n");
   return { text, messages: included.length };
 }
 

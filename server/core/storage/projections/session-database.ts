@@ -11,7 +11,14 @@ import { addSection, type CountedEvent, EMPTY_TOTALS, isGap, type SessionTotals,
 /** SQLite uses the index `turns_to_run` only if a query repeats its condition. */
 const QUEUED = "state <> 'ended' AND state = 'queued'";
 /** Types of the events that form the conversation. */
-export const CONVERSATION_TYPES: ReadonlySet<string> = new Set(["turn_started", "steered", "turn_complete", "turn_stopped", "turn_error"]);
+export const CONVERSATION_TYPES: ReadonlySet<string> = new Set([
+  "turn_started",
+  "steered",
+  "turn_complete",
+  "turn_stopped",
+  "turn_error",
+  "conversation.started",
+]);
 
 /** The row of the table `session`. */
 export interface SessionRow extends SessionTotals {

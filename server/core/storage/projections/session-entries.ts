@@ -20,6 +20,7 @@ const RECORDED = new Set<string>([
   "permission_requested",
   "approval_resolved",
   "session_rewound",
+  "conversation.started",
   "file_restored",
   "file_saved",
   "changes.discarded",
@@ -77,17 +78,23 @@ export function hasUnstartedTurn(sections: readonly Section[]): boolean {
 
 /** Returns the statements that record events in the journal. Put them behind a statement that changes the row of the session. */
 export function journalStatements(events: readonly DurableEvent[], agentType: string): Statement[] {
-  const agent = { ...BY_GATEWAY, actor: `agent:${agentType}` };
+  let current = agentType;
   return events.flatMap((event) => {
+    current = agentAfter(current, event);
     const entry = toEventEntry(event);
     if (entry === null) return [];
     const { userId, ...draft } = entry;
     return journalEntry(
-      userId === undefined ? agent : eventActor(userId),
+      userId === undefined ? { ...BY_GATEWAY, actor: `agent:${current}` } : eventActor(userId),
       { ...draft, subject: `sessions/${event.sessionId}` } as EntryDraft,
       event.ts,
     );
   });
+}
+
+/** Returns the agent type that a session has after an event. */
+export function agentAfter(agentType: string, event: DurableEvent): string {
+  return event.type === "conversation.started" ? event.agentType : agentType;
 }
 
 /** @param userId also `system`, for what the gateway did by itself */
@@ -138,6 +145,11 @@ function toEventEntry(event: DurableEvent): EventEntry | null {
     case "session_rewound": {
       const { fromTurnId: turnId, seq, afterSeq, userId } = event;
       return { type: "session.rewound", data: { turnId }, before: { lastSeq: seq - 1 }, after: { lastSeq: afterSeq }, userId };
+    }
+    case "conversation.started": {
+      const { agentType, previousAgentType = agentType, userId } = event;
+      const data = { agentType };
+      return { type: "session.conversation_started", data, before: { agentType: previousAgentType }, after: data, userId };
     }
     case "file_saved":
     case "file_restored": {

@@ -12,6 +12,9 @@ export interface LastSettingsOptions extends Pick<ModuleContext, "storage" | "lo
   readonly isNew: boolean;
 }
 
+/** Events after which the agent has neither its context nor its plan. */
+const CONTEXT_RESETS: readonly DurableEvent["type"][] = ["session_rewound", "conversation.started"];
+
 const NONE: AgentSettings = { modes: null, options: [], commands: [] };
 
 function settingsIn({ modes, options, account }: Omit<AgentSettings, "commands">): Omit<AgentSettings, "commands"> {
@@ -37,12 +40,12 @@ export class LastSettings {
     return this.#current;
   }
 
-  /** Undefined if the agent has reported none, or turns were rewound since. */
+  /** Undefined if the agent has reported none since the last rewind or new conversation. */
   get context(): ContextSize | undefined {
     return this.#context;
   }
 
-  /** Undefined if the agent has made none, or turns were rewound since. */
+  /** Undefined if the agent has made none since the last rewind or new conversation. */
   get plan(): PlanUpdated | undefined {
     return this.#plan;
   }
@@ -68,11 +71,12 @@ export class LastSettings {
 
   /** Applies an event of the log. Ignores those of other types. */
   apply(event: DurableEventBody, { sessionId, seq, ts }: Appended): void {
-    if (event.type === "plan.updated" || event.type === "session_rewound") {
+    const isReset = CONTEXT_RESETS.includes(event.type);
+    if (event.type === "plan.updated" || isReset) {
       this.#plan = event.type === "plan.updated" ? { ...event, sessionId, seq, ts } : undefined;
       this.#unknown.delete("plan.updated");
     }
-    if (event.type === "usage.updated" || event.type === "session_rewound") {
+    if (event.type === "usage.updated" || isReset) {
       this.#context = event.type === "usage.updated" ? event.context : undefined;
       this.#unknown.delete("usage.updated");
       return;
@@ -93,13 +97,13 @@ export class LastSettings {
     }
   }
 
-  /** Reads the latest event of a type from the log; undefined if there is none. A later rewind replaces a usage or a plan. */
+  /** Reads the latest event of a type from the log; undefined if there is none. A later reset replaces a usage or a plan. */
   async #read(type: SettingsEventType): Promise<DurableEvent | undefined> {
     const { storage, sessionId } = this.#options;
     const [row] = await storage.query<{ json: string }>(
       { kind: "session", sessionId },
-      "SELECT json FROM events WHERE type IN (?, ?) ORDER BY seq DESC LIMIT 1",
-      [type, type === "usage.updated" || type === "plan.updated" ? "session_rewound" : type],
+      "SELECT json FROM events WHERE type IN (?, ?, ?) ORDER BY seq DESC LIMIT 1",
+      [type, ...(type === "usage.updated" || type === "plan.updated" ? CONTEXT_RESETS : [type, type])],
     );
     return row === undefined ? undefined : (JSON.parse(row.json) as DurableEvent);
   }

@@ -83,7 +83,7 @@ export async function firstCheckpoint(storage: Storage, sessionId: string): Prom
   return row?.moment === "after_turn" ? undefined : (row?.id ?? undefined);
 }
 
-/** Whether an event of a fork was copied from a session with another agent. */
+/** Whether a session had another agent at an event: in an earlier conversation, or in the original of a fork. */
 export async function isOfFormerAgent(storage: Storage, sessionId: string, seq: number): Promise<boolean> {
   const query = await upToDateQuery(storage, sessionId);
   return (await query(AGENT_CHANGE, [seq])).length > 0;

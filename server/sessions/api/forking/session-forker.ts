@@ -79,7 +79,7 @@ interface ForkPoint {
 }
 
 const PAGE_EVENTS = 1000;
-const CHANGES_CONVERSATION: ReadonlySet<DurableEvent["type"]> = new Set(["turn_started", "session_rewound"]);
+const CHANGES_CONVERSATION: ReadonlySet<DurableEvent["type"]> = new Set(["turn_started", "session_rewound", "conversation.started"]);
 
 /** Creates a session from the log of another one up to an event, with the workspace files as of that event. */
 export class SessionForker {

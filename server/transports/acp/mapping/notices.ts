@@ -3,6 +3,7 @@ import type {
   AgentRetrying,
   AgentStarting,
   ContextRestored,
+  ConversationStarted,
   FilesSkipped,
   McpServerFailed,
   SandboxLimitExceeded,
@@ -40,13 +41,21 @@ export function noticeText(event: NoticeEvent): string | null {
   }
 }
 
+/** Returns the Markdown that separates two conversations. */
+export function dividerText({ agentType, previousAgentType, summary }: ConversationStarted): string {
+  const title = previousAgentType === undefined ? "New conversation" : `New conversation with ${agentType}`;
+  const known = summary === undefined ? "The agent does not know the messages above." : `The agent knows only this summary:\n\n${summary}`;
+  return `\n\n---\n\n**${title}.** ${known}\n\n`;
+}
+
 function retryNotice({ reason, retryAt, ts, message }: AgentRetrying): string {
   const cause = reason === "overloaded" ? "The model is overloaded." : "The model's rate limit is reached.";
   return `${cause} Retrying in ${Math.max(1, Math.round((retryAt - ts) / 1000))} s.${message === undefined ? "" : ` Reason: ${message}`}`;
 }
 
-function contextNotice({ how, messages, leftOut = 0, reason }: ContextRestored): string | null {
+function contextNotice({ how, messages, leftOut = 0, reason, isIntended }: ContextRestored): string | null {
   if (how === "loaded") return null;
+  if (isIntended) return "The agent starts without the earlier conversation.";
   if (how === "lost") {
     return `The agent was restarted and does not know the earlier conversation${reason === undefined ? "." : `: ${reason}`}`;
   }

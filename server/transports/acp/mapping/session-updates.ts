@@ -1,12 +1,15 @@
 import type { SessionUpdate } from "@agentclientprotocol/sdk";
 import type { AcpUpdateMeta, DurableEvent, SettingsUpdated } from "../../../../generated/gateway/types.ts";
+import { withClear } from "./clear-command.ts";
 import { contentBlock } from "./content-blocks.ts";
 import { MessageIds, Paragraphs } from "./message-boundaries.ts";
-import { type NoticeEvent, noticeText } from "./notices.ts";
+import { dividerText, type NoticeEvent, noticeText } from "./notices.ts";
 import { commandsUpdate, configOptions } from "./settings.ts";
 import { type KnownToolCall, ToolCallUpdates, toolCallIdOf } from "./tool-call-updates.ts";
 
 export interface SessionUpdatesOptions {
+  /** Returns whether the commands include `/clear`. False by default. */
+  readonly offersClear?: () => boolean;
   /** Absolute path of the client's folder, which represents the workspace. */
   readonly cwd: string;
   /** Whether the client supports `session.configOptions.boolean`. Otherwise boolean options are omitted. */
@@ -37,11 +40,13 @@ export class SessionUpdates {
   readonly #paragraphs = new Paragraphs();
   /** Turns that the client has started, until they end. */
   readonly #ownTurns = new Set<string>();
+  readonly #offersClear: () => boolean;
   #currentModeId: string | null = null;
   #configOptions = "[]";
 
-  constructor({ cwd, takesBooleans = false }: SessionUpdatesOptions) {
+  constructor({ cwd, takesBooleans = false, offersClear = () => false }: SessionUpdatesOptions) {
     this.#cwd = cwd;
+    this.#offersClear = offersClear;
     this.#takesBooleans = takesBooleans;
     this.#toolCalls = new ToolCallUpdates(cwd);
   }
@@ -97,7 +102,16 @@ export class SessionUpdates {
       case "plan.updated":
         return [{ sessionUpdate: "plan", entries: event.entries }];
       case "commands.updated":
-        return [commandsUpdate(event.commands)];
+        return [commandsUpdate(this.#offersClear() ? withClear(event.commands) : event.commands)];
+      case "conversation.started":
+        return [
+          { sessionUpdate: "plan", entries: [] },
+          {
+            sessionUpdate: "agent_message_chunk",
+            messageId: `conversation:${event.seq}`,
+            content: { type: "text", text: dividerText(event) },
+          },
+        ];
       case "usage.updated":
         return event.context === undefined ? [] : [{ sessionUpdate: "usage_update", ...event.context }];
       case "agent.notice":

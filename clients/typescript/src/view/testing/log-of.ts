@@ -16,6 +16,7 @@ const WITHOUT_TURN: ReadonlySet<string> = new Set([
   "file_restored",
   "file_saved",
   "session_rewound",
+  "conversation.started",
 ]);
 
 /** Returns a log with these events from 1 on. Events of a turn belong to `turn-1` unless they say otherwise. */

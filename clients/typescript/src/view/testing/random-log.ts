@@ -85,7 +85,7 @@ export const randomLog: fc.Arbitrary<DurableEvent[]> = fc
     return logOf(...bodies.slice(0, Math.max(1, bodies.length - cut)));
   });
 
-/** A log in which users rewind turns, restore files, and continue. Its costs have one currency, since totals only include the first. */
+/** A log in which users start conversations, rewind turns, restore files, and continue. Its costs have one currency, since totals only include the first. */
 export const rewoundLog: fc.Arbitrary<DurableEvent[]> = fc
   .array(fc.tuple(randomLog, fc.nat()), { minLength: 2, maxLength: 3 })
   .map((parts) => {
@@ -108,7 +108,8 @@ export const rewoundLog: fc.Arbitrary<DurableEvent[]> = fc
         change: "modified" as const,
         userId: "a",
       };
-      log.push(...logOf(rewind, restored));
+      if (choice % 3 > 0) log.push(...logOf({ type: "conversation.started", agentType: "echo", userId: "a" }));
+      if (choice % 3 < 2) log.push(...logOf(rewind, restored));
     }
     return log.map((event, index) => ({ ...event, seq: index + 1, ts: (index + 1) * 10 }));
   });

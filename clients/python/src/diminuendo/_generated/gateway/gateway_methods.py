@@ -26,6 +26,7 @@ from .types import (
     Authenticated,
     ClientEventId,
     ClientTurnId,
+    ConversationSummary,
     Count,
     Cursor,
     Epoch,
@@ -708,6 +709,38 @@ class GatewayMethods(ABC):
                 },
                 {
                     "confirm": confirm,
+                },
+            ),
+        )
+        return reply
+
+    async def start_conversation(
+        self,
+        *,
+        session_id: SessionId,
+        summary: Optional[ConversationSummary] = None,
+        agent_type: Optional[AgentType] = None,
+    ) -> Ack:
+        """Starts a new conversation on the same files. The agent then knows none of the earlier turns. `conversation.started` reports it. Does the
+        same as `POST /api/v1/sessions/{sessionId}/conversations`, and fails in the same way.
+
+        Requires `session:write`. The reply is `ack`.
+
+        Arguments:
+
+        - summary: Summary that the agent receives in place of the earlier turns. By default it receives nothing of them.
+        - agent_type: Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
+          session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
+        """
+        reply: Ack = await self.request(
+            "start_conversation",
+            gathered(
+                {
+                    "sessionId": session_id,
+                },
+                {
+                    "summary": summary,
+                    "agentType": agent_type,
                 },
             ),
         )

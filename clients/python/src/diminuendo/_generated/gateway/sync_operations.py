@@ -93,6 +93,8 @@ from .types import (
     ComparisonSide,
     ComparisonState,
     ContentHash,
+    ConversationReference,
+    ConversationSummary,
     CopyFiles,
     Count,
     Credential,
@@ -328,6 +330,7 @@ from .types import (
     SourceReference,
     SpendingLimits,
     StepName,
+    SummaryDraft,
     Takeover,
     TakeoverMove,
     TakeoverMovePage,
@@ -2712,6 +2715,97 @@ class SyncSessionRewindsOperations:
         )
         answer = self._requester.request(request)
         body: RewindPreview = answer.body
+        return body
+
+
+class SyncSessionConversationsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def start(
+        self,
+        *,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+        summary: Optional[ConversationSummary] = None,
+        agent_type: Optional[AgentType] = None,
+    ) -> ConversationReference:
+        """Starts a new conversation on the same files. The agent then knows none of the earlier turns, which remain in the history. Workspace,
+        branch, terminals and pull request stay. Fails with `TURN_IN_PROGRESS` while a turn is running or queued. Another agent fails with
+        `INVALID_MESSAGE` if it cannot use an MCP server of the session, and with `CONFLICT` if the session would lose its sandbox, if running
+        terminals have other rules than its sandbox, or if it cannot work in the folder of a session that works in place.
+
+        `POST /api/v1/sessions/{sessionId}/conversations`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - summary: Summary that the agent receives in place of the earlier turns. By default it receives nothing of them.
+        - agent_type: Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
+          session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/conversations",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[202],
+            takes_key=True,
+            body=gathered(
+                {},
+                {
+                    "summary": summary,
+                    "agentType": agent_type,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: ConversationReference = answer.body
+        return body
+
+    def summarize(
+        self,
+        *,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+    ) -> SummaryDraft:
+        """Drafts a summary of the current conversation, for the start of the next one. The session's agent writes it outside of the conversation
+        and without tools. Its usage is charged to the caller. If it fails, the response has a plain summary and a `problem`.
+
+        `POST /api/v1/sessions/{sessionId}/conversations/summary`. Requires `session:write` and `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/conversations/summary",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            is_slow=True,
+        )
+        answer = self._requester.request(request)
+        body: SummaryDraft = answer.body
         return body
 
 
@@ -13444,6 +13538,7 @@ class SyncGatewayOperations:
         self.session_files = SyncSessionFilesOperations(requester)
         self.session_folders = SyncSessionFoldersOperations(requester)
         self.session_rewinds = SyncSessionRewindsOperations(requester)
+        self.session_conversations = SyncSessionConversationsOperations(requester)
         self.session_previews = SyncSessionPreviewsOperations(requester)
         self.session_processes = SyncSessionProcessesOperations(requester)
         self.repositories = SyncRepositoriesOperations(requester)

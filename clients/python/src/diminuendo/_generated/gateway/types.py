@@ -3489,6 +3489,8 @@ class ContextRestored(TypedDict):
     """
     reason: NotRequired[ErrorMessage]
     """Reason why the agent did not reopen its former session, or why the conversation is lost."""
+    isIntended: NotRequired[bool]
+    """True if `how` is `lost` because a user has asked for that: see `conversation.started`. Absent otherwise."""
 
 
 class ContextSize(TypedDict):
@@ -3498,6 +3500,39 @@ class ContextSize(TypedDict):
     """Tokens in the context after the latest request to the model. Decreases when the agent compacts the conversation."""
     size: int
     """Tokens that the context can hold."""
+
+
+class ConversationReference(TypedDict):
+    """A conversation that was started."""
+
+    seq: Seq
+    """`seq` of its `conversation.started`."""
+    agentType: AgentType
+    """Agent type of the conversation."""
+
+
+ConversationSummary: TypeAlias = str
+"""Summary of the earlier work that the agent of a new conversation receives."""
+
+
+class ConversationStarted(TypedDict):
+    """A user started a new conversation. The agent knows none of the turns before this event, which `get_history` still returns. A rewind of
+    one of those turns continues its conversation, with the agent that the session has at the time of the rewind.
+    """
+
+    type: Literal["conversation.started"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    agentType: AgentType
+    """Agent type of the session from this event on."""
+    previousAgentType: NotRequired[AgentType]
+    """Agent type of the session before this event. Absent if it is the same."""
+    summary: NotRequired[ConversationSummary]
+    """Summary that the agent receives. Absent if there is none."""
+    userId: UserId
+    """User who started the conversation."""
 
 
 CopyFilePattern: TypeAlias = str
@@ -4708,6 +4743,7 @@ DurableEvent: TypeAlias = Union[
     FileRestored,
     FileSaved,
     SessionRewound,
+    ConversationStarted,
     CheckpointCreated,
     CheckpointFailed,
     ChangesDiscarded,
@@ -6576,6 +6612,17 @@ class NewComparison(TypedDict):
     """Attempts to start. An agent may occur several times."""
     permissions: NotRequired[Literal["ask", "allow", "reject"]]
     """Policy for the agents' permission requests, as in `TurnRequest`."""
+
+
+class NewConversation(TypedDict):
+    """Request body for starting a new conversation in a session."""
+
+    summary: NotRequired[ConversationSummary]
+    """Summary that the agent receives in place of the earlier turns. By default it receives nothing of them."""
+    agentType: NotRequired[AgentType]
+    """Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
+    session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
+    """
 
 
 class NewCredential(TypedDict):
@@ -8820,6 +8867,23 @@ class SkillScope(TypedDict):
     sessionId: NotRequired[SessionId]
 
 
+class StartConversation(TypedDict):
+    """Starts a new conversation on the same files. The agent then knows none of the earlier turns. `conversation.started` reports it. Does the
+    same as `POST /api/v1/sessions/{sessionId}/conversations`, and fails in the same way.
+    """
+
+    type: Literal["start_conversation"]
+    ref: NotRequired[Ref]
+    """Correlation ID. The reply or error echoes it."""
+    sessionId: SessionId
+    summary: NotRequired[ConversationSummary]
+    """Summary that the agent receives in place of the earlier turns. By default it receives nothing of them."""
+    agentType: NotRequired[AgentType]
+    """Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
+    session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
+    """
+
+
 class StateSnapshot(TypedDict):
     """State of a session as of `lastSeq`. Sent first when a client joins the session or opens its event stream."""
 
@@ -8900,6 +8964,17 @@ class SubscribeRoom(TypedDict):
     roomId: RoomAddress
     events: RoomSubscriptions
     """Names of the events to receive from now on."""
+
+
+class SummaryDraft(TypedDict):
+    """Proposed summary of a conversation."""
+
+    summary: NotRequired[ConversationSummary]
+    """The summary. Absent if there is nothing to summarize."""
+    source: Literal["agent", "plain"]
+    """Origin of the summary: `agent` if the agent has written it, `plain` if it consists of excerpts of the latest messages."""
+    problem: NotRequired[DraftProblem]
+    """Present if the agent could not be asked, or has failed. Absent for an agent that cannot draft."""
 
 
 TakeoverCause: TypeAlias = Literal[
