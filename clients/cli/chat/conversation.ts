@@ -288,6 +288,9 @@ export class Conversation {
           this.#rewinding = turnId;
         });
         break;
+      case "clear":
+        this.#runTask(() => this.#client.startConversation({ sessionId, ...(meaning.summary === "" ? {} : { summary: meaning.summary }) }));
+        break;
       case "files":
         this.#runTask(async () =>
           this.#printLine(formatFiles((await this.#client.listFiles({ sessionId, path: meaning.path })).entries, this.#style)),

@@ -14,6 +14,7 @@ test.each([
   ["/steer", { kind: "wrong", problem: expect.stringContaining("/steer TEXT") }],
   ["/history", { kind: "history" }],
   ["/rewind", { kind: "rewind" }],
+  ["/clear So far", { kind: "clear", summary: "So far" }],
   ["/files", { kind: "files", path: "" }],
   ["/files src/a folder", { kind: "files", path: "src/a folder" }],
   ["/read a.txt", { kind: "read", path: "a.txt" }],
@@ -33,7 +34,7 @@ test.each([
 
 test("every command that help lists is one", () => {
   const commands = [...HELP.matchAll(/^\/([a-z]+)/gm)].map(([command]) => command);
-  expect(commands.length).toBe(8);
+  expect(commands.length).toBe(9);
   for (const command of commands) expect(readLine(`${command} something`).kind).toBe(command.slice(1));
 });
 

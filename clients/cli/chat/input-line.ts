@@ -4,6 +4,7 @@ export type InputLine =
   | { kind: "say"; text: string }
   | { kind: "stop" | "history" | "rewind" | "sessions" | "help" | "quit" }
   | { kind: "steer"; content: string }
+  | { kind: "clear"; summary: string }
   | { kind: "files"; path: string }
   | { kind: "read"; path: string }
   | { kind: "wrong"; problem: string };
@@ -12,6 +13,7 @@ export const HELP = `/stop           stop the running turn (or press Ctrl-C)
 /steer TEXT     send guidance to the running turn
 /history        show the latest messages
 /rewind         undo the last turn; shows its files and asks first
+/clear [TEXT]   start a new conversation on the same files, with TEXT as summary
 /files [PATH]   list files of the workspace
 /read PATH      show a file of the workspace
 /sessions       list the tenant's sessions
@@ -39,6 +41,8 @@ export function readLine(line: string): InputLine {
     case "help":
     case "quit":
       return { kind: name };
+    case "clear":
+      return { kind: "clear", summary: rest };
     case "exit":
       return { kind: "quit" };
     case "steer":

@@ -136,9 +136,10 @@ test("the session is prepared only if a person types its first task", async () =
   expect(await preparations(inTerminal)).toEqual([expect.stringMatching(/"204".* 1$/)]);
 });
 
-test("/rewind shows its effect, and undoes the last turn only after a yes", async () => {
+test("/rewind shows its effect, and undoes the last turn only after a yes; /clear starts a conversation", async () => {
   const client = await chat(await sharedGateway(), "--agent", "echo");
-  expect(await client.finish("hello", "/rewind", "no", "/rewind", "y", "again")).toBe(0);
+  expect(await client.finish("hello", "/rewind", "no", "/rewind", "y", "again", "/clear So far", "last")).toBe(0);
+  expect(client.conversation).toMatch(/New conversation with echo, started by .*\nSo far\n/);
   expect(client.conversation).toMatch(/No file changes\.\nNothing was rewound\.\nNo file changes\.\nTurns were rewound by .*\n> again/);
 });
 

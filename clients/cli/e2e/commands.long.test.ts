@@ -107,6 +107,8 @@ test("sessions are listed, shown, exported, archived and deleted", async () => {
   expect(await run("sessions", "rewind", session.id)).toMatchObject({ code: 2, errors: expect.stringContaining("--yes") });
   expect(await run("sessions", "rewind", session.id, "--yes")).toMatchObject({ code: 0, errors: "Rewound the session.\n" });
   expect(await run("sessions", "rewind", session.id)).toMatchObject({ code: 1, errors: expect.stringContaining("no turn") });
+  expect(await run("sessions", "clear", session.id, "--summary", "So far")).toMatchObject({ code: 0, output: "" });
+  expect(await run("sessions", "summarize", session.id)).toMatchObject({ code: 0, output: "So far\n" });
   expect(await run("sessions", "archive", session.id)).toMatchObject({ code: 0, output: "" });
   const all = async (...more: string[]) =>
     (JSON.parse((await run("sessions", "list", "--json", ...more)).output) as Session[]).map(({ id }) => id);

@@ -99,6 +99,10 @@ function eventLines(
     }
     case "files_skipped":
       return style("yellow", `  ${event.count} changed files have no new version (${oneLine(event.reason, TITLE_LENGTH)})`);
+    case "conversation.started": {
+      const title = style("yellow", `New conversation with ${harmless(event.agentType)}, started by ${harmless(event.userId)}.`);
+      return event.summary === undefined ? title : `${title}\n${style("dim", harmless(event.summary))}`;
+    }
     case "session_rewound":
       return [style("yellow", `Turns were rewound by ${harmless(event.userId)}.`), ...leftFiles(event, style)].join("\n");
     case "permission_requested":
@@ -185,7 +189,7 @@ function eventLines(
     case "review.updated":
       return "";
     case "context.restored":
-      return contextLine(event, style);
+      return event.isIntended ? "" : contextLine(event, style);
     case "sandbox.provisioning":
     case "sandbox.init":
     case "sandbox.removed":

@@ -7,7 +7,7 @@ import { useBrowser } from "../../testing/browser.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE, waitUntilRead } from "./console-page.ts";
 
-test("a long prompt folds, an edit is shown once, its rejection is no failure, and an earlier turn is forked", async () => {
+test("a long prompt folds, an edit is shown once, its rejection is no failure, and a fork starts a new conversation", async () => {
   const agents = new ScriptedAgents();
   const gateway = await startTestGateway({ catalogue: agents.catalogue });
   const client = await gateway.connect();
@@ -56,8 +56,23 @@ test("a long prompt folds, an edit is shown once, its rejection is no failure, a
   await log.getByText("the last line").waitFor();
 
   await log.getByRole("button", { name: "Fork" }).first().click();
+  const dialog = page.getByRole("dialog");
+  await dialog.getByLabel("Agent").selectOption("echo");
+  await dialog.getByRole("button", { name: "Fork" }).click();
   await page.getByRole("heading", { name: "Fork of Cart", level: 1 }).waitFor();
   await expect.poll(() => log.getByRole("article").count()).toBe(1);
+
+  await page.getByPlaceholder("What should the agent do?").fill("/clear Keep the API.");
+  await page.getByRole("button", { name: "Send" }).click();
+  await dialog.getByRole("button", { name: "Draft a summary" }).click();
+  await expect.poll(() => dialog.getByLabel("Summary").inputValue()).toMatch(/^Keep the API.\n\nUser: Read this log/);
+  await dialog.getByLabel("Summary").fill("The cart adds prices.");
+  await dialog.getByLabel("Agent").selectOption("scripted");
+  await dialog.getByRole("button", { name: "Start the conversation" }).click();
+  await log.getByText(/You started a new conversation with scripted instead of Echo/i).waitFor();
+  await page.locator(".page-header").getByText("scripted").waitFor();
+  await log.getByText("Summary for the agent").click();
+  await log.getByText("The cart adds prices.").waitFor();
   await log.getByRole("link", { name: "Changes of this turn" }).click();
   await page.getByText("sum += price;").waitFor();
   expect(complaints).toEqual([]);

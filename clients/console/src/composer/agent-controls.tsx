@@ -12,7 +12,7 @@ import { namedModels } from "./main-settings.ts";
 interface AgentControlsProps {
   readonly sessionId: string;
   readonly agentType: string | undefined;
-  readonly view: Pick<SessionView, "settings" | "turns">;
+  readonly view: Pick<SessionView, "settings" | "turns" | "workspaceEvents">;
 }
 
 const NO_SETTINGS: AgentSettings = { modes: null, options: [] };
@@ -35,7 +35,9 @@ export function AgentControls({ sessionId, agentType, view }: AgentControlsProps
   };
   const agent = agents.value?.find((candidate) => candidate.agentType === agentType);
   const isExposed = agent !== undefined && lacksSandbox(agent);
-  const fixedModel = agent?.model ?? view.turns.findLast(({ usage }) => usage?.models?.length)?.usage?.models?.[0]?.model;
+  const replaced = view.workspaceEvents.findLast((event) => event.type === "conversation.started" && event.previousAgentType !== undefined);
+  const ownTurns = view.turns.filter(({ start }) => (start?.seq ?? 0) >= (replaced?.seq ?? 0));
+  const fixedModel = agent?.model ?? ownTurns.findLast(({ usage }) => usage?.models?.length)?.usage?.models?.[0]?.model;
   const hasModes = modes !== null && modes.available.length > 1;
   const mode = hasModes && (
     <SmallChoice

@@ -5,6 +5,7 @@ import type { SessionView } from "#sdk/view";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { agents, agentTitle } from "../gateway/agents.ts";
 import { client, identity, may } from "../gateway/client.ts";
+import { mayChange } from "../gateway/may-change.ts";
 import { usesMcp } from "../gateway/mcp-servers.ts";
 import { attempt } from "../page/problems.ts";
 import { open } from "../page/router.ts";
@@ -18,6 +19,7 @@ import { Icon } from "../ui/icon.tsx";
 import { Lazy, lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
+import { clearing } from "./continuing.ts";
 import { DeliveryButton, hasRepository, RepositoryLine } from "./repository-parts.ts";
 import { Elapsed } from "./turn.tsx";
 
@@ -78,6 +80,15 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
       )}
       <Menu label="More actions" icon="more">
         {hasRepository(session) && <EditorItems sessionId={sessionId} revision={session.source?.state} />}
+        {mayChange(session) && (
+          <MenuItem
+            onClick={() => {
+              clearing.value = "";
+            }}
+          >
+            New conversation
+          </MenuItem>
+        )}
         {may("session:write") && <MenuItem onClick={() => setRenaming(true)}>Rename</MenuItem>}
         {(showsSharing.value || session.visibility === "private") && <MenuItem onClick={() => setSharing(true)}>Who can see it</MenuItem>}
         {may("skill:read") && <MenuItem onClick={() => setShowingSkills(true)}>Skills</MenuItem>}

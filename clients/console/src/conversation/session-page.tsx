@@ -36,6 +36,7 @@ import { Failure } from "../ui/failure.tsx";
 import { lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
+import { clearing, forking, withClear } from "./continuing.ts";
 import { QueueList } from "./queue-list.tsx";
 import { hasRepository, preloadReview, RepositoryNotes, WorkspaceLines } from "./repository-parts.ts";
 import { RequestDock } from "./request-dock.tsx";
@@ -50,8 +51,16 @@ const PersonalNote = lazy(async () => (await import("../composer/personal-note.t
 const CompareTurn = lazy(async () => (await import("../comparisons/compare-turn.tsx")).CompareTurn, true);
 const ComparisonLinks = lazy(async () => (await import("../comparisons/comparison-links.tsx")).ComparisonLinks, true);
 const RewindDialog = lazy(async () => (await import("../review/rewind-dialog.tsx")).RewindDialog, true);
+const ClearDialog = lazy(async () => (await import("./continue-dialogs.tsx")).ClearDialog, true);
+const ForkDialog = lazy(async () => (await import("./continue-dialogs.tsx")).ForkDialog, true);
 
-function rewind(turn: TurnView | null): void {
+function closeDialogs(): void {
+  rewinding.value = null;
+  clearing.value = null;
+  forking.value = null;
+}
+
+function rewind(turn: TurnView): void {
   rewinding.value = turn;
 }
 
@@ -73,7 +82,7 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
   useLayoutEffect(() => {
     if (pane.isOpen && session?.changes?.files) preloadReview(sessionId);
   }, [session?.id]);
-  useEffect(() => () => rewind(null), [route]);
+  useEffect(() => closeDialogs, [route]);
   useTurnAnnouncements(view);
   if (opened.problem.value !== null) return <Missing sessionId={sessionId} error={opened.problem.value} />;
   const isBeside = pane.isOpen && !pane.isCovering;
@@ -112,8 +121,10 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
         <CompareTurn session={session} seq={comparedTurn.value.seq} />
       )}
       {rewinding.value !== null && session !== undefined && view !== null && (
-        <RewindDialog session={session} view={view} turn={rewinding.value} onClose={() => rewind(null)} />
+        <RewindDialog session={session} view={view} turn={rewinding.value} onClose={closeDialogs} />
       )}
+      {clearing.value !== null && session !== undefined && <ClearDialog session={session} text={clearing.value} onClose={closeDialogs} />}
+      {forking.value !== null && session !== undefined && <ForkDialog session={session} seq={forking.value} onClose={closeDialogs} />}
     </div>
   );
 }
@@ -227,7 +238,14 @@ function Dock({ opened, view, isArchived, isForeign, agentType }: DockProps): JS
     }
     await opened.run(content, attachments);
   };
-  const send = (message: Message) => {
+  const send = async (message: Message) => {
+    const [clear] = /^\/clear(?:\s+|$)/.exec(message.text) ?? [];
+    if (clear !== undefined) {
+      if (isWorking) throw new Error("A new conversation cannot start while the agent works. Wait for it, or stop it.");
+      if (message.attachments.length > 0) throw new Error("/clear takes no files. Remove them, and attach them to your next message.");
+      clearing.value = message.text.slice(clear.length);
+      return;
+    }
     // A command would take the comments as its arguments. They wait for the next prompt.
     const isCommand = view?.commands?.some(({ name }) => message.text.split(/\s/, 1)[0] === `/${name}`);
     return isCommand ? deliver(message) : sendWithComments(sessionId, message.text, (content) => deliver({ ...message, text: content }));
@@ -249,7 +267,7 @@ function Dock({ opened, view, isArchived, isForeign, agentType }: DockProps): JS
           draft={sessionId}
           placeholder={isWorking ? "Guide the agent while it works" : "What should the agent do?"}
           findFiles={findInWorkspace(sessionId)}
-          commands={view?.commands ?? []}
+          commands={withClear(view?.commands ?? [])}
           onSend={send}
           above={<CommentChips sessionId={sessionId} />}
           hasContent={pendingComments(sessionId).length > 0}

@@ -1,10 +1,11 @@
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import type { ProcessStarted } from "#sdk";
+import type { ConversationStarted, ProcessStarted } from "#sdk";
 import { processOf, type TurnView, type WorkspaceEvent } from "#sdk/view";
 import { updateText } from "../../../shared/branch-text.ts";
 import { Terminal } from "../content/terminal.tsx";
 import { visibleText } from "../content/visible-text.tsx";
+import { agentTitle } from "../gateway/agents.ts";
 import { nameInSentence } from "../gateway/names.ts";
 import { duration } from "../page/format.ts";
 import { Icon } from "../ui/icon.tsx";
@@ -23,7 +24,7 @@ interface WorkspaceLinesProps {
   readonly next: TurnView | undefined;
 }
 
-/** The set-up command, discards, commits and deliveries between two turns. */
+/** The set-up command, discards, commits, deliveries and starts of conversations between two turns. */
 export const WorkspaceLines = memo(({ events, previous, next }: WorkspaceLinesProps) => (
   <div class="workspace-lines">
     {eventsBetween(events, previous, next).map((event) =>
@@ -38,6 +39,8 @@ export const WorkspaceLines = memo(({ events, previous, next }: WorkspaceLinesPr
 
 function Line({ event, events }: { event: Exclude<ShownEvent, ProcessStarted>; events: readonly WorkspaceEvent[] }): JSX.Element {
   switch (event.type) {
+    case "conversation.started":
+      return <Divider start={event} />;
     case "changes.discarded":
       return <DiscardLine discard={event} events={events} />;
     case "checkpoint.failed":
@@ -82,6 +85,29 @@ function Line({ event, events }: { event: Exclude<ShownEvent, ProcessStarted>; e
       );
     }
   }
+}
+
+/** The line between two conversations, with the summary that the agent has received. */
+function Divider({ start: { userId, agentType, previousAgentType, summary } }: { start: ConversationStarted }): JSX.Element {
+  const agent = previousAgentType === undefined ? "" : ` with ${agentTitle(agentType)} instead of ${agentTitle(previousAgentType)}`;
+  return (
+    <>
+      <p class="soft conversation-divider">
+        <span>{visibleText(sentence(`${nameInSentence(userId)} started a new conversation${agent}`))}</span>
+      </p>
+      {summary !== undefined && (
+        <details class="card process">
+          <summary>
+            <span class="push">Summary for the agent</span>
+            <Icon name="open" />
+          </summary>
+          <p class="padded conversation-summary" dir="auto">
+            {visibleText(summary)}
+          </p>
+        </details>
+      )}
+    </>
+  );
 }
 
 /** A command of the gateway. Its output is open while it runs, and if it has failed. */

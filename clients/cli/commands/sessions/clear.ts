@@ -1,0 +1,35 @@
+import { command } from "../../command.ts";
+import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { harmless } from "../../style.ts";
+
+export const COMMANDS = [
+  command({
+    name: "sessions clear",
+    about: "start a new conversation on the same files",
+    example: "diminuendo sessions clear $ID",
+    arguments: [SESSION],
+    options: {
+      agent: { type: "string", value: "TYPE", about: "agent of the new conversation (default: the current one)" },
+      summary: { type: "string", value: "TEXT", about: "text that the agent receives in place of the earlier turns" },
+      ...COMMON,
+    },
+    async run({ args: [sessionId], options: { agent, summary }, rest }) {
+      const wanted = { ...(agent === undefined ? {} : { agentType: agent }), ...(summary ? { summary } : {}) };
+      const { body } = await rest.sessionConversations.start({ sessionId, body: wanted });
+      return { json: body, note: `Started a new conversation with ${body.agentType}.` };
+    },
+  }),
+  command({
+    name: "sessions summarize",
+    about: "draft a summary of the current conversation",
+    example: "diminuendo sessions summarize $ID",
+    arguments: [SESSION],
+    options: COMMON,
+    async run({ args: [sessionId], rest }) {
+      const { body } = await rest.sessionConversations.summarize({ sessionId });
+      if (body.summary === undefined) return { json: body, note: "The conversation is empty." };
+      const note = `These are excerpts of the latest messages. ${harmless(body.problem?.message ?? "This agent cannot write summaries.")}`;
+      return { json: body, text: harmless(body.summary), ...(body.source === "plain" ? { note } : {}) };
+    },
+  }),
+];
