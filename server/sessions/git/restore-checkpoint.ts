@@ -107,13 +107,28 @@ async function attempt(restore: Restore): Promise<void> {
   });
   await restoreFiles(git, restore);
   await git.bytes(["read-tree", "--reset", checkpoint.index], { signal });
-  if (checkpoint.intended.length > 0) {
-    const input = joined(checkpoint.intended.map(toBytes));
-    await git.bytes(["add", "--intent-to-add", "--force", "--pathspec-from-file=-", "--pathspec-file-nul"], { input, signal });
-  }
+  await restoreIntended(git, restore);
   await restoreHead(workspaceGit(place), checkpoint, signal);
   for (const name of OPERATIONS) await removeTreeInside(workspace, `.git/${name}`);
   await restoreMerge(git, workspace, checkpoint, signal);
+}
+
+/** Repeats `git add --intent-to-add`. That needs a file, so those that are gone get an empty one outside of the workspace. */
+async function restoreIntended(git: Git, { place: { workspace, scratch }, checkpoint, signal }: Restore): Promise<void> {
+  const [present, gone]: [string[], string[]] = [[], []];
+  for (const path of checkpoint.intended)
+    ((await statWorkspaceEntry(workspace, path))?.isDirectory() === false ? present : gone).push(path);
+  const add = (root: string, paths: readonly string[]) =>
+    git.bytes(["-C", root, "add", "--intent-to-add", "--force", "--pathspec-from-file=-", "--pathspec-file-nul"], {
+      environment: { GIT_WORK_TREE: root },
+      input: joined(paths.map(toBytes)),
+      signal,
+    });
+  if (present.length > 0) await add(workspace, present);
+  if (gone.length === 0) return;
+  await removeTreeInside(scratch, "intended");
+  for (const path of gone) await writeWorkspaceFile(scratch, `intended/${path}`, "");
+  await add(join(scratch, "intended"), gone);
 }
 
 /** Creates what a repository lacks. Returns whether it borrows from the mirror. */

@@ -71,7 +71,9 @@ export async function snapshot(request: SnapshotRequest, git: Git): Promise<Snap
   if (files !== git) await removeTreeInside(scratch, FILES);
   const { conflicts } = copy;
   const unfinished = { ...(head !== null && merging.length > 0 && { merging }), ...(conflicts !== undefined && { conflicts }) };
-  const intended = pathsOf(/A/).map(toText);
+  // The status of an intended file that is gone is that of any deleted one.
+  const beyondTree = ["diff-index", "--cached", "-z", "--name-only", "--diff-filter=A", copy.tree, "--"];
+  const intended = (pathsOf(/D/).length === 0 ? pathsOf(/A/) : fields(await git.bytes(beyondTree, { signal }))).map(toText);
   const { checkpoint, objects } = encodeCheckpoint({ tree, index: copy.tree, head, branch, skipped, intended, ...unfinished });
   if (checkpoint.id !== earlier?.checkpoint.id) for (const object of objects) await writeObject(scratch, object);
   const ignored = [...pathsOf(/!/), ...copy.hidden].map(toText);
