@@ -57,8 +57,8 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     statements: ["server/features/repositories/permission-rules/permission-rules.ts: WHERE repository_id = ?"],
   },
   {
-    reason: "Stops after a number of prompts, or reads backwards to a turn that has just ended.",
-    statements: ["server/sessions/history/prompts.ts: FROM said"],
+    reason: "Stops after a number of prompts, or reads backwards to a recent turn or change.",
+    statements: ["server/sessions/history/prompts.ts: LIMIT"],
   },
   {
     reason: "Stops at the first grant.",

@@ -80,7 +80,7 @@ model FindingRun {
    */
   outcome: "failed" | "passed" | "incompatible" | "inconclusive";
 
-  /** Reason why the test has neither failed nor passed. */
+  /** Reason why the test has neither failed nor passed. After a fix, also a warning that other tests now fail. */
   message?: ErrorMessage;
 
   /** Output of the test command. Of a long one, the part that the test has added; gaps are marked. */

@@ -14,6 +14,10 @@ model NewConversation {
    * session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
    */
   agentType?: AgentType;
+
+  /** Mode, model and other options of another agent, as in `NewSession`. Fails with `INVALID_MESSAGE` if the agent stays. */
+  @Protocol.maxJsonBytes(32768)
+  settings?: SettingValues;
 }
 
 /** A conversation that was started. */

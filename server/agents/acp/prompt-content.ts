@@ -119,6 +119,6 @@ export function rejectClearCommand(text: string, known: KnownAgent | undefined):
   if (command === undefined || !known?.clearCommands?.includes(command)) return;
   throw new AgentError({
     code: "AGENT_FAILED",
-    message: `This agent does not support the command "${command}" in a session. Start a new conversation instead.`,
+    message: `This agent does not support the command "${command}" in a session. Start a new conversation instead, for example with: diminuendo sessions clear`,
   });
 }

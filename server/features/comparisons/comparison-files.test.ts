@@ -1,6 +1,8 @@
 import { expect, test, vi } from "vitest";
+import { stub } from "../../core/request/testing/access-checks.ts";
 import { ComparisonFiles, type ComparisonFilesOptions } from "./comparison-files.ts";
 import type { Cell } from "./progress.ts";
+import { TestRunner } from "./runs/test-runner.ts";
 import type { StoredComparison } from "./stored-comparison.ts";
 
 test.each([
@@ -17,7 +19,8 @@ test.each([
     catalogues: { of: async () => ({ runsCommands: (agentType: string) => agentType !== "chat" }) },
     sandboxPolicy: { isolationOf },
   };
-  const files = new ComparisonFiles({ sessions, runner: { run } } as unknown as ComparisonFilesOptions);
+  const runner = Object.assign(new TestRunner(stub({ storage: {}, config: {} }), stub(sessions), stub({})), { run });
+  const files = new ComparisonFiles({ sessions, runner } as unknown as ComparisonFilesOptions);
   const progress = { settings: { command: "npm test" }, attempts: attempts.map((agentType) => ({ agentType })) };
   await files.test("acme", { progress } as unknown as StoredComparison, {} as Cell, new AbortController().signal);
   expect(run.mock.calls).toMatchObject([[{ session: { agentType: expected, restrictions } }]]);

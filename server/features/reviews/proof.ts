@@ -3,12 +3,13 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { excerpt, withoutEscapes } from "../../core/util/text.ts";
 import type { StoredCheckpoint, TestFile, TestRunResult } from "../comparisons/runs/test-run.ts";
-import { type AddedTestResult, OUTPUT_LENGTH } from "../comparisons/verdicts/added-test.ts";
+import { type AddedTestResult, OUTPUT_LENGTH } from "../comparisons/verdicts/test-outcome.ts";
 import { judgeTest } from "../comparisons/verdicts/verdict-tasks.ts";
 import type { StepInput } from "./review-store.ts";
 import type { ReviewParts } from "./reviews.ts";
 import { finishTests, type ReviewKey, type StoredFinding, type StoredReview } from "./stored-review.ts";
 
+const BROKEN_SUITE = "Other tests passed on the reviewed work, and fail with this fix.";
 /** Content that no language accepts. A suite that passes with it does not run the file. */
 const INVALID_SOURCE = ")( this is not a program\n";
 
@@ -21,6 +22,11 @@ export class Suite {
   constructor(tenantId: string, run: (added?: TestFile) => Promise<TestRunResult>) {
     this.#tenantId = tenantId;
     this.#run = run;
+  }
+
+  /** Status of the suite without an added test; undefined until one has run. */
+  get status(): TestRunResult["status"] | undefined {
+    return this.#withoutTest?.status;
   }
 
   /** Returns the result of a test. It has passed or failed only if it does so twice. */
@@ -80,7 +86,8 @@ export async function testFindings(
   const [suite, base] = [suiteOf({ ...work, ...fix }, work), suiteOf({ ...work, tree: review.base })];
   const resultsOf = async (test: TestFile): Promise<Partial<StoredFinding>> => {
     const result = await suite.twice(test);
-    if (fix !== undefined) return { onFix: { ...result, seq: fix.seq } };
+    const hasBrokenOthers = result.outcome === "passed" && review.hasSuitePassed && suite.status === "failed";
+    if (fix !== undefined) return { onFix: { ...result, ...(hasBrokenOthers && { message: BROKEN_SUITE }), seq: fix.seq } };
     return { onWork: result, ...(result.outcome === "failed" && { onBase: await base.once(test) }) };
   };
   try {
@@ -89,6 +96,7 @@ export async function testFindings(
       const results = await resultsOf(test);
       await store.change(key, (changed) => {
         changed.findings = changed.findings.map((finding) => (finding.number === number ? { ...finding, ...results } : finding));
+        changed.hasSuitePassed ??= suite.status === "passed";
         changed.due = changed.due.filter((other) => other !== number);
       });
     }

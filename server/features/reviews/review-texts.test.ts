@@ -32,11 +32,20 @@ test("the largest work leaves room for the schema, and attaches no files", () =>
 
 test("a description lists reproduced findings as text", () => {
   const claim = "`a[0]` is\n![x](http://example.com) <b> fixes #1";
-  const others = [{ status: "dismissed" }, { proof: "unchecked" }, { status: "still_failing" }] as const;
+  const others = [
+    { status: "dismissed" },
+    { proof: "unchecked" },
+    { status: "still_failing" },
+    { test: { path: "", source: "", onFix: { outcome: "passed", output: "", message: "Others fail." } } },
+  ] as const;
   expect(
     descriptionSection([{ claim }, ...others].map((fields) => ({ ...FINDING, ...fields })))
       .split("\n")
       .slice(4),
-  ).toEqual(["- **Fixed:** a.js: `a[0]` is !\\[x\\](http://example.com) \\<b\\> fixes \\#1", "- **Open:** a.js: Wrong."]);
+  ).toEqual([
+    "- **Fixed:** a.js: `a[0]` is !\\[x\\](http://example.com) \\<b\\> fixes \\#1",
+    "- **Open:** a.js: Wrong.",
+    "- **Fixed, but other tests failed:** a.js: Wrong.",
+  ]);
   expect(descriptionSection([])).toBe("");
 });

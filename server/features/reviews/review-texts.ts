@@ -83,7 +83,10 @@ export function reviewReport(findings: readonly Finding[]): string {
 export function descriptionSection(findings: readonly Finding[]): string {
   const lines = findings
     .filter(({ proof, status }) => proof === "reproduced" && status !== "dismissed")
-    .map(({ status, path, claim }) => `- **${status === "fixed" ? "Fixed" : "Open"}:** ${withoutMentions(asText(`${path}: ${claim}`))}`);
+    .map(({ status, path, claim, test }) => {
+      const label = status !== "fixed" ? "Open" : test?.onFix?.message === undefined ? "Fixed" : "Fixed, but other tests failed";
+      return `- **${label}:** ${withoutMentions(asText(`${path}: ${claim}`))}`;
+    });
   return lines.length === 0 ? "" : `## Review\n\nFindings that a test has reproduced:\n\n${lines.join("\n")}`;
 }
 

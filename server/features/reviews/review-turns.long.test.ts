@@ -45,8 +45,12 @@ test("without a test command findings are unchecked; privacy, dismissals, Stop, 
   expect(JSON.stringify(await ada.call("POST", `/sessions/${first.reviewer}/push`, { commit: "0".repeat(40) }))).toContain(
     "copy of a reviewer",
   );
-  answerWith(first.turn, [{ claim: "Rude.", testPath: "a.test.js" }, {}]);
-  expect((await ada.until(id)).findings[0]).toMatchObject({ proof: "unchecked", message: "The repository has no test command." });
+  answerWith(first.turn, [{ path: "b/a.txt", claim: "Rude.", testPath: "a.test.js" }, {}, { line: null, testPath: "", severity: "Low" }]);
+  expect((await ada.until(id)).findings[0]).toMatchObject({
+    path: "a.txt",
+    proof: "unchecked",
+    message: "The repository has no test command.",
+  });
   expect(await ada.call("POST", `${first.path}/dismiss`, { numbers: [2, 3] })).toMatchObject({ code: "INVALID_MESSAGE" });
   expect(labelsOf(await ada.post(`${first.path}/dismiss`, { numbers: [1] }))).toEqual(["1 unchecked dismissed", "2 unchecked open"]);
   const { id: other } = await ben.post("/sessions", { agentType: "echo" });
@@ -66,6 +70,9 @@ test("without a test command findings are unchecked; privacy, dismissals, Stop, 
   await ada.call("DELETE", "/members/ben");
   await ada.until(id, "stopped");
 
+  await ada.post(`/sessions/${id}/conversations`, { agentType: "echo" });
+  expect(await ada.call("GET", `/sessions/${id}/review-estimate`)).toMatchObject({ agentType: "echo" });
+  await ada.post(`/sessions/${id}/conversations`, { agentType: "scripted" });
   const last = await begin();
   await ada.call("DELETE", `/sessions/${id}`);
   await last.turn.cancelled;
@@ -78,13 +85,18 @@ test("a reviewer can correct its answer and its tests; credits and cost limits h
   answerWith(turn, [{ severity: "terrible" }]);
   const second = await agents.next();
   for (const name of ["a.txt", "source.js", "both.test.js", "good.test.js"]) write(reviewer, name, "Edited\n");
-  const findings = ["a.txt", "../x.test.js", "source.js", "both.test.js", "./both.test.js", `/data/${reviewer}/workspace/good.test.js`].map(
-    (testPath) => ({ testPath }),
-  );
+  const findings = [
+    "a.txt",
+    "../x.test.js",
+    "source.js",
+    "both.test.js",
+    "./both.test.js",
+    `/data/${reviewer}/workspace/good.test.js::case`,
+  ].map((testPath) => ({ testPath }));
   answerWith(second, findings);
   const third = await agents.next();
   expect(third.input.text).toMatch(
-    /1: .*not a new file.*\n.*2: .*not a new file.*\n.*3: .*outside of the test paths.*\n.*4: .*own file.*\n.*5: .*\n\n/,
+    /1: .*existing file.*\n.*2: .*not created.*\n.*3: .*outside of the test paths.*\n.*4: .*own file.*\n.*5: .*\n\n/,
   );
   answerWith(third, findings);
   expect(labelsOf(await ada.until(id, "testing")).slice(0, 2)).toEqual(["6 pending open", "1 unchecked open"]);

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { posix, resolve } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { ReviewerAnswer, TurnUsage } from "../../../generated/gateway/types.ts";
@@ -53,7 +54,7 @@ export async function askReviewer(
   const { store, storage, checker } = parts;
   const review = await store.read(key);
   if (review?.step !== key.step) return;
-  const schema = JSON.stringify(JSON.parse(await readFile(new URL("ReviewerAnswer.json", SCHEMAS), "utf8")));
+  const schema = await answerSchema();
   let text = promptWithSchema(review.prompt ?? "", schema);
   let usage: TurnUsage | undefined;
   /** The last valid answer, which counts if its correction fails. */
@@ -71,14 +72,12 @@ export async function askReviewer(
     [usage, failure] = [turn.usage, turn.error];
     if (turn.state === "stopped") findings = undefined;
     if (turn.state !== "completed" || turn.end === null) break;
-    const checked = await checker.check(
-      key.tenantId,
-      schema,
-      await readLastMessage(await upToDateQuery(storage, reviewer.record.id), turn.end),
-    );
+    const message = await readLastMessage(await upToDateQuery(storage, reviewer.record.id), turn.end);
+    const found = await checker.check(key.tenantId, "{}", message.replace(schema, ""));
+    const checked = await checker.check(key.tenantId, schema, "output" in found ? (JSON.stringify(found.output, tidied) ?? "") : message);
     const isCorrected = findings !== undefined;
     if ("output" in checked) {
-      const answer = checked.output as ReviewerAnswer;
+      const answer = withoutRepeats(checked.output as ReviewerAnswer);
       findings = await withTests(parts, review, reviewer, turn.end.turnId, answer);
       const lacking = findings.filter(({ test }, index) => test === undefined && answer.findings[index]?.testPath !== undefined);
       if (lacking.length === 0 || isCorrected || review.tests.command === null) break;
@@ -87,7 +86,7 @@ export async function askReviewer(
         schema,
       );
     } else {
-      failure = safeMessage(`The reviewer's answer is not a list of findings: ${checked.problems.join("; ")}`);
+      failure = "The reviewer's answer is not a valid list of findings. Read it in the reviewer's session.";
       text = correctionPrompt(checked.problems, schema);
     }
   }
@@ -100,10 +99,26 @@ export async function askReviewer(
   });
 }
 
+/** Returns the JSON Schema of a reviewer's answer, in one line. */
+export async function answerSchema(): Promise<string> {
+  return JSON.stringify(JSON.parse(await readFile(new URL("ReviewerAnswer.json", SCHEMAS), "utf8")));
+}
+
+/** Replacer for `JSON.stringify` that corrects harmless deviations: a bare list, empty fields, capitals, and the name of a test case. */
+function tidied(name: string, value: unknown): unknown {
+  if (name === "" && Array.isArray(value) && value.length > 0) return { findings: value };
+  if (typeof value === "string" && name === "severity") return value.toLowerCase();
+  return (typeof value === "string" && name === "testPath" ? value.split("::")[0] : value) || undefined;
+}
+
+function withoutRepeats({ findings }: ReviewerAnswer): ReviewerAnswer {
+  return { findings: findings.filter((finding, index) => findings.findIndex((other) => isDeepStrictEqual(other, finding)) === index) };
+}
+
 /** Adds to each claim its test, as the reviewer had it after a turn, or the reason why it has none. Takes nothing else of its files. */
 async function withTests(
   { storage: { layout }, checkpoints }: ReviewParts,
-  { sessionId, work, tests }: StoredReview,
+  { sessionId, work, base, tests }: StoredReview,
   reviewer: SessionRuntime,
   turnId: string,
   answer: ReviewerAnswer,
@@ -115,25 +130,30 @@ async function withTests(
   const paths = answer.findings.map(({ testPath }) => testPath && relativePath(testPath));
   const checkpoint = (await checkpoints.ofTurn(reviewer, turnId))?.after ?? work.checkpoint;
   const diff = await CheckpointDiff.open(layout, { sessionId, checkpoint: work.checkpoint }, { sessionId: id, checkpoint });
-  const created = (await diff.paths()).filter(
-    ({ path, before, after }) => paths.includes(path) && !before && after?.mode.startsWith("100"),
-  );
+  const edits = await diff.paths();
+  const created = edits.filter(({ path, before, after }) => paths.includes(path) && !before && after?.mode.startsWith("100"));
   const [contents, isTest] = [await diff.contents(created), testPathMatcher(tests.paths ?? [])];
 
+  const ofWork = await (
+    await CheckpointDiff.open(layout, { sessionId, checkpoint: base }, { sessionId, checkpoint: work.checkpoint })
+  ).paths();
+  // A path that was copied from the diff has a prefix.
+  const placeOf = (path: string) => [path, path.replace(/^[ab]\//, "")].find((one) => ofWork.some((file) => file.path === one)) ?? path;
   const testAt = (path: string | undefined): Pick<StoredFinding, "test" | "message"> => {
     if (tests.command === null) return { message: "The repository has no test command." };
     if (path === undefined) return { message: "The reviewer has written no test for it." };
     const unusable = (reason: string) => ({ message: safeMessage(`Its test ${shortened(path, 200)} ${reason}.`) });
     const index = created.findIndex((file) => file.path === path);
     const [mode, source] = [created[index]?.after?.mode, contents[index]?.newText];
-    if (mode === undefined) return unusable("is not a new file that git sees");
+    if (edits.some((edit) => edit.path === path && edit.before)) return unusable("changes an existing file, but has to be a new one");
+    if (mode === undefined) return unusable("was not created, or git ignores it");
     if (paths.indexOf(path) !== paths.lastIndexOf(path)) return unusable("also belongs to another finding, but each needs its own file");
     if (!isTest(path)) return unusable(`is outside of the test paths, such as ${(tests.paths ?? ["tests/", "*.test.*"]).join(" or ")}`);
     if (!source || codePointCount(source) > LIMITS.findingTest) return unusable(`is not a text of 1 to ${LIMITS.findingTest} characters`);
     return { test: { path, source, mode } };
   };
   return answer.findings.map(({ path, line, severity, claim }, index) => ({
-    ...{ number: index + 1, path: relativePath(path), ...omitUndefined({ line }), severity, claim },
+    ...{ number: index + 1, path: placeOf(relativePath(path)), ...omitUndefined({ line }), severity, claim },
     ...testAt(paths[index]),
   }));
 }

@@ -5,8 +5,11 @@ import { expect, test } from "vitest";
 import type { Draft } from "../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
-import { check, PATIENT } from "../comparisons/testing/test-comparisons.ts";
+import { check, PATIENT, slug } from "../comparisons/testing/test-comparisons.ts";
 import { FIX, FOUR_CLAIMS, labelsOf, reviewClient, reviewScript, reviewTeam, TRUE_CLAIM } from "./testing/test-reviews.ts";
+
+const COUNTING_COMMAND =
+  'for file in tests/*.sh; do sh -exc ". ./slug.sh; . $file" && echo 1 passed || { echo 1 failed; status=1; }; done; exit $status';
 
 async function start() {
   const catalogue = new AgentCatalogue(reviewTeam({ outlivesGateway: false }));
@@ -16,10 +19,13 @@ async function start() {
 
 test("claims are tested without the reviewer's edits, and only a real fix counts until it is rewound", async () => {
   const { gateway, ...api } = await start();
-  const sessionId = await api.open({
-    review: `echo 'slug() { :; }; trim() { :; }' > slug.sh\n${reviewScript({ ...FOUR_CLAIMS, "Nothing trims.": "trim a\n" })}`,
-    fix: `case $PROMPT in *Really*) ${FIX};; *) echo true > tests/claim-3.sh; rm tests/lower.sh;; esac`,
-  });
+  const sessionId = await api.open(
+    {
+      review: `echo 'slug() { :; }; trim() { :; }' > slug.sh\n${reviewScript({ ...FOUR_CLAIMS, "Nothing trims.": "trim a\n" })}`,
+      fix: `case $PROMPT in *Really*) ${FIX};; *) echo true > tests/claim-3.sh; rm tests/lower.sh;; esac`,
+    },
+    { testCommand: COUNTING_COMMAND },
+  );
   const path = `/sessions/${sessionId}/reviews/${(await api.post(`/sessions/${sessionId}/reviews`, {})).id}`;
   const review = await api.until(sessionId);
   expect(labelsOf(review)).toEqual([
@@ -52,9 +58,10 @@ test("claims are tested without the reviewer's edits, and only a real fix counts
   expect(labelsOf(await api.until(sessionId))).toEqual(labelsOf(review));
   expect(await description()).toContain("**Open:**");
 
-  writeFileSync(join(gateway.workspaceOf(sessionId), "slug.sh"), "renamed() { :; }\n");
+  writeFileSync(join(gateway.workspaceOf(sessionId), "slug.sh"), slug('tr -s " " -'));
   await api.post(`${path}/retest`);
-  expect((await api.until(sessionId)).findings[0]?.status).toBe("open");
+  expect((await api.until(sessionId)).findings[0]?.status).toBe("fixed");
+  expect(await description()).toContain("**Fixed, but other tests failed:**");
 });
 
 test("a repository has work reviewed and fixed until nothing is found, or the rounds are used up", async () => {

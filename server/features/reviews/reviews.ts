@@ -11,7 +11,7 @@ import type { CheckpointHistory } from "../../sessions/changes/checkpoint-histor
 import { type Diffs, reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import { changedFiles, changeTotals } from "../../sessions/changes/tree-diff.ts";
 import { upToDateQuery } from "../../sessions/history/history.ts";
-import { readPrompts } from "../../sessions/history/prompts.ts";
+import { readFormerAuthor, readPrompts } from "../../sessions/history/prompts.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { isUnattended } from "../../sessions/session-kinds.ts";
@@ -67,12 +67,13 @@ export class Reviews {
     const agents = await this.#parts.sessions.catalogues.of(call.membership.tenantId, agentType);
     agents.check(agentType);
     const isSandboxed = this.#checkSandbox(call.session.record, agentType);
+    await this.#parts.sessions.forker.whenCloned(call);
     const { files, prompt, tests } = await reportingGitErrors(() => this.#readWork(call, {}, false));
     const { reserve = "0" } = agents.pricing(agentType) ?? {};
     return {
       agentType,
       changes: changeTotals(files),
-      promptTokens: Math.ceil(prompt.length / CHARACTERS_PER_TOKEN),
+      promptTokens: Math.ceil((prompt.length + (await (await import("./reviewer.ts")).answerSchema()).length) / CHARACTERS_PER_TOKEN),
       ...(toMicros(reserve) > 0 && { reservedCredits: reserve }),
       permissions: await this.#defaultPermissions(call),
       isSandboxed,
@@ -135,13 +136,13 @@ export class Reviews {
   async describe({ session, membership }: SessionCall): Promise<string> {
     const { store, sessions } = this.#parts;
     const [stored, rewound] = await Promise.all([store.list(membership.tenantId, session.record.id), sessions.history.rewound(session)]);
-    const reviews = stored.filter(({ work, state }) => state !== "failed" && state !== "stopped" && !isRewound(work.seq, rewound));
+    const reviews = stored.filter(({ work }) => !isRewound(work.seq, rewound));
     for (const review of reviews) forgetRewound(review, rewound);
-    // The newest review has looked at the faults that earlier ones left open.
-    const findings = reviews.map((review, index) =>
-      presentReview(review, false).findings.filter(({ status }) => index === 0 || status === "fixed"),
-    );
-    return descriptionSection(findings.reverse().flat());
+    const findings = reviews
+      .reverse()
+      .flatMap((review) => presentReview(review, false).findings.filter(({ proof }) => proof === "reproduced"));
+    // Of a repeated finding, the newest state counts.
+    return descriptionSection([...new Map(findings.map((finding) => [`${finding.path}\n${finding.claim}`, finding])).values()]);
   }
 
   /** Rejects a review whose fork or turn would be rejected. */
@@ -176,8 +177,9 @@ export class Reviews {
   }
 
   async #defaultReviewer(call: SessionCall): Promise<string> {
-    const { sessions, repositories, agents } = this.#parts;
-    const [{ tenantId }, { source, agentType: author }] = [call.membership, call.session.record];
+    const { sessions, repositories, agents, storage } = this.#parts;
+    const [{ tenantId }, { id, source, agentType: current }] = [call.membership, call.session.record];
+    const author = (call.session.log.committedSeq > 0 && (await readFormerAuthor(await upToDateQuery(storage, id)))) || current;
     const catalogue = await sessions.catalogues.of(tenantId);
     const chosen = source && (await repositories.read(tenantId, source.repositoryId))?.autoReview?.agentType;
     if (chosen && catalogue.entries.has(chosen)) return chosen;
@@ -186,7 +188,7 @@ export class Reviews {
       const agent = await agents.read({ agentType }, call);
       if (agent.status === 200 && agent.body.problem === undefined) return agentType;
     }
-    return author;
+    return current;
   }
 
   /** @param mayFetch whether the base is fetched first */

@@ -67,6 +67,8 @@ export interface StoredReview
   allowance: Allowance;
   reviewerSessionId?: string;
   isForked?: true;
+  /** Whether the reviewed work passes its own tests. Absent until they have run. */
+  hasSuitePassed?: boolean;
   /** The files on which the tests were last repeated. */
   fix?: WorkVersion;
   findings: StoredFinding[];

@@ -1,5 +1,6 @@
 /* Reviews that a repository or an automation starts. */
 
+import { v5 as uuidv5 } from "uuid";
 import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
 import type { NewReview } from "../../../generated/gateway/types.ts";
 import { fromMicros, toMicros } from "../../billing/credits.ts";
@@ -63,7 +64,9 @@ export function automaticJob(parts: ReviewParts, reviews: Reviews): JobDefinitio
     ...SHORT_JOB,
     type: AUTOMATIC_JOB,
     async run(input, { job, tenantId, signal }) {
-      const outcome = await start({ ...input, tenantId, reviewId: job.id }, signal).catch((error: unknown) => {
+      // People name reviews by a prefix, which the IDs of jobs share.
+      const reviewId = uuidv5("review", job.id);
+      const outcome = await start({ ...input, tenantId, reviewId }, signal).catch((error: unknown) => {
         // The session, its repository or the member's access is gone, or somebody came first.
         if (!(error instanceof GatewayError) || ERROR_CODES[error.code].status >= 500) throw error;
         return error.code === "TURN_IN_PROGRESS" ? "later" : "done";

@@ -6,7 +6,8 @@ import type { AgentConfig, ConversationReference, NewConversation, SummaryDraft 
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
+import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { checkSettingFields } from "../../core/request/known-fields.ts";
 import { type KeepAnswer, keepNothing } from "../../core/storage/kept-answer.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { EarlierConversation } from "../history/earlier-conversation.ts";
@@ -60,7 +61,9 @@ export class ConversationsService implements ConversationsHandlers<SessionCall> 
     const former = record.agentType;
     const { summary, agentType = former } = request;
     const isOtherAgent = agentType !== former;
-    const settings = isOtherAgent ? await this.#admitAgent(agentType, call) : [];
+    checkSettingFields(request.settings);
+    if (request.settings && !isOtherAgent) throw invalidField("/settings", "must be omitted if the agent stays");
+    const settings = isOtherAgent ? await this.#admitAgent(agentType, request.settings, call) : [];
     await session.scope.admit(call);
     // Another request has changed the agent during the checks.
     if (record.agentType !== former) return this.start(request, call, keep);
@@ -106,7 +109,7 @@ export class ConversationsService implements ConversationsHandlers<SessionCall> 
    *
    * @throws GatewayError FORBIDDEN, AGENT_NOT_FOUND, INVALID_MESSAGE, CONFLICT, CONFIG_UNAVAILABLE
    */
-  async #admitAgent(agentType: string, call: SessionCall): Promise<DurableEventBody[]> {
+  async #admitAgent(agentType: string, settings: NewConversation["settings"], call: SessionCall): Promise<DurableEventBody[]> {
     const { catalogues, approvers, mcpServers, defaultsOf } = this.#options;
     const { tenantId, userId } = call.membership;
     const { id: sessionId, createdBy: creator, projectId } = call.session.record;
@@ -119,7 +122,7 @@ export class ConversationsService implements ConversationsHandlers<SessionCall> 
     if (conflict !== null) throw new GatewayError("CONFLICT", conflict);
     await mcpServers.checkAgent(tenantId, { agentType, sessionId });
     const project = projectId === null ? {} : await defaultsOf(tenantId, projectId);
-    return forkSettingsEvents({ agentType, settings: undefined, userId }, false, project);
+    return forkSettingsEvents({ agentType, settings, userId }, false, project);
   }
 
   /** Returns the reason why an agent cannot take over the workspace of a session; null if it can. */

@@ -80,9 +80,9 @@ test("another agent starts without the settings of the former one, and each is a
   await client.next("session_updated", ({ session }) => session.agentType === "echo");
   expect(await tenant.ok("ada", `GET ${path}/settings`)).toMatchObject({ modes: null });
   expect(await client.runTurn(sessionId, "two")).toMatchObject({ finalText: expect.stringContaining("two") });
-  await tenant.ok("ada", ...start({ agentType: "scripted" }));
+  await tenant.ok("ada", ...start({ agentType: "scripted", settings: { modeId: "plan" } }));
   await run("three");
-  expect(await tenant.ok("ada", `GET ${path}/settings`)).toMatchObject({ modes: { currentModeId: "ask" } });
+  expect(await tenant.ok("ada", `GET ${path}/settings`)).toMatchObject({ modes: { currentModeId: "plan" } });
 
   const turnsBy = async (group: string) => {
     const items: { key: string; turns: number }[] = (await tenant.ok("ada", `GET billing/usage?by=${group}`)).items;
@@ -101,6 +101,7 @@ test("a request that is rejected leaves the conversation and its agent alone", a
   turn.complete();
   await ended;
   expect([await codeOf({ agentType: "nobody" }), await codeOf({ agentType: "echo" })]).toEqual(["AGENT_NOT_FOUND", "INVALID_MESSAGE"]);
+  expect(await codeOf({ settings: { modeId: "plan" } })).toBe("INVALID_MESSAGE");
   expect([(await run("two")).prompts, agents.started]).toEqual([["one"], 1]);
   await tenant.ok("ada", `POST ${path}/archive`);
   expect(await codeOf({})).toBe("SESSION_ARCHIVED");

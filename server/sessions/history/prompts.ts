@@ -1,4 +1,4 @@
-import { CONVERSATION, HAS_TEXT, type Query } from "./history.ts";
+import { CONVERSATION, HAS_TEXT, type Query, readConversationStarts } from "./history.ts";
 
 /** Number of prompts that are read from each end of a conversation. */
 const PROMPTS_PER_END = 20;
@@ -28,4 +28,11 @@ export async function readPrompts(query: Query): Promise<string[]> {
 /** Returns undefined if the turn was rewound. */
 export async function readTurnOrigin(query: Query, turnId: string): Promise<TurnOrigin | undefined> {
   return (await query<TurnOrigin>(ORIGIN, [turnId, turnId]))[0];
+}
+
+/** Returns the agent that has changed files last, if a new conversation has replaced it since. */
+export async function readFormerAuthor(query: Query): Promise<string | undefined> {
+  const [last] = await query<{ seq: number }>("SELECT seq FROM events WHERE type = 'file_changed' ORDER BY seq DESC LIMIT 1", []);
+  const starts = await readConversationStarts(query, { afterSeq: last?.seq ?? 0, untilSeq: Number.MAX_SAFE_INTEGER });
+  return starts.find(({ previousAgentType }) => previousAgentType !== undefined)?.previousAgentType;
 }

@@ -1,4 +1,5 @@
 import { command } from "../../command.ts";
+import { readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
 import { COMMON, SESSION } from "../../options/shared-options.ts";
 import { harmless } from "../../style.ts";
 
@@ -10,11 +11,13 @@ export const COMMANDS = [
     arguments: [SESSION],
     options: {
       agent: { type: "string", value: "TYPE", about: "agent of the new conversation (default: the current one)" },
+      ...SETTING_OPTIONS,
       summary: { type: "string", value: "TEXT", about: "text that the agent receives in place of the earlier turns" },
       ...COMMON,
     },
-    async run({ args: [sessionId], options: { agent, summary }, rest }) {
-      const wanted = { ...(agent === undefined ? {} : { agentType: agent }), ...(summary ? { summary } : {}) };
+    async run({ args: [sessionId], options, rest }) {
+      const { agent, summary } = options;
+      const wanted = { ...readSettings(options), ...(agent === undefined ? {} : { agentType: agent }), ...(summary ? { summary } : {}) };
       const { body } = await rest.sessionConversations.start({ sessionId, body: wanted });
       return { json: body, note: `Started a new conversation with ${body.agentType}.` };
     },

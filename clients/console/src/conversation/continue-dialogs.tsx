@@ -3,10 +3,11 @@ import { useId, useState } from "preact/hooks";
 import type { Session, SummaryDraft } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { SandboxNote } from "../composer/sandbox-note.tsx";
-import { agents } from "../gateway/agents.ts";
+import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { open, route } from "../page/router.ts";
+import { offeredAgents } from "../shell/features-in-use.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
@@ -31,8 +32,12 @@ export function ClearDialog({ session, text, onClose }: ContinueProps & { readon
     // Keep what the person has written.
     setSummary((own) => `${own.replace(drafted?.summary ?? "", "").trim()}\n\n${body.summary ?? ""}`.trim());
   };
-  const start = async () => {
-    await rest.sessionConversations.start({ sessionId, body: { agentType, ...(summary.trim() === "" ? {} : { summary }) } });
+  const start = async (fields: Readonly<Record<string, string>>) => {
+    const settings = settingsIn(fields);
+    await rest.sessionConversations.start({
+      sessionId,
+      body: { agentType, ...(settings && { settings }), ...(summary.trim() === "" ? {} : { summary }) },
+    });
     onClose();
   };
   return (
@@ -79,11 +84,12 @@ function draftNote({ summary, source, problem }: SummaryDraft): string {
 export function ForkDialog({ session, seq, onClose }: ContinueProps & { readonly seq: number }): JSX.Element {
   const { id: sessionId } = session;
   const [agentType, setAgentType] = useState(session.agentType);
-  const fork = async () => {
+  const fork = async (fields: Readonly<Record<string, string>>) => {
+    const settings = settingsIn(fields);
     const name = [...`Fork of ${session.name}`].slice(0, SCALARS.SessionName.maxLength).join("");
     const { body } = await rest.sessions.fork({
       sessionId,
-      body: { seq, name, ...(agentType === session.agentType ? {} : { agentType }) },
+      body: { seq, name, ...(settings && { settings }), ...(agentType === session.agentType ? {} : { agentType }) },
     });
     // Copying a large repository takes a while, in which the person may have left.
     const shown = route.peek();
@@ -108,10 +114,11 @@ interface AgentChoiceProps {
 }
 
 function AgentChoice({ session, agentType, onChange }: AgentChoiceProps): JSX.Element {
-  const choices = (agents.value ?? []).map((agent) => [agent.agentType, agent.title] as const);
+  const choices = offeredAgents(session.agentType).map((agent) => [agent.agentType, agent.title] as const);
   return (
     <>
       <Choice label="Agent" value={agentType} choices={choices} onChange={onChange} />
+      {agentType !== session.agentType && <SettingFields key={agentType} agentType={agentType} values={undefined} />}
       {agentType !== session.agentType && <SandboxNote choices={[{ agentType }]} />}
     </>
   );

@@ -2781,7 +2781,7 @@ export interface FindingRun {
    * - `inconclusive`: it does not load, is flaky, or has not run.
    */
   outcome: "failed" | "passed" | "incompatible" | "inconclusive";
-  /** Reason why the test has neither failed nor passed. */
+  /** Reason why the test has neither failed nor passed. After a fix, also a warning that other tests now fail. */
   message?: ErrorMessage;
   /** Output of the test command. Of a long one, the part that the test has added; gaps are marked. */
   output: string;
@@ -4953,6 +4953,8 @@ export interface NewConversation {
    * session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
    */
   agentType?: AgentType;
+  /** Mode, model and other options of another agent, as in `NewSession`. Fails with `INVALID_MESSAGE` if the agent stays. */
+  settings?: SettingValues;
 }
 
 /** Request body for creating or replacing a credential. */
@@ -8026,6 +8028,8 @@ export interface StartConversation {
    * session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
    */
   agentType?: AgentType;
+  /** Mode, model and other options of another agent, as in `NewSession`. Fails with `INVALID_MESSAGE` if the agent stays. */
+  settings?: SettingValues;
 }
 
 /** State of a session as of `lastSeq`. Sent first when a client joins the session or opens its event stream. */

@@ -50,8 +50,11 @@ export function describeFinding({ proof, status, severity, path, line, test }: F
   place: string;
   facts: string[];
 } {
+  const hasBrokenOthers = status === "fixed" && test?.onFix?.message !== undefined;
   return {
-    label: LABELS[status === "open" || status === "sent" ? proof : status],
+    label: hasBrokenOthers
+      ? { text: "Fixed, but other tests fail", tone: "warning" }
+      : LABELS[status === "open" || status === "sent" ? proof : status],
     place: line === undefined ? path : `${path}:${line}`,
     facts: [`${severity} severity`, ORIGINS[test?.onBase?.outcome ?? "inconclusive"], status === "sent" ? "sent" : ""].filter(Boolean),
   };

@@ -1,10 +1,10 @@
 import type { TestChange, TestRun } from "../../../../generated/gateway/types.ts";
 import { TaskPool } from "../../../core/threads/task-pool.ts";
 import { TaskLimitError } from "../../../core/threads/task-protocol.ts";
-import type { AddedTest, AddedTestResult } from "./added-test.ts";
 import type { FeedbackFailure } from "./feedback-prompt.ts";
 import type { FileChange } from "./file-change.ts";
 import type { FailedRun } from "./missing-names.ts";
+import type { AddedTest, AddedTestResult } from "./test-outcome.ts";
 
 /** Work that runs in threads, because it takes seconds for large files and outputs. */
 export interface VerdictTasks {

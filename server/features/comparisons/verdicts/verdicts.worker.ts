@@ -1,8 +1,8 @@
 import { serveTasks } from "../../../core/threads/serve-tasks.ts";
-import { judgeAddedTest } from "./added-test.ts";
 import { feedbackPrompt } from "./feedback-prompt.ts";
 import { missingNames } from "./missing-names.ts";
 import { testChanges } from "./test-changes.ts";
+import { judgeAddedTest } from "./test-outcome.ts";
 import type { VerdictTasks } from "./verdict-tasks.ts";
 
 serveTasks<VerdictTasks>({

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { createContext, type JSX } from "preact";
+import { type ComponentChildren, createContext, type JSX } from "preact";
 import { useContext, useState } from "preact/hooks";
 import type { Finding, FindingTest, Review } from "#sdk";
 import { describeFinding, describeFindingRuns, PROOF_CAVEAT } from "#sdk/view";
@@ -26,7 +26,7 @@ interface FindingCardProps {
   readonly isListed?: boolean;
 }
 
-/** A finding with its label. The claim is plain text, because Markdown can hide words that the author would receive. */
+/** A finding with its label. The claim is plain text with code spans, because Markdown can hide words that the author would receive. */
 export function FindingCard({ review: { id: reviewId, sessionId }, finding, mayDismiss, isListed = false }: FindingCardProps): JSX.Element {
   const { number, path, claim, status, test, message = test?.onFix?.message } = finding;
   const { label, place, facts } = describeFinding(finding);
@@ -53,7 +53,7 @@ export function FindingCard({ review: { id: reviewId, sessionId }, finding, mayD
           ))}
       </div>
       <p dir="auto" class={isDismissed ? "soft" : undefined}>
-        {visibleText(claim)}
+        {withCode(claim)}
       </p>
       {message !== undefined && !isDismissed && <p class="soft">{visibleText(message)}</p>}
       <div class="finding-facts">
@@ -81,10 +81,16 @@ export function FindingCard({ review: { id: reviewId, sessionId }, finding, mayD
   );
 }
 
+function withCode(claim: string): ComponentChildren {
+  return claim
+    .split(/`([^`\n]+)`/)
+    .map((part, index) => (index % 2 === 0 ? visibleText(part) : <code key={index}>{visibleText(part)}</code>));
+}
+
 function TestDialog({ claim, test, onClose }: { claim: string; test: FindingTest; onClose: () => void }): JSX.Element {
   return (
     <Dialog title="The reviewer's test" class="large comparison-dialog" onClose={onClose}>
-      <p dir="auto">{visibleText(claim)}</p>
+      <p dir="auto">{withCode(claim)}</p>
       <section class="test-output">
         <h3>{visibleText(test.path)}</h3>
         {test.onWork?.outcome === "failed" && <p class="caution">{PROOF_CAVEAT}</p>}

@@ -136,7 +136,12 @@ function Summary({ review }: { review: Review }): JSX.Element {
           {isAutomatic ? "Automatic review" : "Review"} by {agentTitle(agentType)}
         </strong>{" "}
         <span class={isWaiting ? "caution" : "soft"}>
-          {[describeReview(review), usage && usageCost(usage)].filter(Boolean).join(" · ")}
+          {[
+            describeReview(review),
+            usage && (usageCost(usage) || (usage.inputTokens > 0 && counted(usage.inputTokens + usage.outputTokens, "token"))),
+          ]
+            .filter(Boolean)
+            .join(" · ")}
         </span>
       </p>
       {reviewerSessionId !== undefined && (
@@ -166,22 +171,6 @@ function Findings({ review, mayDismiss, isBusy, act }: FindingsProps): JSX.Eleme
   const hasProof = findings.some(({ proof, status }) => proof === "reproduced" && status !== "dismissed");
   return (
     <>
-      <ul aria-label="Findings">
-        {findings.map((finding) => (
-          <li key={finding.number}>
-            {mayDismiss && (
-              <input
-                type="checkbox"
-                aria-label={`Send finding ${finding.number}`}
-                checked={numbers.includes(finding.number)}
-                disabled={!sendable.includes(finding)}
-                onChange={({ currentTarget }) => setChoices({ ...choices, [keyOf(finding)]: currentTarget.checked })}
-              />
-            )}
-            <FindingCard review={review} finding={finding} mayDismiss={mayDismiss} isListed />
-          </li>
-        ))}
-      </ul>
       <div class="review-row">
         {hasProof && <p class="soft">{PROOF_CAVEAT}</p>}
         {act && hasProof && (
@@ -200,6 +189,22 @@ function Findings({ review, mayDismiss, isBusy, act }: FindingsProps): JSX.Eleme
           </Button>
         )}
       </div>
+      <ul aria-label="Findings">
+        {findings.map((finding) => (
+          <li key={finding.number}>
+            {mayDismiss && (
+              <input
+                type="checkbox"
+                aria-label={`Send finding ${finding.number}`}
+                checked={numbers.includes(finding.number)}
+                disabled={!sendable.includes(finding)}
+                onChange={({ currentTarget }) => setChoices({ ...choices, [keyOf(finding)]: currentTarget.checked })}
+              />
+            )}
+            <FindingCard review={review} finding={finding} mayDismiss={mayDismiss} isListed />
+          </li>
+        ))}
+      </ul>
     </>
   );
 }

@@ -720,6 +720,7 @@ class GatewayMethods(ABC):
         session_id: SessionId,
         summary: Optional[ConversationSummary] = None,
         agent_type: Optional[AgentType] = None,
+        settings: Optional[SettingValues] = None,
     ) -> Ack:
         """Starts a new conversation on the same files. The agent then knows none of the earlier turns. `conversation.started` reports it. Does the
         same as `POST /api/v1/sessions/{sessionId}/conversations`, and fails in the same way.
@@ -731,6 +732,7 @@ class GatewayMethods(ABC):
         - summary: Summary that the agent receives in place of the earlier turns. By default it receives nothing of them.
         - agent_type: Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
           session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
+        - settings: Mode, model and other options of another agent, as in `NewSession`. Fails with `INVALID_MESSAGE` if the agent stays.
         """
         reply: Ack = await self.request(
             "start_conversation",
@@ -741,6 +743,7 @@ class GatewayMethods(ABC):
                 {
                     "summary": summary,
                     "agentType": agent_type,
+                    "settings": settings,
                 },
             ),
         )

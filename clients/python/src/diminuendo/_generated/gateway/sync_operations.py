@@ -2729,6 +2729,7 @@ class SyncSessionConversationsOperations:
         idempotency_key: Optional[str] = None,
         summary: Optional[ConversationSummary] = None,
         agent_type: Optional[AgentType] = None,
+        settings: Optional[SettingValues] = None,
     ) -> ConversationReference:
         """Starts a new conversation on the same files. The agent then knows none of the earlier turns, which remain in the history. Workspace,
         branch, terminals and pull request stay. Fails with `TURN_IN_PROGRESS` while a turn is running or queued. Another agent fails with
@@ -2745,6 +2746,7 @@ class SyncSessionConversationsOperations:
         - summary: Summary that the agent receives in place of the earlier turns. By default it receives nothing of them.
         - agent_type: Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
           session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
+        - settings: Mode, model and other options of another agent, as in `NewSession`. Fails with `INVALID_MESSAGE` if the agent stays.
         """
         request = Request(
             "POST",
@@ -2765,6 +2767,7 @@ class SyncSessionConversationsOperations:
                 {
                     "summary": summary,
                     "agentType": agent_type,
+                    "settings": settings,
                 },
             ),
         )

@@ -5169,7 +5169,7 @@ class FindingRun(TypedDict):
     - `inconclusive`: it does not load, is flaky, or has not run.
     """
     message: NotRequired[ErrorMessage]
-    """Reason why the test has neither failed nor passed."""
+    """Reason why the test has neither failed nor passed. After a fix, also a warning that other tests now fail."""
     output: str
     """Output of the test command. Of a long one, the part that the test has added; gaps are marked."""
 
@@ -6623,6 +6623,8 @@ class NewConversation(TypedDict):
     """Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
     session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
     """
+    settings: NotRequired[SettingValues]
+    """Mode, model and other options of another agent, as in `NewSession`. Fails with `INVALID_MESSAGE` if the agent stays."""
 
 
 class NewCredential(TypedDict):
@@ -8882,6 +8884,8 @@ class StartConversation(TypedDict):
     """Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
     session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
     """
+    settings: NotRequired[SettingValues]
+    """Mode, model and other options of another agent, as in `NewSession`. Fails with `INVALID_MESSAGE` if the agent stays."""
 
 
 class StateSnapshot(TypedDict):

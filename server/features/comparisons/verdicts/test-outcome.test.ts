@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { judgeAddedTest, OUTPUT_LENGTH } from "./added-test.ts";
+import { judgeAddedTest, OUTPUT_LENGTH } from "./test-outcome.ts";
 import RECORDED from "./testing/added-tests.json" with { type: "json" };
 
 const OUTCOMES: Record<string, string> = {
