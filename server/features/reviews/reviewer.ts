@@ -1,5 +1,4 @@
 import { randomUUID } from "node:crypto";
-import { readFile } from "node:fs/promises";
 import { posix, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
@@ -18,10 +17,9 @@ import { costOf, runJobTurn } from "../comparisons/job-turn.ts";
 import { testPathMatcher } from "../comparisons/verdicts/test-paths.ts";
 import { correctionPrompt, promptWithSchema } from "../turn-calls/output/prompts.ts";
 import type { StepInput } from "./review-store.ts";
-import type { ReviewParts } from "./reviews.ts";
+import { answerSchema, type ReviewParts } from "./reviews.ts";
 import { advance, interrupt, numbersOf, type ReviewKey, type StoredFinding, type StoredReview, spend } from "./stored-review.ts";
 
-const SCHEMAS = new URL("../../../generated/json-schema/", import.meta.url);
 const MAX_CORRECTIONS = 2;
 
 /** Creates the reviewer's session, unless it exists, and returns its ID; null if the step has ended. Runs on the author's owner. */
@@ -97,11 +95,6 @@ export async function askReviewer(
     const due = numbersOf(findings.filter(({ test }) => test !== undefined));
     advance(changed, due.length > 0 ? "testing" : "ready", { findings, due });
   });
-}
-
-/** Returns the JSON Schema of a reviewer's answer, in one line. */
-export async function answerSchema(): Promise<string> {
-  return JSON.stringify(JSON.parse(await readFile(new URL("ReviewerAnswer.json", SCHEMAS), "utf8")));
 }
 
 /** Replacer for `JSON.stringify` that corrects harmless deviations: a bare list, empty fields, capitals, and the name of a test case. */

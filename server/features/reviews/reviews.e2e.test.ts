@@ -1,24 +1,15 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Draft } from "../../../generated/gateway/types.ts";
-import { AgentCatalogue } from "../../agents/catalogue.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
-import { check, PATIENT, slug } from "../comparisons/testing/test-comparisons.ts";
-import { FIX, FOUR_CLAIMS, labelsOf, reviewClient, reviewScript, reviewTeam, TRUE_CLAIM } from "./testing/test-reviews.ts";
+import { check, slug } from "../comparisons/testing/test-comparisons.ts";
+import { FIX, FOUR_CLAIMS, labelsOf, reviewScript, startReviewing } from "./testing/test-reviews.ts";
 
 const COUNTING_COMMAND =
   'for file in tests/*.sh; do sh -exc ". ./slug.sh; . $file" && echo 1 passed || { echo 1 failed; status=1; }; done; exit $status';
 
-async function start() {
-  const catalogue = new AgentCatalogue(reviewTeam({ outlivesGateway: false }));
-  const gateway = await startTestGateway({ catalogue, config: { repositoryRoots: [{ tenantId: null, path: tmpdir() }] } });
-  return { gateway, ...reviewClient(gateway) };
-}
-
 test("claims are tested without the reviewer's edits, and only a real fix counts until it is rewound", async () => {
-  const { gateway, ...api } = await start();
+  const { gateway, ...api } = await startReviewing();
   const sessionId = await api.open(
     {
       review: `echo 'slug() { :; }; trim() { :; }' > slug.sh\n${reviewScript({ ...FOUR_CLAIMS, "Nothing trims.": "trim a\n" })}`,
@@ -62,24 +53,4 @@ test("claims are tested without the reviewer's edits, and only a real fix counts
   await api.post(`${path}/retest`);
   expect((await api.until(sessionId)).findings[0]?.status).toBe("fixed");
   expect(await description()).toContain("**Fixed, but other tests failed:**");
-});
-
-test("a repository has work reviewed and fixed until nothing is found, or the rounds are used up", async () => {
-  const api = await start();
-  const review = `if grep -q -e -s slug.sh; then ${reviewScript({})} else ${reviewScript(TRUE_CLAIM)} fi`;
-  const [willing, unwilling] = await Promise.all([
-    api.open({ review }, { autoReview: { agentType: "reviewer", maxRounds: 2 } }),
-    api.open({ review, fix: "date >> notes" }, { autoReview: { agentType: "reviewer", maxRounds: 1 } }),
-  ]);
-  await expect.poll(() => api.list(willing), PATIENT).toHaveLength(2);
-  expect(await api.until(willing)).toMatchObject({ isAutomatic: true, findings: [] });
-  await api.until(unwilling);
-  // A turn without changes is no new work.
-  await api.run(willing, "true");
-  const jobs = async () =>
-    (await api.call<{ items: { type: string }[] }>("GET", "/jobs")).items.filter(({ type }) => type.startsWith("review."));
-  await expect.poll(jobs, PATIENT).toEqual([]);
-  expect((await api.list(willing)).map(labelsOf)).toEqual([[], ["1 reproduced fixed"]]);
-  expect((await api.list(unwilling)).map(labelsOf)).toEqual([["1 reproduced still_failing"]]);
-  expect(await api.events(unwilling, "turn_started")).toHaveLength(2);
 });

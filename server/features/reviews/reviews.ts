@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { readFile } from "node:fs/promises";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { NewReview, Review, ReviewEstimate, SessionRestrictions } from "../../../generated/gateway/types.ts";
 import { toMicros } from "../../billing/credits.ts";
@@ -48,6 +49,7 @@ interface ReviewRequest extends NewReview {
   readonly allowance?: Allowance;
 }
 
+const SCHEMAS = new URL("../../../generated/json-schema/", import.meta.url);
 const CHARACTERS_PER_TOKEN = 4;
 const NEEDS_SANDBOX =
   "This session has other people's code or prompts, so its reviewer needs a sandbox. Turn it on with diminuendo --sandbox, or ask the operator.";
@@ -73,7 +75,7 @@ export class Reviews {
     return {
       agentType,
       changes: changeTotals(files),
-      promptTokens: Math.ceil((prompt.length + (await (await import("./reviewer.ts")).answerSchema()).length) / CHARACTERS_PER_TOKEN),
+      promptTokens: Math.ceil((prompt.length + (await answerSchema()).length) / CHARACTERS_PER_TOKEN),
       ...(toMicros(reserve) > 0 && { reservedCredits: reserve }),
       permissions: await this.#defaultPermissions(call),
       isSandboxed,
@@ -213,6 +215,11 @@ export class Reviews {
     });
     return { files, prompt, tests, base: diff.from, work: { checkpoint: diff.checkpoint.id, seq: session.log.committedSeq } };
   }
+}
+
+/** Returns the JSON Schema of a reviewer's answer, in one line. */
+export async function answerSchema(): Promise<string> {
+  return JSON.stringify(JSON.parse(await readFile(new URL("ReviewerAnswer.json", SCHEMAS), "utf8")));
 }
 
 function restrictionsFor(record: SessionRecord): SessionRestrictions {

@@ -1,8 +1,11 @@
+import { tmpdir } from "node:os";
 import { expect } from "vitest";
 import type { AcpAgent, Review, ReviewPage } from "../../../../generated/gateway/types.ts";
+import { AgentCatalogue } from "../../../agents/catalogue.ts";
 import { SHELL_AGENT } from "../../../agents/sandbox/testing/shell-agent-entry.ts";
 import type { ScriptedTurn } from "../../../agents/testing/scripted-agents.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
+import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { CORRECT, check, comparisonClient, PATIENT, slug, TEST_COMMAND } from "../../comparisons/testing/test-comparisons.ts";
 import { FIX_INTRODUCTION } from "../review-texts.ts";
 
@@ -85,4 +88,11 @@ export function reviewClient(gateway: { readonly url: string }, token?: string) 
       return last as Review;
     },
   };
+}
+
+/** Returns a client of a new gateway with `reviewTeam`. */
+export async function startReviewing() {
+  const catalogue = new AgentCatalogue(reviewTeam({ outlivesGateway: false }));
+  const gateway = await startTestGateway({ catalogue, config: { repositoryRoots: [{ tenantId: null, path: tmpdir() }] } });
+  return { gateway, ...reviewClient(gateway) };
 }
