@@ -46,7 +46,17 @@ export function isLimitKnown(target: string, field: string): boolean {
 /** Changes a value so that it is not rejected for other reasons and has no lasting effect. */
 export function withoutEffect(value: Fields, field: string): Fields {
   // An example has all fields, also those that exclude each other.
-  const steps = [withoutCursor, withoutExpiry, withOneRole, withOneRepository, withOneSession, withUnknownAgent, withItsWork, withItsScope];
+  const steps = [
+    withoutCursor,
+    withoutExpiry,
+    withOneRole,
+    withOneRepository,
+    withOneSession,
+    withUnknownAgent,
+    withoutReview,
+    withItsWork,
+    withItsScope,
+  ];
   return steps.reduce((changed, step) => step(changed, field), value);
 }
 
@@ -74,6 +84,15 @@ function withOneRepository(value: Fields, field: string): Fields {
 function withOneSession(value: Fields): Fields {
   const { sessionId: _sessionId, ...others } = value;
   return "agentType" in value && "text" in value ? others : value;
+}
+
+/** `review` of an automation excludes some of its other fields. */
+function withoutReview(value: Fields, field: string): Fields {
+  const { review, ...others } = value;
+  if (review === undefined) return value;
+  if (!field.startsWith("/review")) return others;
+  const { steps: _steps, session: _session, github: _github, ...compatible } = value;
+  return compatible;
 }
 
 /** An automation has either a prompt or steps. With settings, it would require them of each step that names another agent. */
