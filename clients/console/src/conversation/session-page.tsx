@@ -27,7 +27,7 @@ import { useShortcuts } from "../page/shortcuts.ts";
 import { Pane } from "../pane/pane.tsx";
 import { PlanStrip } from "../pane/plan.tsx";
 import { Splitter } from "../pane/splitter.tsx";
-import { usePane } from "../pane/use-pane.ts";
+import { dockOf, usePane } from "../pane/use-pane.ts";
 import { CommentChips } from "../review/comments/comment-chips.tsx";
 import { pendingComments, sendWithComments } from "../review/comments/line-comments.ts";
 import { Button } from "../ui/button.tsx";
@@ -86,6 +86,7 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
   useTurnAnnouncements(view);
   if (opened.problem.value !== null) return <Missing sessionId={sessionId} error={opened.problem.value} />;
   const isBeside = pane.isOpen && !pane.isCovering;
+  const upper = pane.visited.findLast(({ page }) => !dockOf(sessionId).current.value.includes(page));
   return (
     <div class={`session ${isBeside ? "with-pane" : ""}`} style={{ "--pane": `${paneWidth.current.value}%` }}>
       {session !== undefined && <SessionHeader session={session} view={view} changes={changes} pane={pane} />}
@@ -100,7 +101,7 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
             </div>
           ) : (
             <ErrorBoundary key={sessionId} instead={<NotDrawn />}>
-              <Content route={route} opened={opened} view={view} showsChanges={isBeside && pane.visited.at(-1)?.page === "changes"} />
+              <Content route={route} opened={opened} view={view} showsChanges={isBeside && upper?.page === "changes"} />
             </ErrorBoundary>
           )}
           {opened.wasReplaced.value && <Replaced opened={opened} />}

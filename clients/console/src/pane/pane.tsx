@@ -8,7 +8,6 @@ import { draftOf } from "../page/drafts.ts";
 import { counted } from "../page/format.ts";
 import { dockHeight, isWide } from "../page/layout.ts";
 import { open } from "../page/router.ts";
-import { stored } from "../page/stored.ts";
 import type { PaneRoute } from "../page/tab-props.ts";
 import { pendingComments } from "../review/comments/line-comments.ts";
 import { Button } from "../ui/button.tsx";
@@ -17,7 +16,7 @@ import { Drawing } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { Splitter } from "./splitter.tsx";
 import { type PaneTab, TABS } from "./tabs.tsx";
-import type { PaneState } from "./use-pane.ts";
+import { dockOf, type PaneState } from "./use-pane.ts";
 
 interface PaneProps {
   readonly session: Session;
@@ -31,7 +30,7 @@ interface PaneProps {
 export function Pane({ session, view, pane: { isOpen, isCovering, visited }, changes }: PaneProps): JSX.Element {
   const { id: sessionId } = session;
   const tabs = TABS.filter(({ isOffered }) => isOffered?.(session) ?? true);
-  const dock = stored(`console.dock ${sessionId}`, (json): readonly unknown[] => (Array.isArray(json) ? json : []));
+  const dock = dockOf(sessionId);
   const dockable = tabs.filter(({ canDock }) => canDock && isWide.value);
   const docked = dockable.filter(({ page }) => dock.current.value.includes(page));
   const [mounted] = useState(() => new Set<PaneTab["page"]>(["changes"]));

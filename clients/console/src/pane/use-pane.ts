@@ -3,6 +3,7 @@ import { isWide } from "../page/layout.ts";
 import { prefer, preferences } from "../page/preferences.ts";
 import { open } from "../page/router.ts";
 import type { Route } from "../page/routes.ts";
+import { stored } from "../page/stored.ts";
 import type { PaneRoute } from "../page/tab-props.ts";
 
 export interface PaneState {
@@ -12,6 +13,11 @@ export interface PaneState {
   /** The last route of each tab that was opened, the most recent last. Empty until the pane has been open. */
   readonly visited: readonly PaneRoute[];
   readonly toggle: () => void;
+}
+
+/** Returns the stored pages of the tabs that a wide pane shows below the others. */
+export function dockOf(sessionId: string) {
+  return stored(`console.dock ${sessionId}`, (json): readonly unknown[] => (Array.isArray(json) ? json : []));
 }
 
 /**
