@@ -59,7 +59,12 @@ const VALID: Readonly<Record<string, Message>> = {
   file_history: { sessionId: SESSION, path: "a" },
   file_at_iteration: { sessionId: SESSION, path: "a", iteration: 1 },
   restore_file: { sessionId: SESSION, path: "a", iteration: 1 },
-  start_conversation: { sessionId: SESSION, agentType: "nobody", summary: "So far" },
+  start_conversation: {
+    sessionId: SESSION,
+    agentType: "nobody",
+    summary: "So far",
+    settings: { modeId: "ask", options: { model: "large" } },
+  },
   rewind_session: { sessionId: SESSION, turnId: randomUUID(), confirm: true },
   manage_members: { action: "list", userId: "bob", role: "viewer", customRole: "reviewer" },
   watch_sessions: { recent: 10 },
