@@ -135,7 +135,7 @@ test("a valid value is written down for every field of every message", () => {
     Object.keys(definition(model).properties ?? {}).filter((name) => name !== "type" && name !== "ref" && !(name in (VALID[type] ?? {}))),
   );
   expect(missing).toEqual([]);
-  expect(GATEWAY.messages).toHaveLength(37);
+  expect(GATEWAY.messages).toHaveLength(Object.keys(VALID).length);
 });
 
 test("whatever breaks a rule of a message gets one error that names the field, and changes nothing", async () => {
