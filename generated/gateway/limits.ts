@@ -131,6 +131,10 @@ export const LIMITS = {
   cloneBytes: 2147483648,
   /** Time for the set-up command of a repository. In ms. */
   setupTimeout: 1800000,
+  /** Time without use after which a workspace is reduced to what cannot be rebuilt. In ms. */
+  workspaceIdle: 604800000,
+  /** Replaces `workspaceIdle` while the disk is low, and for an archived session whose files were restored. In ms. */
+  workspaceIdleOnLowDisk: 900000,
   /** Maximum length of the output of a set-up command. Of a longer one, the start and the end are kept. In characters. */
   setupOutput: 262144,
   /** Maximum number of files that `copyFiles` gives to a clone. In files. */

@@ -20,7 +20,7 @@ import { GitSandboxes } from "./git/git-sandboxes.ts";
 import { AgentHosts, type HostKeeper } from "./hosting/agent-hosts.ts";
 import { Broadcaster } from "./log/broadcaster.ts";
 import { McpServerStore } from "./mcp/mcp-server-store.ts";
-import { gitFieldSetter, type SessionGit } from "./session-git.ts";
+import { gitFieldSetter, rebuilder, type SessionGit } from "./session-git.ts";
 import type { SessionHooks } from "./session-hooks.ts";
 import { isUntrusted } from "./session-kinds.ts";
 import type { SessionOwners } from "./session-services.ts";
@@ -92,6 +92,8 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
   launchSettings.add(async () => ({ networks: config.webhookNetworks }));
   const hosts = new AgentHosts(storage.layout.root, hooks.onProcesses, podium, cluster?.hosts, logger);
   const sandboxes = new GitSandboxes({ layout: storage.layout, policy: sandboxPolicy, logger });
+  const { workspaces } = sandboxes;
+  launchSettings.add(({ tenantId, session }) => workspaces.restore(tenantId, session).then(() => ({})));
   const checkpoints = new Checkpoints({ storage, sandboxes, logger });
   const approvers = new Approvers(hooks);
   const directory = new SessionDirectory({
@@ -105,6 +107,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
     catalogues,
     launchSettings,
     checkpoints,
+    workspaces,
     hosts,
     sandboxPolicy,
     owners: cluster?.sessions,
@@ -137,7 +140,12 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
     mcpStore,
     outdateAgents: agentOutdater(directory, mcpStore, gateways, logger),
     hosts,
-    git: { sandboxes, checkpoints, setFields: gitFieldSetter(storage, directory, broadcaster) },
+    git: {
+      sandboxes,
+      checkpoints,
+      rebuild: rebuilder(storage, launchSettings),
+      setFields: gitFieldSetter(storage, directory, broadcaster),
+    },
   };
 }
 

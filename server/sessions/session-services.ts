@@ -10,6 +10,7 @@ import type { Approvers } from "./approvers.ts";
 import type { Checkpoints } from "./git/checkpoints.ts";
 import type { AgentHosts } from "./hosting/agent-hosts.ts";
 import type { Broadcaster } from "./log/broadcaster.ts";
+import type { ReducedWorkspaces } from "./reduction/reduced-workspaces.ts";
 import type { ActiveSession } from "./runtime/session-activity.ts";
 
 /** Services that all sessions share. The directory passes this object to each session, whose parts call them. */
@@ -21,6 +22,7 @@ export interface SessionServices extends Pick<ModuleContext, "storage" | "gate" 
   readonly launchSettings: LaunchSettings;
   readonly hosts: AgentHosts;
   readonly checkpoints: Pick<Checkpoints, "besideStart" | "beforeTurn" | "afterTurn" | "stop">;
+  readonly workspaces: Pick<ReducedWorkspaces, "restore">;
   readonly uploads: Uploads;
   readonly credits: Pick<CreditLedger, "forSession" | "releaseOrphans">;
   readonly approvers: Approvers;

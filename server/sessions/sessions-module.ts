@@ -31,6 +31,7 @@ import { AgentMcpServersOperations, SessionMcpServersOperations, TenantMcpServer
 import { MCP_SECRETS } from "./mcp/mcp-server-store.ts";
 import { McpServers } from "./mcp/mcp-servers.ts";
 import { TenantMcpServers } from "./mcp/tenant-mcp-servers.ts";
+import { WorkspaceReducer } from "./reduction/workspace-reducer.ts";
 import { FileSaver } from "./restoring/file-saver.ts";
 import { RestoreService } from "./restoring/restore-service.ts";
 import { RewindService, RewindsOperations } from "./restoring/rewind-service.ts";
@@ -75,7 +76,7 @@ interface Needs {
 }
 
 /** Serves sessions with their turns, history and files, and the list of agents. */
-export function sessionsModule({ storage, gateways, config, logger, now }: ModuleContext, needs: Needs) {
+export function sessionsModule({ storage, platform, gateways, config, logger, now }: ModuleContext, needs: Needs) {
   const { parts, developerTenant, people, settings } = needs;
   const { repositories, preparedClones } = needs.repositories;
   const { store: credentials, personal, signIns: signInKeeper } = needs.credentials;
@@ -125,7 +126,9 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
   const { configuration } = settings;
   const remover = new SessionRemover({ storage, directory, repositories, credits, copies, configuration, podium, logger });
   const prepared = new PreparedSessions({ storage, gateways, directory, catalogues, clones: preparedClones, remover, now, logger });
+  const reducer = new WorkspaceReducer({ ...parts, storage, platform, logger, now });
   const sessions = new SessionsService({
+    onArchived: (key) => reducer.soon(key, "archived"),
     storage,
     sessions: directory,
     list,
@@ -197,7 +200,7 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
     attemptAccess,
     rewinds,
     conversations,
-    background: backgroundSessions({ owners, turns, broadcaster, members: people.members, logger }),
+    background: backgroundSessions({ owners, turns, broadcaster, members: people.members, reducer, logger }),
     operations: {
       sessions: new SessionsOperations({ sessions, turns, restoring, history, layout, streams, forker }),
       preparedSession: new PreparedSessionOperations(sessions, prepared),
@@ -243,8 +246,13 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
       conversations,
     },
     jobs: [copies.job],
-    sweep: (tenantIds) => homes.sweep(tenantIds),
-    stop: () => Promise.all([signIns.close(), prepared.discardAll(), questions.stop()]),
+    start: async () => reducer.start(),
+    sweep(tenantIds) {
+      // It can take hours, and other sweeps follow.
+      void reducer.sweep();
+      return homes.sweep(tenantIds);
+    },
+    stop: () => Promise.all([signIns.close(), prepared.discardAll(), questions.stop(), reducer.stop()]),
     stopTenant: (tenantId) => prepared.discardAll(tenantId),
     close: () => parts.git.sandboxes.releaseAll(),
     encryptedColumns: [MCP_SECRETS],

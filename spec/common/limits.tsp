@@ -197,6 +197,12 @@ enum Limit {
   /** Time for the set-up command of a repository. */
   @unit("ms") setupTimeout: 1800000,
 
+  /** Time without use after which a workspace is reduced to what cannot be rebuilt. */
+  @unit("ms") workspaceIdle: 604800000,
+
+  /** Replaces `workspaceIdle` while the disk is low, and for an archived session whose files were restored. */
+  @unit("ms") workspaceIdleOnLowDisk: 900000,
+
   /** Maximum length of the output of a set-up command. Of a longer one, the start and the end are kept. */
   @unit("characters") setupOutput: 262144,
 

@@ -268,7 +268,7 @@ interface Sessions {
 
   /**
    * Archives a session. Archived sessions accept no turns and are omitted from lists by default. Fails with `TURN_IN_PROGRESS`
-   * while a turn is running or queued.
+   * while a turn is running or queued. The workspace is then reduced to what cannot be rebuilt, and restored when it is needed.
    */
   @post
   @route("/{sessionId}/archive")

@@ -56,7 +56,7 @@ export class ComparisonFiles {
   ): Promise<Pick<StoredAttempt, "snapshot" | "changes" | "testChanges">> {
     const { layout, sessions } = this.#options;
     if (base === null) return { snapshot: null };
-    const checkpoint = await sessions.git.checkpoints.take(tenantId, session, signal);
+    const checkpoint = await sessions.git.checkpoints.current(tenantId, session, signal);
     if (checkpoint === null) throw noRepository();
     const side = { sessionId: session.record.id, checkpoint: checkpoint.id };
     const diff = await CheckpointDiff.open(layout, base, side);

@@ -61,7 +61,7 @@ export class FilesService implements FilesHandlers<Call> {
   /** @throws GatewayError FILE_NOT_FOUND, PATH_OUTSIDE_WORKSPACE */
   async entries(session: SessionRef, given: string, depth: number): Promise<FileEntry[]> {
     const path = normalizePath(given);
-    const entries = await listFolder(this.#workspace(session), path, depth, LIMITS.listedFiles);
+    const entries = await listFolder(await this.#workspace(session), path, depth, LIMITS.listedFiles);
     if (session.log.committedSeq === 0 || entries.length === 0) return entries;
     const rows = await this.#query<{ path: string; iteration: number }>(
       session,
@@ -76,26 +76,26 @@ export class FilesService implements FilesHandlers<Call> {
   }
 
   /** @throws GatewayError PATH_OUTSIDE_WORKSPACE */
-  find(session: SessionRef, query: string): Promise<PathMatches> {
-    const workspace = this.#workspace(session);
+  async find(session: SessionRef, query: string): Promise<PathMatches> {
+    const workspace = await this.#workspace(session);
     return this.#paths.find(workspace, query, () => listPaths(workspace));
   }
 
   /** @throws GatewayError FILE_NOT_FOUND, FILE_TOO_LARGE, PATH_OUTSIDE_WORKSPACE */
-  contents(session: SessionRef, path: string): Promise<FileContents> {
-    return readWorkspaceFile(this.#workspace(session), path);
+  async contents(session: SessionRef, path: string): Promise<FileContents> {
+    return readWorkspaceFile(await this.#workspace(session), path);
   }
 
   /** See `openDownload`. */
-  download(session: SessionRef, path: string, closed: AbortSignal): Promise<Download> {
-    return openDownload(this.#workspace(session), path, closed);
+  async download(session: SessionRef, path: string, closed: AbortSignal): Promise<Download> {
+    return openDownload(await this.#workspace(session), path, closed);
   }
 
   /** @throws GatewayError FILE_NOT_FOUND, PATH_OUTSIDE_WORKSPACE */
   async iterations(session: SessionRef, given: string): Promise<FileIteration[]> {
     const path = normalizePath(given);
     const rows = await this.#versions(session, path);
-    if (rows.length === 0 && !(await isFile(this.#workspace(session), path))) throw fileNotFound();
+    if (rows.length === 0 && !(await isFile(await this.#workspace(session), path))) throw fileNotFound();
     return rows;
   }
 
@@ -105,7 +105,7 @@ export class FilesService implements FilesHandlers<Call> {
     const rows = await this.#versions(session, path);
     if (rows.length === 0) {
       // Reject links that lead out of the workspace, as everywhere. Stored versions are not read through links.
-      await resolveInside(this.#workspace(session), path);
+      await resolveInside(await this.#workspace(session), path);
       throw fileNotFound();
     }
     const version = rows.find((row) => row.iteration === iteration);
@@ -147,7 +147,8 @@ export class FilesService implements FilesHandlers<Call> {
     return this.#storage.query<Row>({ kind: "session", sessionId }, sql, params);
   }
 
-  #workspace(session: SessionRef): string {
+  async #workspace(session: SessionRef): Promise<string> {
+    await session.restoreWorkspace?.();
     return projectFolder(session.record) ?? this.#storage.layout.workspace(session.record.id);
   }
 }

@@ -33,6 +33,7 @@ import { type Approvers, modeChoices } from "../approvers.ts";
 import { changeEntry, creationEntry } from "../audited-session.ts";
 import type { InitialScope } from "../credential-scope.ts";
 import type { ActivityFeed } from "../directory/activity-feed.ts";
+import type { SessionKey } from "../directory/owner-calls.ts";
 import type { SessionDirectory } from "../directory/session-directory.ts";
 import { committedSession, type SessionFilter, type SessionList } from "../directory/session-list.ts";
 import { sessionNotFound } from "../errors.ts";
@@ -58,6 +59,7 @@ import type { AttemptAccess } from "./sharing/attempt-access.ts";
 const TITLE_MS = 10_000;
 
 export interface SessionsServiceOptions extends Pick<SessionServices, "storage" | "logger" | "now"> {
+  readonly onArchived: (session: SessionKey) => void;
   sessions: SessionDirectory;
   list: SessionList;
   catalogues: Catalogues;
@@ -271,7 +273,9 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     await session.close("archived");
     await this.#options.repositories.end(session.record.id);
     try {
-      return await this.#announced(call, serializeSessionArchived, (await this.#change(call, { archived: true }, {}, also)).session);
+      const changed = await this.#change(call, { archived: true }, {}, also);
+      this.#options.onArchived({ tenantId: call.membership.tenantId, sessionId: session.record.id });
+      return await this.#announced(call, serializeSessionArchived, changed.session);
     } catch (error) {
       session.reopen();
       throw error;

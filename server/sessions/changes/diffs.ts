@@ -122,7 +122,7 @@ export class Diffs {
   async #current(tenantId: string, session: SessionRuntime): Promise<Pick<Diff, "store" | "checkpoint" | "warnings">> {
     const { checkpoints, history } = this.#options;
     expectCloned(session);
-    const taken = await checkpoints.take(tenantId, session).catch(returnGitError);
+    const taken = await checkpoints.current(tenantId, session).catch(returnGitError);
     if (taken === null) throw noRepository();
     const store = await checkpoints.storeOf(tenantId, session.record);
     if (!(taken instanceof GitError)) return { store, checkpoint: taken, warnings: [] };

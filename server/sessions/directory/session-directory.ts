@@ -264,6 +264,11 @@ export class SessionDirectory {
     this.#memory.keepWhile(isBusy);
   }
 
+  /** See `SessionMemory.isUnused`. */
+  isUnused(session: SessionRuntime): boolean {
+    return this.#memory.isUnused(session);
+  }
+
   #load(tenantId: string, sessionId: string): Promise<SessionRuntime> {
     return this.#memory.find(tenantId, sessionId, () => this.#loader.load(tenantId, sessionId));
   }

@@ -135,9 +135,13 @@ export class SessionMemory {
   }
 
   #rests(session: SessionRuntime): boolean {
+    return this.isUnused(session) && this.#services.broadcaster.participants(session.log.id).size === 0;
+  }
+
+  /** Whether no turn, agent, terminal, request or work in the background uses a session. */
+  isUnused(session: SessionRuntime): boolean {
     const { tenantId, id } = session.log;
-    if (!session.canUnload || this.#services.broadcaster.participants(id).size > 0) return false;
-    return !this.#keepers.some((isBusy) => isBusy(id)) && !this.#changing.has(sessionKey(tenantId, id));
+    return session.canUnload && !this.#keepers.some((isBusy) => isBusy(id)) && !this.#changing.has(sessionKey(tenantId, id));
   }
 
   /** Drops the least recently used sessions beyond the limit, of those without activity and subscribers. */

@@ -115,6 +115,12 @@ export class Checkpoints {
     return this.#hasRepository(session) ? this.#take(tenantId, session, { moment: "other", signal, checkout }) : null;
   }
 
+  /** Like `take`, for a caller that reads only the store. A reduced workspace stays so. */
+  async current(tenantId: string, session: CheckpointedSession, signal?: AbortSignal): Promise<Checkpoint | null> {
+    const id = await this.#options.sandboxes.workspaces.checkpointOf(session.record.id);
+    return id === null ? this.take(tenantId, session, signal) : (await this.storeOf(tenantId, session.record)).read(id);
+  }
+
   /** Opens the sandbox and copies the index while a slow agent starts, so that its first turn waits only for the reading of the files. */
   besideStart(tenantId: string, session: CheckpointedSession): void {
     const { record } = session;
@@ -225,6 +231,7 @@ export class Checkpoints {
     known.stop.abort();
     known.stop = new AbortController();
     await this.#work.run(session.record.id, () => this.#options.sandboxes.release(session.record.id));
+    await this.#options.sandboxes.workspaces.stop(session.record.id);
     known.snapshot = undefined;
   }
 

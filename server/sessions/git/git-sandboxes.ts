@@ -14,6 +14,7 @@ import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { namesIn, nullIfAbsent } from "../../core/util/files.ts";
 import { createWorkspace } from "../../files/workspace/workspace.ts";
 import { reportAsLines } from "../agent/sandbox-reports.ts";
+import { ReducedWorkspaces } from "../reduction/reduced-workspaces.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { workspaceOf } from "../session-record.ts";
 import { globalIgnoreRules } from "./global-ignore-rules.ts";
@@ -72,6 +73,8 @@ interface KeptPlace {
  * its credentials, and do not depend on whether it is running. Use them only on the gateway that owns the session.
  */
 export class GitSandboxes {
+  /** A workspace is restored before git works on it. */
+  readonly workspaces: ReducedWorkspaces;
   readonly #options: GitSandboxesOptions;
   /** Scratch folders that are in use. */
   readonly #used = new Set<string>();
@@ -81,6 +84,13 @@ export class GitSandboxes {
 
   constructor(options: GitSandboxesOptions) {
     this.#options = options;
+    this.workspaces = new ReducedWorkspaces(options.layout);
+  }
+
+  /** Whether work runs in a sandbox of a session. */
+  isInUse(sessionId: string): boolean {
+    const [folder, resting] = [resolve(this.#options.layout.session(sessionId)), this.#kept.get(sessionId)?.place.scratch];
+    return [...this.#used].some((scratch) => scratch !== resting && dirname(scratch) === folder);
   }
 
   /** Calls a function with a new sandbox. Afterwards ends its processes, and removes its scratch folder and those of killed gateways. */
@@ -143,7 +153,9 @@ export class GitSandboxes {
     const isolation = rules !== undefined && session.inPlaceFolder !== null ? { ...rules, inPlace: { supportFolder: own } } : rules;
     const mirror = rules === undefined || mountsOtherFolders(rules.launcher) ? await existingMirror(layout, tenantId, session) : null;
     const ignoreRules = await globalIgnoreRules(session);
-    return { workspace, mirror, isolation, ignoreRules, inode: (await stat(workspace).catch(nullIfAbsent))?.ino };
+    const inode = (await stat(workspace).catch(nullIfAbsent))?.ino;
+    await this.workspaces.restore(tenantId, session);
+    return { workspace, mirror, isolation, ignoreRules, inode };
   }
 
   async #open(sessionId: string, plan: Plan, given: Pick<AgentLaunchSettings, "gitProxy">): Promise<GitPlace> {

@@ -55,7 +55,8 @@ export class PreviewTargets {
     const { hosts, directory, layout, apiKeys, now } = this.#options;
     const permissions = await apiKeys.permissionsOf({ tenantId, userId, keyId: key?.id ?? null });
     if (!permissions.includes("session:write")) throw new GatewayError("FORBIDDEN", "You no longer have access to this preview.");
-    const { record } = await directory.findFor({ tenantId, userId }, sessionId);
+    const session = await directory.findFor({ tenantId, userId }, sessionId);
+    const { record } = session;
     if (record.archived) throw sessionArchived();
     if ((this.#open.get(sessionId) ?? 0) >= LIMITS.previewConnections) {
       throw new GatewayError("AGENT_UNAVAILABLE", `The session's previews have the maximum of ${LIMITS.previewConnections} connections.`);
@@ -67,7 +68,7 @@ export class PreviewTargets {
     }
     return {
       connect: (port) => hosts.connect(sessionId, port),
-      openFile: (path) => openPreviewFile(workspaceOf(layout, record), path, closed),
+      openFile: (path) => session.restoreWorkspace().then(() => openPreviewFile(workspaceOf(layout, record), path, closed)),
     };
   }
 

@@ -114,7 +114,8 @@ export class ProcessStarter {
     const filesPlaced = (folder: string) => session.filesPlaced(folder);
     const starting = { tenantId, session: session.record, workspace, filesPlaced, signal, isTerminal: true };
     const { home, ...provided } = await launchSettings.collect(starting).catch((error: unknown) => {
-      if (signal.aborted) throw new GatewayError("INVALID_STATE", "The repository is still being cloned. Try again when it is ready.");
+      if (signal.aborted)
+        throw new GatewayError("INVALID_STATE", "The repository is still being cloned or set up. Try again when it is ready.");
       throw error instanceof AgentError ? new GatewayError("AGENT_UNAVAILABLE", error.failure.message) : error;
     });
     // Without the sign-ins of the agent.

@@ -371,6 +371,7 @@ export class SessionRuntime {
     try {
       if (how === "hold") this.#loop.dispatch({ kind: "hold", isHeld: true });
       if (how === "close") await this.close("rewound");
+      await this.restoreWorkspace();
       await change();
     } finally {
       this.#change = null;
@@ -417,6 +418,11 @@ export class SessionRuntime {
    */
   filesPlaced(folder: string): Promise<void> {
     return this.#files.captureBaseline(folder);
+  }
+
+  /** See `ReducedWorkspaces.restore`. */
+  restoreWorkspace(): Promise<void> {
+    return this.#services.workspaces.restore(this.log.tenantId, this.record);
   }
 
   /** Records that a clone has filled the workspace. Before the first turn, the start of the agent reads all files anyway. */

@@ -67,6 +67,7 @@ export async function openTestSessions(): Promise<TestSessions> {
     sandboxPolicy: { isolationOf: () => undefined },
     catalogues: testCatalogues(agents.catalogue),
     launchSettings,
+    workspaces: { restore: async () => undefined },
     checkpoints: { besideStart: () => undefined, beforeTurn: () => null, afterTurn: async () => null, stop: async () => undefined },
     hosts: new AgentHosts(stored.storage.layout.root, NO_HOOKS.onProcesses),
     credits: { forSession: () => FREE, releaseOrphans: async () => undefined },

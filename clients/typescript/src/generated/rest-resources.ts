@@ -2946,7 +2946,7 @@ export class SessionsRest {
 
   /**
    * Archives a session. Archived sessions accept no turns and are omitted from lists by default. Fails with `TURN_IN_PROGRESS`
-   * while a turn is running or queued.
+   * while a turn is running or queued. The workspace is then reduced to what cannot be rebuilt, and restored when it is needed.
    *
    * Requires `session:archive`. `POST /api/v1/sessions/{sessionId}/archive`.
    */

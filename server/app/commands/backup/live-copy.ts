@@ -18,6 +18,7 @@ import { FolderWalk, linkTarget } from "./folder-walk.ts";
 import type { DatabaseKind, Manifest, OutsidePart } from "./manifest.ts";
 import { PendingLog, type RegisteredSession } from "./pending-log.ts";
 import { hasObject, hasSession, purgedTenants, readRegistry } from "./registry-facts.ts";
+import { WorkspaceCopies } from "./workspace-copies.ts";
 
 export interface LiveCopyOptions {
   readonly layout: Layout;
@@ -34,7 +35,7 @@ export interface LiveCopyOptions {
 /** Number of problems that the manifest names. */
 const NAMED_PROBLEMS = 100;
 /** Entries that have their own step. */
-const LATER = /^(sessions|tenants)$/;
+const LATER = /^(sessions|tenants|sessions\/[^/]+\/checkpoints)$/;
 
 /**
  * Reads a data folder while its gateway runs. Whatever refers to something is read before it, so that nothing is missing: registries
@@ -48,6 +49,7 @@ export class LiveCopy {
   readonly #copies: DatabaseCopies;
   readonly #log: PendingLog;
   readonly #walk: FolderWalk;
+  readonly #workspaces: WorkspaceCopies;
   readonly #sessions = new Map<string, RegisteredSession>();
   /** Objects of each tenant that has a registry. */
   readonly #objects = new Map<string, readonly ListedObject[]>();
@@ -60,8 +62,9 @@ export class LiveCopy {
     this.#options = options;
     this.#copies = new DatabaseCopies(options.scratch);
     this.#log = new PendingLog(join(options.scratch, "pending"));
+    this.#workspaces = new WorkspaceCopies(options.layout);
     this.#walk = new FolderWalk({
-      includes: (path) => this.#includes(path),
+      includes: (path) => !this.#workspaces.omits(path) && this.#includes(path),
       onProblem: (problem) => this.#problems.push(problem),
       onChanged: (path) => this.changed.push(path),
     });
@@ -90,6 +93,7 @@ export class LiveCopy {
         if (this.#yielded.has(item.path)) continue;
         this.#yielded.add(item.path);
       }
+      if (item.type === "directory") await this.#workspaces.enter(item.path);
       yield item;
     }
   }
@@ -143,7 +147,7 @@ export class LiveCopy {
     return copy;
   }
 
-  *#session(sessionId: string): Generator<Item> {
+  async *#session(sessionId: string): AsyncGenerator<Item> {
     const { layout } = this.#options;
     const path = `sessions/${sessionId}`;
     const registered = this.#sessions.get(sessionId);
@@ -159,6 +163,8 @@ export class LiveCopy {
       if (registered !== undefined && copy?.damage === null) this.#log.addSession(sessionId, registered, copy.file);
       yield* this.#copied(`${path}/session.db`, copy);
       yield* this.#walk.contentOf(layout.session(sessionId), path);
+      yield* this.#workspaces.records(sessionId);
+      yield* this.#walk.entry(layout.checkpoints(sessionId), `${path}/checkpoints`);
     }
     // A session leaves its registry before its files are removed.
     if (registered === undefined || existsSync(layout.sessionDatabase(sessionId))) return;

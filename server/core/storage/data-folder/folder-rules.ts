@@ -48,6 +48,7 @@ const RULES: readonly FolderRule[] = [
   { ...COPIED, paths: below("sessions/*", "workspace", "baseline", "blobs", "checkpoints", "checkpoints.pack", "branches", "saved") },
   { ...COPIED, paths: below("sessions/*", "home", "home.json", "agent.json", "key-placeholder", "no-sign-in", "transcripts") },
   { ...COPIED, paths: below("sessions/*", "failed-push.json", "settings-checkpoint.json", "skills.json", "usage.json") },
+  { ...COPIED, paths: below("sessions/*", "reduced.json", "reducing", "setup-files.json") },
   // Work that the next gateway completes.
   { ...COPIED, paths: below("sessions/*", "importing", "pending-setup", "restoring", "rewind.json", "setup.json", "uncommitted") },
 

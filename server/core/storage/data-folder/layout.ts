@@ -237,6 +237,21 @@ export class Layout {
     return join(this.session(sessionId), "setup.json");
   }
 
+  /** Record of what the set-up command has written. */
+  setupFiles(sessionId: string): string {
+    return join(this.session(sessionId), "setup-files.json");
+  }
+
+  /** Record of the working files that a reduced workspace lacks. */
+  reduction(sessionId: string): string {
+    return join(this.session(sessionId), "reduced.json");
+  }
+
+  /** Exists while a workspace is reduced or restored in part. */
+  unfinishedReduction(sessionId: string): string {
+    return join(this.session(sessionId), "reducing");
+  }
+
   /** Private home folder of the agent. */
   home(sessionId: string): string {
     return join(this.session(sessionId), "home");

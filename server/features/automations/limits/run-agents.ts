@@ -17,6 +17,8 @@ const TIMEOUT_MS = 5000;
 export class RunAgents {
   readonly #options: RunAgentsOptions;
   readonly #sessionIds = new Set<string>();
+  /** Other sessions are likely to be needed by the next run. */
+  readonly #created = new Set<string>();
 
   constructor(options: RunAgentsOptions) {
     this.#options = options;
@@ -27,6 +29,7 @@ export class RunAgents {
     if (turn.sessionId !== null) this.#sessionIds.add(turn.sessionId);
     const onCreated: AgentTurn["onCreated"] = (session) => {
       this.#sessionIds.add(session.id);
+      this.#created.add(session.id);
       return turn.onCreated(session);
     };
     return this.#options.agents.run({ ...turn, onCreated });
@@ -39,7 +42,7 @@ export class RunAgents {
     for (const { sessionId } of await steps.list(tenantId, runId)) if (sessionId !== null) this.#sessionIds.add(sessionId);
     const close = (sessionId: string) =>
       background
-        .closeUnusedAgent({ tenantId, sessionId }, AbortSignal.timeout(TIMEOUT_MS))
+        .closeUnusedAgent({ tenantId, sessionId, reduces: this.#created.has(sessionId) }, AbortSignal.timeout(TIMEOUT_MS))
         .catch(nullIfDeleted)
         .catch((error: unknown) => logger.warn({ tenantId, sessionId, error }, "ending the agent of a run failed"));
     await Promise.all([...this.#sessionIds].map(close));

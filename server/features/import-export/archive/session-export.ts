@@ -112,6 +112,7 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
         },
       )
     : [];
+  if (existsSync(layout.reduction(id))) tally.error({ entry: names.workspace }, "The workspace was reduced meanwhile. Export it again.");
   const emptyFolders = empty.filter((path) => !isRestored || !/^\.git(\/|$)/.test(path));
   if (record.queuedTurns > 0) tally.warn({ entry: names.session }, "The session has queued turns, which are not exported.");
   const privatePaths = [...Map.groupBy(privateOnes.all, ([, bits]) => bits)].map(([permissions, group]) => ({

@@ -30,7 +30,7 @@ export function createClones(
     ...(gateways.isCluster && { continueOnOwner }),
   });
   // Another gateway would begin a second clone in the same folder.
-  directory.keepWhile((sessionId) => queue.has(sessionId));
+  directory.keepWhile((sessionId) => queue.has(sessionId) || setups.running.includes(sessionId));
   gateways.onGone(() => {
     const resumeAll = async () => {
       for (const tenantId of await tenantsUsingRepository(storage)) {

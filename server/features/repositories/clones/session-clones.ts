@@ -12,6 +12,7 @@ import type { SessionKey } from "../../../sessions/directory/owner-calls.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { existingMirror } from "../../../sessions/git/session-base.ts";
 import type { BranchNaming } from "../../../sessions/git/session-branch.ts";
+import { SetupFiles } from "../../../sessions/reduction/setup-files.ts";
 import { isUntrusted } from "../../../sessions/session-kinds.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { SessionRepositories } from "../../../sessions/session-repositories.ts";
@@ -160,8 +161,13 @@ export class SessionClones implements SessionRepositories {
     const home = await this.#homeWithMirror(starting, earlier);
     if ((starting.session.source ?? starting.session.repository) === null) return {};
     const environment = await this.#scriptVariables(starting, earlier);
-    if (starting.isTerminal) return { home, ...(environment && { environment }) };
-    const report = await this.#options.setups.run(starting, { ...earlier, home, environment: { ...earlier.environment, ...environment } });
+    const { setups, storage } = this.#options;
+    const setUp = () => setups.run(starting, { ...earlier, home, environment: { ...earlier.environment, ...environment } });
+    if (starting.isTerminal) {
+      if (await new SetupFiles(storage.layout, starting.session.id).isDue()) await untilAborted(setUp(), starting.signal);
+      return { home, ...(environment && { environment }) };
+    }
+    const report = await setUp();
     return { home, instructions: starting.session.source?.includeUncommitted ? `${INCLUDED_FILES}\n\n${report}`.trim() : report };
   };
 

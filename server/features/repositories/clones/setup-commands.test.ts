@@ -4,8 +4,9 @@ import { type AgentLaunchSettings, NO_LAUNCH_SETTINGS } from "../../../agents/ru
 import { testLog } from "../../../core/observability/testing/test-log.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { StartingSession } from "../../../sessions/agent/launch-settings.ts";
+import { planSetup, readSetup, writeSetup } from "../../../sessions/reduction/setup-record.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { planSetup, readSetup, SetupCommands, writeSetup } from "./setup-commands.ts";
+import { SetupCommands } from "./setup-commands.ts";
 import { recordOf, useLimits } from "./testing/clone-records.ts";
 
 const FAILED = "The set-up command of this repository failed when the session began, so dependencies may be missing:";

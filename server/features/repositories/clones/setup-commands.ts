@@ -6,11 +6,11 @@ import { AgentError, type AgentLaunchSettings } from "../../../agents/runtime/ag
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
-import { replaceFile } from "../../../core/util/durable-files.ts";
-import { readIfExists } from "../../../core/util/files.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import type { StartingSession } from "../../../sessions/agent/launch-settings.ts";
 import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
+import { SetupFiles } from "../../../sessions/reduction/setup-files.ts";
+import { readSetup, writeSetup } from "../../../sessions/reduction/setup-record.ts";
 import { runCommand } from "./run-command.ts";
 import { SetupOutput } from "./setup-output.ts";
 
@@ -29,7 +29,7 @@ const OUTPUT_MS = 250;
 const REPORTED_LENGTH = 2000;
 const STOPPED = "The set-up command was stopped. The next turn runs it again.";
 
-/** Runs the set-up command of a session before its agent starts for the first time. */
+/** Runs the set-up command of a session before its agent starts for the first time, and again when its results are gone. */
 export class SetupCommands {
   readonly #options: SetupCommandsOptions;
   /** By session. A start that was abandoned may still be ending its command. */
@@ -47,6 +47,7 @@ export class SetupCommands {
 
   /**
    * Runs the command, unless it has ended before. Its failure does not prevent the start: the agent may be able to fix it.
+   * For a terminal it only repeats the command, and leaves a failure to the next start of the agent, which has the credentials.
    *
    * @param launch settings all that the agent receives
    * @returns instructions for the agent
@@ -57,7 +58,8 @@ export class SetupCommands {
     return this.#runs.run(id, async () => {
       const stop = new AbortController();
       this.#stops.set(id, stop);
-      const signal = AbortSignal.any([starting.signal, stop.signal]);
+      // A terminal does not wait as long as the command may take.
+      const signal = starting.isTerminal ? stop.signal : AbortSignal.any([starting.signal, stop.signal]);
       return this.#runOnce({ ...starting, signal }, launchSettings).finally(() => this.#stops.delete(id));
     });
   }
@@ -72,7 +74,10 @@ export class SetupCommands {
     const { layout, directory } = this.#options;
     const { tenantId, session, signal, filesPlaced } = starting;
     const record = await readSetup(layout, session.id);
-    if (record === null || record.report !== undefined) return record?.report ?? "";
+    if (record === null) return "";
+    const files = new SetupFiles(layout, session.id);
+    const isRepeated = (record.report ?? record.processId) !== undefined && (await files.isDue());
+    if (!isRepeated && (record.report !== undefined || starting.isTerminal)) return record.report ?? "";
     const stopped = new AgentError({ code: "AGENT_UNAVAILABLE", message: STOPPED }, { isSafe: true });
     if (signal.aborted) throw stopped;
     const runtime = await directory.find(tenantId, session.id);
@@ -85,7 +90,8 @@ export class SetupCommands {
     const output = new SetupOutput();
     const send = (isLast: boolean) => runtime.append(output.take(isLast).map((data) => ({ type: "process.output", processId, data })));
     const sending = setInterval(() => send(false), OUTPUT_MS);
-    const exit = await this.#execute(command, starting, launchSettings, output).finally(() => clearInterval(sending));
+    const execute = () => this.#execute(command, starting, launchSettings, output);
+    const exit = await files.during(execute, () => !runtime.hadProcesses).finally(() => clearInterval(sending));
     send(true);
     if (signal.aborted) {
       await writeSetup(layout, session.id, { command });
@@ -94,7 +100,9 @@ export class SetupCommands {
     }
     await filesPlaced("");
     const report = exit.exitCode === 0 ? "" : setupReport(secrets.remove(command), exit, output.tail);
-    await writeSetup(layout, session.id, { command, report });
+    const isFinal = report === "" || !starting.isTerminal;
+    await writeSetup(layout, session.id, { command, ...(isFinal && { report }) });
+    if (isFinal) await files.settle();
     runtime.append([{ type: "process.exited", processId, ...exit }]);
     return report;
   }
@@ -130,28 +138,4 @@ function setupReport(command: string, { exitCode, message }: Exit, output: strin
     message ?? `Its exit code was ${exitCode}.`,
     ...(end === "" ? [] : [`Its output ended with:\n${end}`]),
   ].join("\n");
-}
-
-/** State of the set-up command of a session. */
-interface SetupRecord {
-  readonly command: string;
-  /** The run that has begun and not ended. */
-  readonly processId?: string;
-  /** Present once the command has ended by itself: the instructions for the agent, which are empty after a success. */
-  readonly report?: string;
-}
-
-/** Records the command that is to run before the first turn, unless the session has one. */
-export async function planSetup(layout: Layout, sessionId: string, command: string): Promise<void> {
-  if ((await readSetup(layout, sessionId)) === null) await writeSetup(layout, sessionId, { command });
-}
-
-export function writeSetup(layout: Layout, sessionId: string, record: SetupRecord): Promise<void> {
-  return replaceFile(layout.setupRecord(sessionId), JSON.stringify(record));
-}
-
-/** Returns null if the session has no set-up command. */
-export async function readSetup(layout: Layout, sessionId: string): Promise<SetupRecord | null> {
-  const text = await readIfExists(layout.setupRecord(sessionId));
-  return text === null ? null : (JSON.parse(text) as SetupRecord);
 }

@@ -12,6 +12,7 @@ import type { GitPlace, GitSandboxes } from "../../../sessions/git/git-sandboxes
 import { readHead } from "../../../sessions/git/read-head.ts";
 import { sessionBase } from "../../../sessions/git/session-base.ts";
 import type { CleanCheckout } from "../../../sessions/git/take-checkpoint.ts";
+import { planSetup } from "../../../sessions/reduction/setup-record.ts";
 import { isUntrusted } from "../../../sessions/session-kinds.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { omittedServers } from "../folders/folder-servers.ts";
@@ -31,7 +32,6 @@ import { borrowObjects, borrows, isUnconfigured, refsOf, writeConfig, writeRefs 
 import { copyFiles } from "./copy-files.ts";
 import { copyConventions, copyHooksPath, copyIgnoreRules, missingHooks } from "./folder-rules.ts";
 import { addLargeFiles } from "./large-files.ts";
-import { planSetup } from "./setup-commands.ts";
 import { UNKNOWN_REF } from "./source-finder.ts";
 import { fetchStartPoint, type StartPoint, type StartPointOptions } from "./start-point.ts";
 import { addSubmodules } from "./submodules.ts";

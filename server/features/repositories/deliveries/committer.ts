@@ -58,6 +58,7 @@ export class Committer {
     const omitted = paths === undefined ? [...personal.keys()].filter((path) => omitPersonal || personal.get(path) === "settings") : [];
     const trees = await planTrees(store, before, { paths, omitted: new Set(omitted), personal });
     const plan = { ...trees, store: store.git, head: before.head, message, author, runsHooks, isOfUser: conventions !== null };
+    if (runsHooks) await this.#parts.git.rebuild(session);
     const committing = sandboxes.use(tenantId, session.record, {}, async (place) =>
       commitInWorkspace(place, plan, await conventions?.hooksPathIn(place)),
     );

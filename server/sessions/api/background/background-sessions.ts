@@ -7,6 +7,7 @@ import { type Readers, readersOf } from "../../../core/request/session-access.ts
 import type { OwnerCalls, SessionKey, SessionOperation } from "../../directory/owner-calls.ts";
 import { sessionNotFound, visibleTo } from "../../errors.ts";
 import type { Broadcaster, Subscriber } from "../../log/broadcaster.ts";
+import type { WorkspaceReducer } from "../../reduction/workspace-reducer.ts";
 import type { SessionRuntime } from "../../runtime/session-runtime.ts";
 import { stopTurn } from "../../runtime/stop-turns.ts";
 import type { SessionCall } from "../../session-call.ts";
@@ -17,6 +18,7 @@ export interface BackgroundSessionsOptions extends Pick<ModuleContext, "logger">
   readonly owners: Pick<OwnerCalls, "define">;
   readonly turns: Pick<TurnsService, "runTurn" | "answerQuestion">;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog" | "participants">;
+  readonly reducer: Pick<WorkspaceReducer, "soon">;
   /** Finds a member with their current permissions; null if the user is not a member of the tenant. */
   readonly members: { current(tenantId: string, userId: string): Promise<Member | null> };
 }
@@ -55,8 +57,8 @@ export interface BackgroundSessions {
   readonly answer: SessionOperation<OnBehalf & { readonly message: AnswerQuestionReceived }, null>;
   /** See `stopTurn`. */
   readonly stopTurn: SessionOperation<{ readonly turnId: string; readonly userId: string }, null>;
-  /** Shuts the agent down, unless a turn is running or queued, or somebody has joined the session. */
-  readonly closeUnusedAgent: SessionOperation<object, null>;
+  /** Shuts the agent down, unless a turn is running or queued, or somebody has joined the session. `reduces` also frees its disk. */
+  readonly closeUnusedAgent: SessionOperation<{ readonly reduces?: boolean }, null>;
   /** Returns the number of the last committed event once it exceeds `afterSeq`, or after a while in any case. */
   readonly awaitEvents: SessionOperation<{ readonly afterSeq: number }, number>;
 }
@@ -99,8 +101,10 @@ export function backgroundSessions(options: BackgroundSessionsOptions): Backgrou
     runTurn: forMember<RunTurnReceived>("session.run-turn", (message, call) => turns.runTurn(message, call)),
     answer: forMember<AnswerQuestionReceived>("session.answer", (message, call) => turns.answerQuestion(message, call)),
     stopTurn: owners.define("session.stop-turn", (session, { turnId, userId }) => stopTurn(session, turnId, userId).then(() => null)),
-    closeUnusedAgent: owners.define("session.close-unused-agent", (session) => {
-      if (broadcaster.participants(session.record.id).size === 0) session.closeIdleAgent();
+    closeUnusedAgent: owners.define("session.close-unused-agent", (session, request) => {
+      if (broadcaster.participants(session.record.id).size > 0) return null;
+      session.closeIdleAgent();
+      if (request.reduces) options.reducer.soon(request, "ended");
       return null;
     }),
     awaitEvents: owners.define("session.await-events", (session, { afterSeq }, signal) =>

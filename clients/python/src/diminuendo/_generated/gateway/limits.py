@@ -194,6 +194,12 @@ CLONE_BYTES: Final = 2147483648
 SETUP_TIMEOUT: Final = 1800000
 """Time for the set-up command of a repository. In ms."""
 
+WORKSPACE_IDLE: Final = 604800000
+"""Time without use after which a workspace is reduced to what cannot be rebuilt. In ms."""
+
+WORKSPACE_IDLE_ON_LOW_DISK: Final = 900000
+"""Replaces `workspaceIdle` while the disk is low, and for an archived session whose files were restored. In ms."""
+
 SETUP_OUTPUT: Final = 262144
 """Maximum length of the output of a set-up command. Of a longer one, the start and the end are kept. In characters."""
 

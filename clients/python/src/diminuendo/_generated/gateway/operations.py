@@ -953,7 +953,7 @@ class SessionsOperations:
         idempotency_key: Optional[str] = None,
     ) -> Versioned[Session]:
         """Archives a session. Archived sessions accept no turns and are omitted from lists by default. Fails with `TURN_IN_PROGRESS`
-        while a turn is running or queued.
+        while a turn is running or queued. The workspace is then reduced to what cannot be rebuilt, and restored when it is needed.
 
         `POST /api/v1/sessions/{sessionId}/archive`. Requires `session:archive`.
 

@@ -1,0 +1,45 @@
+import { basename } from "node:path";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
+import { readIfExists } from "../../../core/util/files.ts";
+import { SetupFiles } from "../../../sessions/reduction/setup-files.ts";
+import { fileItem, type Item } from "./archive-writer.ts";
+import { type BytePath, toBytePath } from "./entry.ts";
+
+const WORKSPACE = /^(?:sessions\/([^/]+)\/workspace|workspaces\/([^/]+))$/;
+const RECORDS = /^sessions\/[^/]+\/(reduced|setup-files)\.json$/;
+
+/** Leaves out the folders of workspaces that can be rebuilt, and writes the records by which a gateway notices what is missing. */
+export class WorkspaceCopies {
+  readonly #layout: Layout;
+  #omitted = new Set<BytePath>();
+  /** Content of records from before their workspace was read, by file. */
+  readonly #records = new Map<string, string | null>();
+
+  constructor(layout: Layout) {
+    this.#layout = layout;
+  }
+
+  /** Call it for each folder, before its content is read. */
+  async enter(path: BytePath): Promise<void> {
+    const [, inside, sessionId = inside] = WORKSPACE.exec(path) ?? [];
+    if (sessionId === undefined) return;
+    // If that fails, the workspace is copied whole.
+    const omissions = await new SetupFiles(this.#layout, sessionId).omissions().catch(() => null);
+    this.#omitted = new Set(omissions?.paths.map((folder) => `${path}/${toBytePath(folder)}`));
+    this.#records.set(this.#layout.setupFiles(sessionId), omissions?.record ?? null);
+    this.#records.set(this.#layout.reduction(sessionId), await readIfExists(this.#layout.reduction(sessionId)));
+  }
+
+  omits(path: BytePath): boolean {
+    return this.#omitted.has(path) || RECORDS.test(path);
+  }
+
+  /** Yields the records of a session. Call it after its workspace, which may have been reduced or restored meanwhile. */
+  async *records(sessionId: string): AsyncGenerator<Item> {
+    for (const file of [this.#layout.setupFiles(sessionId), this.#layout.reduction(sessionId)]) {
+      const content = this.#records.get(file) ?? (await readIfExists(file));
+      this.#records.delete(file);
+      if (content !== null) yield fileItem(`sessions/${sessionId}/${basename(file)}`, content);
+    }
+  }
+}

@@ -1,0 +1,98 @@
+import { renameSync, rmSync } from "node:fs";
+import { expect, test } from "vitest";
+import { SetupFiles } from "./setup-files.ts";
+import { writeSetup } from "./setup-record.ts";
+import { FILES, testWorkspace } from "./testing/test-workspace.ts";
+
+const SETUP = `mkdir -p node_modules/a data .venv/bin keys; echo a > node_modules/a/index.js; head -c 70000 /dev/zero > data/seed
+  pwd > .venv/bin/activate; echo $$ > keys/key; echo example > .env; ln -s data link`;
+/** Waits until the clock of the file system has passed the end of the set-up. */
+const LATER = "until touch ../tick && [ ../tick -nt ../setup.json ]; do :; done";
+const BUILT = [".venv", "data", "node_modules"];
+
+async function setUp({ isAlone = true, report = "" } = {}) {
+  const { layout, sh } = await testWorkspace();
+  sh("printf '%s\\n' data keys target copied notes .env > .gitignore; mkdir copied; head -c 70000 /dev/zero > copied/a; echo old > old");
+  const files = new SetupFiles(layout, "a");
+  const run = () =>
+    files.during(
+      async () => sh(SETUP),
+      () => isAlone,
+    );
+  await run();
+  await writeSetup(layout, "a", { command: SETUP, report });
+  sh(LATER);
+  const removed = async (tracked = "") => {
+    const before = sh("ls -A").split("\n");
+    await files.reduce((folder) => folder === tracked, new AbortController().signal);
+    const after = sh("ls -A").split("\n");
+    return before.filter((name) => !after.includes(name));
+  };
+  return { layout, sh, files, run, removed };
+}
+
+test.each([
+  ["mkdir notes; head -c 70000 /dev/zero > notes/a", BUILT],
+  ["mkdir node_modules/.cache .venv/bin/__pycache__; touch node_modules/.cache/a .venv/bin/__pycache__/a", BUILT],
+  ["mkdir node_modules/b; touch node_modules/b/index.js node_modules/.package-lock.json", BUILT],
+  ["mkdir target; touch target/CACHEDIR.TAG", [...BUILT, "target"]],
+  ["touch .venv/CACHEDIR.TAG .venv/bin/added", ["data", "node_modules"]],
+  ["echo patch >> node_modules/a/index.js", [".venv", "data"]],
+  ["echo row >> data/seed", [".venv", "node_modules"]],
+  ["mv old data/", [".venv", "node_modules"]],
+  ["mv copied data/", [".venv", "node_modules"]],
+  ["rm -r data; ln -s copied data", [".venv", "node_modules"]],
+])("after `%s`, only %j can be rebuilt", async (change, expected) => {
+  const { sh, removed } = await setUp();
+  sh(change);
+  expect(await removed()).toEqual(expected);
+});
+
+test("folders stay if the set-up has failed, if a terminal may have created them, or if they have tracked files", async () => {
+  expect(await (await setUp({ report: "failed" })).removed()).toEqual([]);
+  expect(await (await setUp({ isAlone: false })).removed()).toEqual([".venv", "node_modules"]);
+  expect(await (await setUp()).removed("node_modules")).toEqual([".venv", "data"]);
+});
+
+test.each(["this", "an earlier"])("repeating a set-up of %s release overwrites nothing, however often", async (release) => {
+  const { layout, sh, files, run, removed } = await setUp();
+  if (release !== "this") rmSync(layout.setupFiles("a"));
+  sh("echo mine > .env; chmod 600 .env; echo row >> data/seed; touch -h link");
+  const before = sh(FILES);
+  for (const _round of [1, 2]) {
+    expect([await files.isDue(), await removed(), await files.isDue()]).toEqual([false, [".venv", "node_modules"], true]);
+    await run();
+    await files.settle();
+    expect(sh(FILES)).toBe(before);
+  }
+});
+
+test("a run that never ended has overwritten nothing after the next one", async () => {
+  const { sh, files, run, removed } = await setUp();
+  sh("echo mine > .env; echo row >> data/seed");
+  const before = sh(FILES);
+  await removed();
+  await new Promise(
+    (ran) =>
+      void files.during(
+        () => new Promise(() => ran(sh(SETUP))),
+        () => true,
+      ),
+  );
+  await run();
+  expect(sh(FILES)).toBe(before);
+});
+
+test.each(["this", "an earlier"])("after a move, a virtual environment of %s release is created anew", async (release) => {
+  const { layout, sh } = await setUp();
+  if (release !== "this") rmSync(layout.setupFiles("a"));
+  sh("touch .venv/bin/added; echo mine > .env");
+  const moved = await testWorkspace();
+  rmSync(moved.layout.sessions, { recursive: true });
+  renameSync(layout.sessions, moved.layout.sessions);
+  await new SetupFiles(moved.layout, "a").during(
+    async () => moved.sh(SETUP),
+    () => true,
+  );
+  expect(moved.sh("cat .venv/bin/activate .env")).toBe(moved.sh("pwd; echo mine"));
+});

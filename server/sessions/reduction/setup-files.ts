@@ -1,0 +1,198 @@
+import { open, rename, stat, utimes, writeFile } from "node:fs/promises";
+import { resolve } from "node:path";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { replaceFile } from "../../core/util/durable-files.ts";
+import { readIfExists, syncPath } from "../../core/util/files.ts";
+import { whenNotHeld } from "../../core/util/work-guard.ts";
+import { PERMISSIONS, removeTreeInside, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
+import { nullIfOutside, openInside, readInside, withEntry } from "../../files/workspace/workspace-path.ts";
+import { hasDependencies, isAsBuilt, isBuildCache, isVirtualEnvironment, listWorkspace, nullIfUnreadable } from "./rebuildable.ts";
+import { readSetup } from "./setup-record.ts";
+
+/** Content of `Layout.setupFiles`. */
+interface Written {
+  /** Path of the workspace at the last run. */
+  readonly workspace: string;
+  /** Ignored folders that the command has created, each with the time at which it ended; 0 if others may have written there. */
+  readonly folders: readonly (readonly [path: string, builtAt: number])[];
+  /** Files outside of these that it has written. */
+  readonly files: readonly string[];
+  /** Set if it has to run again. */
+  readonly isDue?: boolean;
+  /** The run that has begun and not ended. `others` are the further ignored folders. Each of `kept` is in `KEPT`, named by its index. */
+  readonly run?: { readonly startedAt: number; readonly others: readonly string[]; readonly kept: readonly string[] } | undefined;
+}
+
+/** Folders in the workspace, because that may be on another file system than the rest of the session. */
+const KEPT = ".git/diminuendo-kept";
+const TRASH = ".git/diminuendo-trash";
+const MAX_SCRIPT_BYTES = 64 * 1024;
+const NEW_ENTRY = { follows: "none", createsFolders: true } as const;
+
+/** Tracks what the set-up command of a session writes, removes what it can rebuild, and protects the rest from a repeated run. */
+export class SetupFiles {
+  readonly #layout: Layout;
+  readonly #sessionId: string;
+  readonly #workspace: string;
+
+  constructor(layout: Layout, sessionId: string) {
+    this.#layout = layout;
+    this.#sessionId = sessionId;
+    this.#workspace = resolve(layout.workspace(sessionId));
+  }
+
+  /** Whether the command has run, but its folders were removed or the workspace has moved. */
+  async isDue(): Promise<boolean> {
+    const written = await this.#read();
+    if (written !== null) return written.isDue === true || written.workspace !== this.#workspace;
+    for (const folder of [".venv", "venv"]) {
+      const script = await readInside(this.#workspace, `${folder}/bin/activate`, MAX_SCRIPT_BYTES).catch(nullIfOutside);
+      if (script?.includes(this.#sessionId) && !script.includes(this.#workspace)) return true;
+    }
+    return false;
+  }
+
+  /**
+   * Runs the command. After a repeated run, everything that it had written and that still existed is as before, such as an edited `.env`.
+   *
+   * @param isAlone whether nobody else can have written to the workspace meanwhile
+   */
+  async during<Result>(command: () => Promise<Result>, isAlone: () => boolean): Promise<Result> {
+    const workspace = this.#workspace;
+    const [isDue, stored] = [await this.isDue(), await this.#read()];
+    const none = async () => (isDue ? { ...(await this.#guess(0)), workspace: "" } : { workspace, folders: [], files: [] });
+    const written = stored === null ? await none() : await this.#finish(stored, false);
+    const own = written.folders.map(([path]) => path);
+    if (isDue) {
+      await this.#write({ ...written, isDue });
+      for (const [path, builtAt] of written.folders) {
+        const isBroken = written.workspace !== workspace && (await isVirtualEnvironment(workspace, path));
+        if (isBroken || (await isAsBuilt(workspace, path, builtAt))) await this.#remove(path);
+      }
+    }
+    const kept: string[] = [];
+    for (const path of isDue ? [...written.files, ...own] : []) if ((await statWorkspaceEntry(workspace, path)) !== null) kept.push(path);
+    const others = (await listWorkspace(workspace)).folders.filter((path) => !own.includes(path));
+    const running = { ...written, workspace, isDue, run: { startedAt: await this.#clock(), others, kept } };
+    await this.#write(running);
+    try {
+      for (const [index, path] of kept.entries()) await this.#keep(path, `${KEPT}/${index}`);
+      return await command();
+    } finally {
+      await this.#finish(running, isAlone() && (isDue || own.length === 0));
+    }
+  }
+
+  /** Records that the command need not run again. */
+  async settle(): Promise<void> {
+    const written = await this.#read();
+    if (written?.isDue) await this.#write({ ...written, isDue: false });
+  }
+
+  /** Removes the folders that can be rebuilt. @param isTracked whether the newest checkpoint has files in a folder */
+  async reduce(isTracked: (folder: string) => boolean, signal: AbortSignal): Promise<void> {
+    if (!(await this.#hasSucceeded())) return;
+    await removeTreeInside(this.#workspace, TRASH);
+    const found = (await this.#read()) ?? (await this.#guess((await stat(this.#layout.setupRecord(this.#sessionId))).mtimeMs));
+    const folders = found.folders.map(([path, builtAt]) => [path, isTracked(path) ? 0 : builtAt] as const);
+    const { paths, after } = await this.#plan({ ...found, folders });
+    if (paths.length === 0 || signal.aborted) return;
+    await this.#write(after);
+    for (const path of paths) if (!signal.aborted && !isTracked(path)) await this.#remove(path);
+  }
+
+  /** Returns the folders that a copy of the workspace can omit, and the content of `Layout.setupFiles` for that copy. */
+  async omissions(): Promise<{ readonly paths: readonly string[]; readonly record: string } | null> {
+    const written = await this.#read();
+    if (written === null || !(await this.#hasSucceeded())) return null;
+    const { paths, after } = await this.#plan(written);
+    return { paths: [...paths, TRASH], record: JSON.stringify(after) };
+  }
+
+  async #plan(written: Written): Promise<{ paths: string[]; after: Written }> {
+    const built = new Map(written.folders);
+    const paths: string[] = [];
+    for (const path of (await listWorkspace(this.#workspace)).folders) {
+      if ((await isBuildCache(this.#workspace, path)) || (await isAsBuilt(this.#workspace, path, built.get(path) ?? 0))) paths.push(path);
+    }
+    return { paths, after: { ...written, isDue: written.isDue === true || paths.some((path) => built.has(path)) } };
+  }
+
+  async #hasSucceeded(): Promise<boolean> {
+    return (await readSetup(this.#layout, this.#sessionId))?.report === "";
+  }
+
+  /** Returns the record for a command that an earlier release has run. It may have written anything. */
+  async #guess(endedAt: number): Promise<Written> {
+    const { folders, files } = await listWorkspace(this.#workspace, endedAt);
+    return { workspace: this.#workspace, files, folders: folders.map((path) => [path, hasDependencies(path) ? endedAt : 0]) };
+  }
+
+  /** Records what a run has written, and puts back what was kept. Can be repeated. */
+  async #finish(written: Written, isAlone: boolean): Promise<Written> {
+    if (written.run === undefined) return written;
+    const { startedAt, others, kept } = written.run;
+    const endedAt = await this.#clock();
+    const opened = others.filter((path) => !hasDependencies(path));
+    const found = await listWorkspace(this.#workspace, startedAt, opened);
+    const folders = new Map(written.folders);
+    for (const path of found.folders.filter((one) => !kept.includes(one) && !others.includes(one))) {
+      folders.set(path, isAlone || hasDependencies(path) ? endedAt : 0);
+    }
+    for (const [index, path] of kept.entries()) {
+      if ((await statWorkspaceEntry(this.#workspace, `${KEPT}/${index}`)) === null) continue;
+      await this.#remove(path);
+      if (!(await this.#move(`${KEPT}/${index}`, path))) throw new Error("The set-up command has replaced the folder of a kept file.");
+    }
+    const finished = { ...written, folders: [...folders], files: [...new Set([...written.files, ...found.files])], run: undefined };
+    if (kept.length > 0) await removeTreeInside(this.#workspace, KEPT);
+    await this.#write(finished);
+    return finished;
+  }
+
+  /** Copies a file, which the command may read. Moves a folder or link, which did not exist at its first run either. */
+  async #keep(path: string, place: string): Promise<void> {
+    const facts = await statWorkspaceEntry(this.#workspace, path);
+    const file = await openInside(this.#workspace, path, { follows: "none" }).catch(nullIfUnreadable);
+    if (facts === null || file === null) return void (await this.#move(path, place));
+    await withEntry(this.#workspace, `${place}.new`, NEW_ENTRY, async ({ location }) => {
+      await using copy = await open(location, "wx", 0o600);
+      await writeFile(copy, file.pieces());
+      await copy.chmod(facts.mode & PERMISSIONS);
+      await copy.utimes(facts.atime, facts.mtime);
+      await copy.sync();
+    }).finally(() => file.close());
+    await this.#move(`${place}.new`, place);
+  }
+
+  /** Leaves no part of a folder in its place, also if the gateway is killed. */
+  async #remove(path: string): Promise<void> {
+    await removeTreeInside(this.#workspace, TRASH);
+    await this.#move(path, TRASH).catch(nullIfUnreadable);
+    await removeTreeInside(this.#workspace, TRASH);
+  }
+
+  /** Returns false if a link is in the way. */
+  async #move(from: string, to: string): Promise<boolean> {
+    await whenNotHeld();
+    const moved = await withEntry(this.#workspace, from, { follows: "none" }, (source) =>
+      withEntry(this.#workspace, to, NEW_ENTRY, (target) => rename(source.location, target.location)),
+    );
+    return moved !== null;
+  }
+
+  /** Returns the time of the file system, which may be that of another machine. */
+  async #clock(): Promise<number> {
+    await utimes(this.#workspace, new Date(), new Date());
+    return (await stat(this.#workspace)).ctimeMs;
+  }
+
+  async #read(): Promise<Written | null> {
+    return JSON.parse((await readIfExists(this.#layout.setupFiles(this.#sessionId))) ?? "null") as Written | null;
+  }
+
+  async #write(written: Written): Promise<void> {
+    await replaceFile(this.#layout.setupFiles(this.#sessionId), JSON.stringify(written));
+    if (written.isDue) await syncPath(this.#layout.session(this.#sessionId));
+  }
+}

@@ -1,0 +1,128 @@
+import { createHash } from "node:crypto";
+import { chmod, lstat, open, rename, rm, unlink, writeFile } from "node:fs/promises";
+import { posix } from "node:path";
+import type { OpenFolder } from "../../core/util/open-folder.ts";
+import { whenNotHeld } from "../../core/util/work-guard.ts";
+import { stampOf } from "../../files/workspace/open-file.ts";
+import { PERMISSIONS, removeFromWorkspace, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
+import { nullIfOutside, openInFolder, withEntry, withFolder } from "../../files/workspace/workspace-path.ts";
+import { expectSuccess, type Git, GitError } from "../git/git.ts";
+import { streamObjects } from "../git/read-objects.ts";
+import { nullIfUnreadable } from "./rebuildable.ts";
+
+/* Removes the working files whose bytes a checkpoint has, and writes them again. No filter or attribute of git takes part. */
+
+/** An entry of a checkpoint's tree. `size` is null unless it is a regular file whose content is stored. */
+export interface TreeEntry {
+  readonly index: number;
+  readonly path: string;
+  readonly id: string;
+  readonly size: number | null;
+}
+
+/** Facts about removed entries that a checkpoint lacks. */
+export interface Removal {
+  readonly files: readonly (readonly [index: number, permissions: number, mtimeMs: number])[];
+  /** Parents precede their children. */
+  readonly folders: readonly (readonly [path: string, permissions: number])[];
+}
+
+/** Files that decide about the others. */
+const RULES = /(^|\/)\.git(ignore|attributes|modules)$/;
+const UNFINISHED = ".diminuendo-restoring";
+const OWNER_BITS = 0o700;
+const SPECIAL_BITS = 0o7000;
+
+export async function listTree(store: Git, checkpoint: string): Promise<TreeEntry[]> {
+  const pieces: Buffer[] = [];
+  const list = ["ls-tree", "-r", "-z", "--long", checkpoint];
+  expectSuccess(await store.read(list, {}, (output) => output.forEach((piece: Buffer) => void pieces.push(piece))));
+  const entries = String(Buffer.concat(pieces)).matchAll(/(\d+) \w+ (\w+) +(\S+)\t([^\0]+)\0/gy);
+  return [...entries].map(([, mode = "", id = "", size = "", path = ""], index) => {
+    const isFile = mode.startsWith("100") && /^\d+$/.test(size) && !path.includes("\ufffd");
+    return { index, path, id, size: isFile ? Number(size) : null };
+  });
+}
+
+/** Returns the folders in which entries lie, with their parents before them. Pure. */
+export function foldersOf(entries: readonly TreeEntry[]): Set<string> {
+  const folders = new Set<string>();
+  for (const { path } of entries) for (const { index } of path.matchAll(/\//g)) folders.add(path.slice(0, index));
+  return folders;
+}
+
+/** Compares the files with a tree. Returns the description of a removal, and the function that carries it out. */
+export async function planRemoval(workspace: string, tree: readonly TreeEntry[], signal: AbortSignal) {
+  const same: (TreeEntry & { stamp: string; file: Removal["files"][number] })[] = [];
+  const candidates = tree.filter(({ path, size }) => size !== null && !RULES.test(path));
+  await forEachFile(workspace, candidates, signal, async (entry, folder, name) => {
+    const facts = await lstat(folder.entry(name));
+    const isPlain = facts.isFile() && facts.nlink === 1 && (facts.mode & SPECIAL_BITS) === 0 && facts.uid === process.getuid?.();
+    const file = isPlain && facts.size === entry.size ? await openInFolder(folder, name) : null;
+    if (file === null) return;
+    const hash = createHash("sha1").update(`blob ${file.size}\0`);
+    for await (const piece of file.pieces()) hash.update(piece);
+    if (hash.digest("hex") !== entry.id) return;
+    same.push({ ...entry, stamp: stampOf(facts), file: [entry.index, facts.mode & PERMISSIONS, Math.floor(facts.mtimeMs)] });
+  });
+  const folders: [string, number][] = [];
+  for (const path of foldersOf(same)) {
+    const mode = (await statWorkspaceEntry(workspace, path))?.mode ?? 0;
+    if ((mode & (SPECIAL_BITS | OWNER_BITS)) === OWNER_BITS) folders.push([path, mode & PERMISSIONS]);
+  }
+  const remove = async () => {
+    await forEachFile(workspace, same, signal, async ({ stamp }, folder, name) => {
+      await whenNotHeld();
+      if (stampOf(await lstat(folder.entry(name))) === stamp) await unlink(folder.entry(name));
+    });
+    for (const [path] of folders.toReversed()) await removeFromWorkspace(workspace, path, "folder", "none").catch(nullIfUnreadable);
+  };
+  return { removal: { files: same.map(({ file }) => file), folders } satisfies Removal, remove };
+}
+
+/** Writes the removed files that are missing. Can be repeated. @throws GitError */
+export async function undoRemoval(workspace: string, store: Git, checkpoint: string, { files, folders }: Removal): Promise<void> {
+  const tree = await listTree(store, checkpoint);
+  const wanted = files.map(([index, permissions, mtimeMs]) => {
+    const entry = tree[index];
+    if (entry?.size == null) throw new GitError("The files of the session cannot be restored, because its checkpoint is incomplete.");
+    return { ...entry, permissions, time: new Date(mtimeMs) };
+  });
+  for (const [path, permissions] of folders) {
+    await withFolder(workspace, path, { createsFolders: true }, ({ location }) => chmod(location, permissions)).catch(nullIfUnreadable);
+  }
+  const ids = wanted.map(({ id }) => id);
+  await streamObjects(store, ids, async (index, pieces, size) => {
+    const { path, permissions, time } = wanted[index] as (typeof wanted)[number];
+    await withEntry(workspace, path, { follows: "none" }, async ({ folder, location, facts }) => {
+      // A power cut can leave a new file empty.
+      if (facts !== null && !(facts.isFile() && facts.size === 0 && size > 0)) return;
+      await whenNotHeld();
+      const unfinished = folder.entry(UNFINISHED);
+      const create = () => open(unfinished, "wx", 0o600);
+      await using file = await create().catch(() => rm(unfinished, { force: true }).then(create));
+      await writeFile(file, pieces);
+      await Promise.all([file.chmod(permissions), file.utimes(time, time)]);
+      await rename(unfinished, location);
+    });
+    await Array.fromAsync(pieces, () => null);
+  });
+}
+
+/** Opens each folder once. Skips what lies behind a link, or cannot be read or changed. */
+async function forEachFile<Entry extends TreeEntry>(
+  workspace: string,
+  entries: readonly Entry[],
+  signal: AbortSignal,
+  use: (entry: Entry, folder: OpenFolder, name: string) => Promise<void>,
+): Promise<void> {
+  for (const group of Map.groupBy(entries, ({ path }) => posix.dirname(path)).values()) {
+    const visiting = withEntry(workspace, group[0]?.path ?? "", { follows: "none" }, async ({ folder }) => {
+      for (const entry of group) {
+        signal.throwIfAborted();
+        await use(entry, folder, posix.basename(entry.path)).catch(nullIfUnreadable);
+      }
+    });
+    await visiting.catch(nullIfOutside).catch(nullIfUnreadable);
+  }
+}
