@@ -24,6 +24,7 @@ const PATHS = ["a", "d", "d/b", "d/e/c", "new", "'d/ü\n x'", "d/a.env", "$(prin
 const STEPS = [
   ...["echo more >> @", ": > @", "rm -r @", "mkdir -p @/empty", "chmod 700 @", "chmod g+s @", "ln -sfn plain @", "ln @ hard"],
   ...["git add -f @", "git add -N @", "git commit -qam x", "echo s >> @; git stash -u", "git checkout -qb other", "git init -q @"],
+  "seq 60000 > @",
   "git update-index --assume-unchanged @; echo h > @",
   "git update-index --skip-worktree @; rm @",
   "echo '* text' > .gitattributes; printf 'a\\r\\n' > @",

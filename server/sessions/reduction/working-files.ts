@@ -29,7 +29,9 @@ export interface Removal {
 
 /** Files that decide about the others. */
 const RULES = /(^|\/)\.git(ignore|attributes|modules)$/;
-const UNFINISHED = ".diminuendo-restoring";
+const UNFINISHED = ".diminuendo-restoring-";
+/** Size up to which files are written side by side, and their number. */
+const SMALL = { bytes: 256 * 1024, count: 32 };
 const OWNER_BITS = 0o700;
 const SPECIAL_BITS = 0o7000;
 
@@ -91,22 +93,32 @@ export async function undoRemoval(workspace: string, store: Git, checkpoint: str
   for (const [path, permissions] of folders) {
     await withFolder(workspace, path, { createsFolders: true }, ({ location }) => chmod(location, permissions)).catch(nullIfUnreadable);
   }
-  const ids = wanted.map(({ id }) => id);
-  await streamObjects(store, ids, async (index, pieces, size) => {
+  const write = async (index: number, content: Buffer[] | AsyncIterable<Buffer>, size: number) => {
     const { path, permissions, time } = wanted[index] as (typeof wanted)[number];
     await withEntry(workspace, path, { follows: "none" }, async ({ folder, location, facts }) => {
       // A power cut can leave a new file empty.
       if (facts !== null && !(facts.isFile() && facts.size === 0 && size > 0)) return;
       await whenNotHeld();
-      const unfinished = folder.entry(UNFINISHED);
+      const unfinished = folder.entry(UNFINISHED + index);
       const create = () => open(unfinished, "wx", 0o600);
       await using file = await create().catch(() => rm(unfinished, { force: true }).then(create));
-      await writeFile(file, pieces);
+      await writeFile(file, content);
       await Promise.all([file.chmod(permissions), file.utimes(time, time)]);
       await rename(unfinished, location);
     });
-    await Array.fromAsync(pieces, () => null);
+  };
+  const small: Parameters<typeof write>[] = [];
+  const writeSmall = async () => {
+    const writing = small.splice(0).map((file) => write(...file));
+    await Promise.allSettled(writing);
+    await Promise.all(writing);
+  };
+  const ids = wanted.map(({ id }) => id);
+  await streamObjects(store, ids, async (index, pieces, size) => {
+    if (size > SMALL.bytes) await write(index, pieces, size).then(() => Array.fromAsync(pieces, () => null));
+    else if (small.push([index, await Array.fromAsync(pieces), size]) === SMALL.count) await writeSmall();
   });
+  await writeSmall();
 }
 
 /** Opens each folder once. Skips what lies behind a link, or cannot be read or changed. */
