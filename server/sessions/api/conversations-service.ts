@@ -62,7 +62,8 @@ export class ConversationsService implements ConversationsHandlers<SessionCall> 
     const { summary, agentType = former } = request;
     const isOtherAgent = agentType !== former;
     checkSettingFields(request.settings);
-    if (request.settings && !isOtherAgent) throw invalidField("/settings", "must be omitted if the agent stays");
+    const { modeId, options } = request.settings ?? {};
+    if ((modeId ?? options) !== undefined && !isOtherAgent) throw invalidField("/settings", "must be omitted if the agent stays");
     const settings = isOtherAgent ? await this.#admitAgent(agentType, request.settings, call) : [];
     await session.scope.admit(call);
     // Another request has changed the agent during the checks.
