@@ -1,6 +1,6 @@
 import { cpSync } from "node:fs";
 import { expect, test } from "vitest";
-import { ReducedWorkspaces } from "../../server/sessions/reduction/reduced-workspaces.ts";
+import { ReducedWorkspaces } from "../../server/sessions/git/reduced-workspaces.ts";
 import { SetupFiles } from "../../server/sessions/reduction/setup-files.ts";
 import { testWorkspace } from "../../server/sessions/reduction/testing/test-workspace.ts";
 import { RELEASED } from "./releases.ts";

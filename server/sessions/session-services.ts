@@ -8,9 +8,9 @@ import type { Uploads } from "../files/uploads/uploads.ts";
 import type { LaunchSettings } from "./agent/launch-settings.ts";
 import type { Approvers } from "./approvers.ts";
 import type { Checkpoints } from "./git/checkpoints.ts";
+import type { ReducedWorkspaces } from "./git/reduced-workspaces.ts";
 import type { AgentHosts } from "./hosting/agent-hosts.ts";
 import type { Broadcaster } from "./log/broadcaster.ts";
-import type { ReducedWorkspaces } from "./reduction/reduced-workspaces.ts";
 import type { ActiveSession } from "./runtime/session-activity.ts";
 
 /** Services that all sessions share. The directory passes this object to each session, whose parts call them. */

@@ -8,6 +8,7 @@ import { OfferedSettings } from "./agent/settings/offered-settings.ts";
 import { ActivityOperations, ActivityService } from "./api/activity-service.ts";
 import { type BackgroundSessions, type BackgroundSessionsOptions, backgroundSessions } from "./api/background/background-sessions.ts";
 import { SideQuestions } from "./api/background/side-questions.ts";
+import { WorkspaceReducer } from "./api/background/workspace-reducer.ts";
 import { ConversationsOperations, ConversationsService } from "./api/conversations-service.ts";
 import { EventStreams } from "./api/event-streams.ts";
 import { SessionForker } from "./api/forking/session-forker.ts";
@@ -31,7 +32,6 @@ import { AgentMcpServersOperations, SessionMcpServersOperations, TenantMcpServer
 import { MCP_SECRETS } from "./mcp/mcp-server-store.ts";
 import { McpServers } from "./mcp/mcp-servers.ts";
 import { TenantMcpServers } from "./mcp/tenant-mcp-servers.ts";
-import { WorkspaceReducer } from "./reduction/workspace-reducer.ts";
 import { FileSaver } from "./restoring/file-saver.ts";
 import { RestoreService } from "./restoring/restore-service.ts";
 import { RewindService, RewindsOperations } from "./restoring/rewind-service.ts";

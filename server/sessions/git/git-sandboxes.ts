@@ -14,10 +14,10 @@ import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { namesIn, nullIfAbsent } from "../../core/util/files.ts";
 import { createWorkspace } from "../../files/workspace/workspace.ts";
 import { reportAsLines } from "../agent/sandbox-reports.ts";
-import { ReducedWorkspaces } from "../reduction/reduced-workspaces.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { workspaceOf } from "../session-record.ts";
 import { globalIgnoreRules } from "./global-ignore-rules.ts";
+import { ReducedWorkspaces } from "./reduced-workspaces.ts";
 import { existingMirror } from "./session-base.ts";
 
 /** Names of scratch folders, beside the workspace. Earlier versions have left those of clones and pushes. */

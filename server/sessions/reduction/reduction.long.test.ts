@@ -11,8 +11,8 @@ import { changeRows } from "../../test/fixtures/disk-state.ts";
 import { createRepository, registerRepository, runShell, shellAgents } from "../../test/fixtures/git-repository.ts";
 import { startTestGateway, type TestGatewayOptions } from "../../test/fixtures/test-gateway.ts";
 import { CheckpointStore } from "../git/checkpoint-store.ts";
+import { ReducedWorkspaces } from "../git/reduced-workspaces.ts";
 import { takeCheckpoint } from "../git/take-checkpoint.ts";
-import { ReducedWorkspaces } from "./reduced-workspaces.ts";
 import { killedAt } from "./testing/interruptions.ts";
 import { FILES, testWorkspace } from "./testing/test-workspace.ts";
 

@@ -83,7 +83,7 @@ test("a run that never ended has overwritten nothing after the next one", async 
   expect(sh(FILES)).toBe(before);
 });
 
-test.each(["this", "an earlier"])("after a move, a virtual environment of %s release is created anew", async (release) => {
+test.each(["this", "an earlier"])("after a move, a virtual environment of %s release is created again", async (release) => {
   const { layout, sh } = await setUp();
   if (release !== "this") rmSync(layout.setupFiles("a"));
   sh("touch .venv/bin/added; echo mine > .env");

@@ -7,12 +7,12 @@ import { type Readers, readersOf } from "../../../core/request/session-access.ts
 import type { OwnerCalls, SessionKey, SessionOperation } from "../../directory/owner-calls.ts";
 import { sessionNotFound, visibleTo } from "../../errors.ts";
 import type { Broadcaster, Subscriber } from "../../log/broadcaster.ts";
-import type { WorkspaceReducer } from "../../reduction/workspace-reducer.ts";
 import type { SessionRuntime } from "../../runtime/session-runtime.ts";
 import { stopTurn } from "../../runtime/stop-turns.ts";
 import type { SessionCall } from "../../session-call.ts";
 import type { OpenRequest } from "../../state/session-state.ts";
 import type { TurnsService } from "../turns-service.ts";
+import type { WorkspaceReducer } from "./workspace-reducer.ts";
 
 export interface BackgroundSessionsOptions extends Pick<ModuleContext, "logger"> {
   readonly owners: Pick<OwnerCalls, "define">;

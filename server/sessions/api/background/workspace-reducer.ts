@@ -1,15 +1,15 @@
 import { existsSync } from "node:fs";
 import { statfs } from "node:fs/promises";
 import { join } from "node:path";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { ModuleContext } from "../../core/modules/module.ts";
-import { addFact } from "../../core/platform/gateway-facts.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
-import { CoalescedTask, SerialQueue } from "../../core/util/queues.ts";
-import { yieldIfBusy } from "../../core/util/time-slice.ts";
-import type { SessionKey, SessionOperation } from "../directory/owner-calls.ts";
-import type { SessionRuntime } from "../runtime/session-runtime.ts";
-import type { SessionParts } from "../session-parts.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
+import { addFact } from "../../../core/platform/gateway-facts.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { CoalescedTask, SerialQueue } from "../../../core/util/queues.ts";
+import { yieldIfBusy } from "../../../core/util/time-slice.ts";
+import type { SessionKey, SessionOperation } from "../../directory/owner-calls.ts";
+import type { SessionRuntime } from "../../runtime/session-runtime.ts";
+import type { SessionParts } from "../../session-parts.ts";
 
 export interface WorkspaceReducerOptions
   extends Pick<ModuleContext, "storage" | "platform" | "logger" | "now">,

@@ -6,10 +6,10 @@ import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { replaceFile, syncDisk } from "../../core/util/durable-files.ts";
 import { readIfExists, syncPath } from "../../core/util/files.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
-import { CheckpointStore } from "../git/checkpoint-store.ts";
-import { existingMirror } from "../git/session-base.ts";
+import { SetupFiles } from "../reduction/setup-files.ts";
 import type { SessionRecord } from "../session-record.ts";
-import { SetupFiles } from "./setup-files.ts";
+import { CheckpointStore } from "./checkpoint-store.ts";
+import { existingMirror } from "./session-base.ts";
 import { foldersOf, listTree, planRemoval, type Removal, undoRemoval } from "./working-files.ts";
 
 type Session = Pick<SessionRecord, "id" | "source" | "repository">;

@@ -6,9 +6,9 @@ import { whenNotHeld } from "../../core/util/work-guard.ts";
 import { stampOf } from "../../files/workspace/open-file.ts";
 import { PERMISSIONS, removeFromWorkspace, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, openInFolder, withEntry, withFolder } from "../../files/workspace/workspace-path.ts";
-import { expectSuccess, type Git, GitError } from "../git/git.ts";
-import { streamObjects } from "../git/read-objects.ts";
-import { nullIfUnreadable } from "./rebuildable.ts";
+import { nullIfUnreadable } from "../reduction/rebuildable.ts";
+import { expectSuccess, type Git, GitError } from "./git.ts";
+import { streamObjects } from "./read-objects.ts";
 
 /* Removes the working files whose bytes a checkpoint has, and writes them again. No filter or attribute of git takes part. */
 
