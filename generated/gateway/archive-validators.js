@@ -893,6 +893,19 @@ var valid0 = _errs18 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.isWaiting !== undefined){
+const _errs21 = errors;
+if(typeof data.isWaiting !== "boolean"){
+validate_type_AgentStarting.errors = [{instancePath:instancePath+"/isWaiting",schemaPath:"#/properties/isWaiting/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs21 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }

@@ -3765,10 +3765,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.version !== undefined){
+if(data.reportsWork !== undefined){
 const _errs10 = errors;
-if(typeof data.version !== "string"){
-validate_type_HostHello.errors = [{instancePath:instancePath+"/version",schemaPath:"#/properties/version/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(typeof data.reportsWork !== "boolean"){
+validate_type_HostHello.errors = [{instancePath:instancePath+"/reportsWork",schemaPath:"#/properties/reportsWork/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs10 === errors;
@@ -3777,20 +3777,32 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.processes !== undefined){
-let data6 = data.processes;
+if(data.version !== undefined){
 const _errs12 = errors;
-if(errors === _errs12){
-if(Array.isArray(data6)){
-var valid2 = true;
-const len1 = data6.length;
-for(let i1=0; i1<len1; i1++){
+if(typeof data.version !== "string"){
+validate_type_HostHello.errors = [{instancePath:instancePath+"/version",schemaPath:"#/properties/version/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.processes !== undefined){
+let data7 = data.processes;
 const _errs14 = errors;
-if(!(validate_type_HostedProcesses(data6[i1], {instancePath:instancePath+"/processes/" + i1,parentData:data6,parentDataProperty:i1,rootData}))){
+if(errors === _errs14){
+if(Array.isArray(data7)){
+var valid2 = true;
+const len1 = data7.length;
+for(let i1=0; i1<len1; i1++){
+const _errs16 = errors;
+if(!(validate_type_HostedProcesses(data7[i1], {instancePath:instancePath+"/processes/" + i1,parentData:data7,parentDataProperty:i1,rootData}))){
 vErrors = vErrors === null ? validate_type_HostedProcesses.errors : vErrors.concat(validate_type_HostedProcesses.errors);
 errors = vErrors.length;
 }
-var valid2 = _errs14 === errors;
+var valid2 = _errs16 === errors;
 if(!valid2){
 break;
 }
@@ -3801,10 +3813,11 @@ validate_type_HostHello.errors = [{instancePath:instancePath+"/processes",schema
 return false;
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = _errs14 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -2972,6 +2972,7 @@ function logAgentStarting(value: LogBody<AgentStarting>, head: string): string {
   let json = "{\"type\":\"agent.starting\"" + head + ",\"elapsedMs\":" + jsonNumber(value.elapsedMs);
   if (value.turnId !== undefined) json += ",\"turnId\":\"" + value.turnId + "\"";
   if (value.output !== undefined) json += ",\"output\":" + JSON.stringify(value.output);
+  if (value.isWaiting !== undefined) json += ",\"isWaiting\":" + value.isWaiting;
   return json + "}";
 }
 

@@ -730,6 +730,11 @@ export interface AgentStarting {
    * and paths. Absent if it has written none. While the gateway installs the program, the progress of that.
    */
   output?: ErrorMessage;
+  /**
+   * True if the start has not begun, because the gateway runs its maximum number of agents. `output` then says so. Another event of this
+   * type follows when the start begins.
+   */
+  isWaiting?: boolean;
 }
 
 /** Work of an agent. The step succeeds when the agent has ended its turn. */
@@ -4035,6 +4040,8 @@ export interface HostHello {
   agents: HostedAgent[];
   /** Whether the host gives agents their sandbox and their private home. Hosts of earlier versions leave it out, and get no new agents. */
   canIsolate?: boolean;
+  /** Whether the host answers the call `hasBackgroundWork`. Hosts of earlier versions leave it out. */
+  reportsWork?: boolean;
   /** Version of the host's program. Hosts of earlier versions leave it out. */
   version?: string;
   /** Processes that wait for a gateway. Hosts of earlier versions leave it out, and get no processes. */

@@ -9,6 +9,7 @@ import type { CreditLedger } from "../billing/credit-ledger.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import type { Uploads } from "../files/uploads/uploads.ts";
 import { LaunchSettings, type LaunchSettingsSource } from "./agent/launch-settings.ts";
+import { AgentLimit } from "./agent/limit/agent-limit.ts";
 import { Approvers } from "./approvers.ts";
 import { ActivityFeed } from "./directory/activity-feed.ts";
 import { agentOutdater, type OutdateAgents } from "./directory/outdate-agents.ts";
@@ -38,6 +39,7 @@ export interface SessionParts {
   eventLog: EventLog;
   credits: CreditLedger;
   approvers: Approvers;
+  agentLimit: AgentLimit;
   directory: SessionDirectory;
   /** Reaches sessions that other gateways own. */
   owners: OwnerCalls;
@@ -94,9 +96,11 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
   const sandboxes = new GitSandboxes({ layout: storage.layout, policy: sandboxPolicy, logger });
   const checkpoints = new Checkpoints({ storage, sandboxes, logger });
   const approvers = new Approvers(hooks);
+  const agentLimit = new AgentLimit({ ...context, hosts });
   const directory = new SessionDirectory({
     hooks,
     approvers,
+    agentLimit,
     storage,
     gate,
     uploads,
@@ -128,6 +132,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
     eventLog,
     credits,
     approvers,
+    agentLimit,
     directory,
     owners,
     list,

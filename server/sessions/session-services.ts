@@ -6,6 +6,7 @@ import type { ModuleContext } from "../core/modules/module.ts";
 import type { HydratedSession } from "../core/storage/projections/session-database.ts";
 import type { Uploads } from "../files/uploads/uploads.ts";
 import type { LaunchSettings } from "./agent/launch-settings.ts";
+import type { AgentLimit } from "./agent/limit/agent-limit.ts";
 import type { Approvers } from "./approvers.ts";
 import type { Checkpoints } from "./git/checkpoints.ts";
 import type { AgentHosts } from "./hosting/agent-hosts.ts";
@@ -20,6 +21,7 @@ export interface SessionServices extends Pick<ModuleContext, "storage" | "gate" 
   readonly sandboxPolicy: Pick<SandboxPolicy, "isolationOf">;
   readonly launchSettings: LaunchSettings;
   readonly hosts: AgentHosts;
+  readonly agentLimit: AgentLimit;
   readonly checkpoints: Pick<Checkpoints, "besideStart" | "beforeTurn" | "afterTurn" | "stop">;
   readonly uploads: Uploads;
   readonly credits: Pick<CreditLedger, "forSession" | "releaseOrphans">;

@@ -86,6 +86,7 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
     catalogues,
     launchSettings,
     ledger: credits,
+    agentLimit: parts.agentLimit,
     layout,
     now,
     logger,
@@ -124,7 +125,7 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
   const { defaultVisibility } = settings;
   const { configuration } = settings;
   const remover = new SessionRemover({ storage, directory, repositories, credits, copies, configuration, podium, logger });
-  const prepared = new PreparedSessions({ storage, gateways, directory, catalogues, clones: preparedClones, remover, now, logger });
+  const prepared = new PreparedSessions({ ...parts, storage, gateways, clones: preparedClones, remover, now, logger });
   const sessions = new SessionsService({
     storage,
     sessions: directory,
@@ -244,7 +245,7 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
     },
     jobs: [copies.job],
     sweep: (tenantIds) => homes.sweep(tenantIds),
-    stop: () => Promise.all([signIns.close(), prepared.discardAll(), questions.stop()]),
+    stop: () => Promise.all([signIns.close(), prepared.discardAll(), questions.stop(), parts.agentLimit.close()]),
     stopTenant: (tenantId) => prepared.discardAll(tenantId),
     close: () => parts.git.sandboxes.releaseAll(),
     encryptedColumns: [MCP_SECRETS],

@@ -81,6 +81,9 @@ model HostHello {
   /** Whether the host gives agents their sandbox and their private home. Hosts of earlier versions leave it out, and get no new agents. */
   canIsolate?: boolean;
 
+  /** Whether the host answers the call `hasBackgroundWork`. Hosts of earlier versions leave it out. */
+  reportsWork?: boolean;
+
   /** Version of the host's program. Hosts of earlier versions leave it out. */
   version?: string;
 

@@ -23,6 +23,12 @@ model AgentStarting {
    * and paths. Absent if it has written none. While the gateway installs the program, the progress of that.
    */
   output?: ErrorMessage;
+
+  /**
+   * True if the start has not begun, because the gateway runs its maximum number of agents. `output` then says so. Another event of this
+   * type follows when the start begins.
+   */
+  isWaiting?: boolean;
 }
 
 /**

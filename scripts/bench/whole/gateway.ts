@@ -78,7 +78,7 @@ export function withAndWithoutSandbox(
   environment: Environment = {},
 ): Promise<Figure[]> {
   return inTemporaryFolder(async (folder) => {
-    const env = { ...environment, AGENTS_FILE: join(folder, "agents.json") };
+    const env = { MAX_RUNNING_AGENTS: "10000", ...environment, AGENTS_FILE: join(folder, "agents.json") };
     await writeFile(env.AGENTS_FILE, JSON.stringify({ measured: { runtime: "acp", ...entry } }));
     const problem = sandboxProblem();
     return withCheckouts(async (plain) => {

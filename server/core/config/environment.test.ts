@@ -48,12 +48,17 @@ function problemsOf(env: Env): readonly string[] {
   return [];
 }
 
+test.each(["0", "1.5", "1000000"])("MAX_RUNNING_AGENTS=%s is rejected", (value) => {
+  expect(() => readConfig({ MAX_RUNNING_AGENTS: value })).toThrow("MAX_RUNNING_AGENTS: must be");
+});
+
 test("an empty environment starts dev mode on a loopback address", () => {
   expect(readConfig({})).toEqual({
     cluster: null,
     creditGrants: "tenant",
     drainTime: 600_000,
     drainDelay: 3000,
+    maxRunningAgents: null,
     port: 8080,
     host: "127.0.0.1",
     dataDir: "./data",

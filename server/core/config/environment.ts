@@ -38,6 +38,8 @@ export interface Config
   /** Whether only programs of the gateway's user, and only its own pages, may connect. Implies `devMode`. */
   ownerOnly: boolean;
   agentsFile: string | null;
+  /** Null if it follows from the memory of the machine. */
+  maxRunningAgents: number | null;
   /** File with predefined rooms; null if there is none. */
   roomsFile: string | null;
   podium: PodiumConfig | null;
@@ -88,6 +90,7 @@ export function readConfig(variables: Env): Config {
     devMode,
     ownerOnly,
     agentsFile: env["AGENTS_FILE"] || null,
+    maxRunningAgents: readAgentLimit(env, problems),
     roomsFile: env["ROOMS_FILE"] || null,
     ...readAssistant(env, problems),
     podium: readPodium(env, problems),
@@ -150,6 +153,13 @@ function readEncryptionKeys(env: Variables, problems: string[]): readonly Encryp
     problems.push("ENCRYPTION_KEYS: must not use the same name for two keys.");
   }
   return keys;
+}
+
+function readAgentLimit(env: Variables, problems: string[]): number | null {
+  const text = env["MAX_RUNNING_AGENTS"];
+  if (!text) return null;
+  if (!/^[1-9]\d{0,5}$/.test(text)) problems.push("MAX_RUNNING_AGENTS: must be a whole number from 1 to 999999.");
+  return Number(text);
 }
 
 /** Times of a drain, in ms. */

@@ -142,6 +142,10 @@ const EXTERNAL_PROVIDER = {
 
 const AGENTS = {
   AGENTS_FILE: { about: "JSON file with the [agent catalogue](../guides/agents.md)" },
+  MAX_RUNNING_AGENTS: {
+    ifUnset: "one for each 512 MiB of memory beyond 1 GiB, at least 2",
+    about: "maximum number of [agent programs that run](../operate/service.md#limit-on-running-agents) on this gateway",
+  },
   ANTHROPIC_API_KEY: {
     about:
       "adds the agent [`assistant`](../guides/models.md#use-a-language-model) with a model of Anthropic; [beside `AGENTS_FILE`](../guides/models.md#the-assistant-beside-an-agents-file) only if it was offered before",

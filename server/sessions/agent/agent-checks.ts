@@ -20,6 +20,7 @@ import { createWorkspace } from "../../files/workspace/workspace.ts";
 import { newRecord, type SessionRecord } from "../session-record.ts";
 import { agentFailure } from "./agent-failure.ts";
 import type { LaunchSettings, StartingSession } from "./launch-settings.ts";
+import { type AgentLimit, needsSlot } from "./limit/agent-limit.ts";
 import { ProxyMeter } from "./proxy-meter.ts";
 import { RejectedHosts } from "./sandbox-reports.ts";
 import { scratchSessionId } from "./scratch-sessions.ts";
@@ -36,6 +37,7 @@ export interface AgentChecksOptions extends Pick<ModuleContext, "logger" | "now"
   /** Without it, the key proxy rejects the requests of a check. */
   readonly ledger?: CheckLedger;
   readonly layout: Layout;
+  readonly agentLimit?: Pick<AgentLimit, "acquire">;
   /** See `CHECK_MS`. */
   readonly timeoutMs?: number;
 }
@@ -81,6 +83,7 @@ export class AgentChecks {
     const workspace = layout.workspace(session.id);
     const hosts = new RejectedHosts();
     let sandbox: Sandbox | undefined;
+    let freeSlot: (() => void) | undefined;
     let charges: CheckCharges | undefined;
     let secrets = new SecretValues([]);
     let reported: Pick<AgentCheck, "account"> = {};
@@ -101,6 +104,7 @@ export class AgentChecks {
       const catalogue = await catalogues.of(tenantId, agentType);
       const launch = { entry: catalogue.entries.get(agentType), launchSettings: collected };
       const { entry, launchSettings: provided } = side === undefined ? launch : await withoutTools(launch);
+      if (needsSlot(entry)) freeSlot = await this.#options.agentLimit?.acquire({ tenantId, userId }, signal);
       const { runtime } = catalogue.driven(agentType, entry);
       charges = ledger && checkCharges(ledger, { tenantId, userId }, session.id, entry?.pricing);
       sandbox = createSandbox({
@@ -121,7 +125,7 @@ export class AgentChecks {
     } catch (error) {
       return { ready: false, ...secrets.removeFrom(hosts.explain(agentFailure(error, "AGENT_UNAVAILABLE"))), ...reported, ...duration() };
     } finally {
-      await sandbox?.close();
+      await Promise.resolve(sandbox?.close()).finally(freeSlot);
       await charges?.settle();
       // LaunchSettings can have written to the folder of the session, too.
       await removeSessionFiles(layout, session.id);

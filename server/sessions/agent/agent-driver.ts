@@ -111,6 +111,8 @@ export class AgentDriver {
   #stoppedTurnId: string | undefined;
   /** See `AcceptedTurn.chargedTo`. */
   #lastUserId: string | undefined;
+  /** Number of changes of settings that the agent has not confirmed yet. */
+  #openChanges = 0;
 
   constructor(options: AgentDriverOptions) {
     this.#options = options;
@@ -308,6 +310,11 @@ export class AgentDriver {
     return this.#meter.needsTurn ? waitAtMost(charged, CHARGE_GRACE_MS) : undefined;
   }
 
+  /** Returns whether a shutdown would interrupt something other than a turn. */
+  async hasBackgroundWork(): Promise<boolean> {
+    return (await this.#instance?.hasBackgroundWork?.()) === true || this.#openChanges > 0;
+  }
+
   /** Shuts down the agent. Reports `agent_exited`. */
   deactivate(): void {
     this.#clearTimers();
@@ -417,6 +424,7 @@ export class AgentDriver {
     const instance = this.#instance;
     const profile = this.#profile;
     if (instance === undefined || profile === undefined) throw new GatewayError("AGENT_UNAVAILABLE", "The agent is being shut down.");
+    this.#openChanges++;
     try {
       await profile.attribute(change, async () => {
         await awaitChange(instance, run(instance));
@@ -425,6 +433,8 @@ export class AgentDriver {
     } catch (error) {
       const { code, message } = this.#failureOf(error, "AGENT_FAILED");
       throw new GatewayError(code, message);
+    } finally {
+      this.#openChanges--;
     }
   }
 
@@ -495,10 +505,9 @@ export class AgentDriver {
 
   #startIdleTimer(): void {
     this.#idle?.stop();
-    const instance = this.#instance;
-    if (instance === undefined) return;
+    if (this.#instance === undefined) return;
     const { idleMs = LIMITS.agentIdle, backgroundMs = LIMITS.agentBackground } = this.#options.agent;
-    const hasBackgroundWork = async () => (await instance.hasBackgroundWork?.()) === true;
+    const hasBackgroundWork = () => this.hasBackgroundWork();
     this.#idle = new IdleWatch({ idleMs, backgroundMs, hasBackgroundWork, onIdle: () => this.#options.report({ kind: "idle" }) });
   }
 

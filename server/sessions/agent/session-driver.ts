@@ -7,6 +7,7 @@ export interface SessionDriver
     "abandon" | "answer" | "cancel" | "deactivate" | "finishSoon" | "kill" | "reportUnpromptedActivity" | "setMode" | "setOption" | "steer"
   > {
   activate(): Promise<void>;
+  hasBackgroundWork(): Promise<boolean>;
   prompt(...turn: Parameters<AgentDriver["prompt"]>): Promise<void>;
   /**
    * Writes the buffered output of the running turn to the log. Returns undefined if that has already happened.

@@ -10,6 +10,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { journalStatements } from "../../core/storage/projections/session-entries.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
+import type { AgentLimit } from "../agent/limit/agent-limit.ts";
 import { creationEntry } from "../audited-session.ts";
 import type { SessionDirectory } from "../directory/session-directory.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
@@ -22,6 +23,7 @@ import type { SessionRemover } from "./session-remover.ts";
 export interface PreparedSessionsOptions extends Pick<ModuleContext, "storage" | "gateways" | "logger" | "now"> {
   readonly directory: Pick<SessionDirectory, "create" | "find">;
   readonly catalogues: Catalogues;
+  readonly agentLimit: Pick<AgentLimit, "hasRoom">;
   readonly clones: PreparedRepositories;
   readonly remover: SessionRemover;
 }
@@ -174,7 +176,7 @@ export class PreparedSessions {
     const stored = Promise.all([session.log.whenPersisted(), clones.keepUncommitted(session)]);
     const isStored = stored.then(() => true, this.#failed(call, false));
     const start = async () => {
-      const mayStart = (await isStored) && (await clones.clone(session)) && startsAgent;
+      const mayStart = (await isStored) && (await clones.clone(session)) && startsAgent && this.#options.agentLimit.hasRoom;
       // If it has been created meanwhile, it may have left the memory.
       if (mayStart) await (await directory.find(tenantId, id)).agent.activate();
     };

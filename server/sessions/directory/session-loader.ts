@@ -2,6 +2,7 @@ import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.t
 import type { PendingRequest } from "../../../generated/gateway/types.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { StagedRestore } from "../../files/workspace/versions/staged-restore.ts";
+import { needsSlot } from "../agent/limit/agent-limit.ts";
 import { sessionNotFound } from "../errors.ts";
 import type { Query } from "../history/history.ts";
 import { readOpenTurn } from "../history/read-open-turn.ts";
@@ -64,9 +65,15 @@ export class SessionLoader {
     const former = hosts.take(sessionId, entry, sandboxPolicy.isolationOf(record.agentType, record.restrictions?.hosts, tenantId));
     // In a cluster, an agent on another machine may have received the prompt.
     if (former !== null || (owners === undefined && canContinue && status === "activating")) {
-      const turn =
-        open === null ? null : { ...(await readRunningTurn(query)), work: open.work, requests: open.requests as PendingRequest[] };
-      await runtime.continue(former, turn);
+      if (former !== null && needsSlot(entry)) runtime.slot.adopt();
+      try {
+        const turn =
+          open === null ? null : { ...(await readRunningTurn(query)), work: open.work, requests: open.requests as PendingRequest[] };
+        await runtime.continue(former, turn);
+      } catch (error) {
+        runtime.slot.release();
+        throw error;
+      }
     } else {
       runtime.recover(open && (await this.#withUnloggedUsage(runtime, open)));
     }

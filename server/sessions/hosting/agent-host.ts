@@ -125,6 +125,7 @@ export class AgentHost {
       protocol: HOST_PROTOCOL,
       agents,
       canIsolate: true,
+      reportsWork: true,
       version: this.#version,
       processes: this.#processes.all,
     });

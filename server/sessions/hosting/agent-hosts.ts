@@ -53,6 +53,7 @@ export class AgentHosts {
   readonly #onProcesses: ProcessListener;
   readonly #version = ownVersion();
   #own: Promise<HostLink> | null = null;
+  #isTakingOver = true;
 
   /** @param onProcesses receives everything that agent hosts report about processes */
   constructor(dataDir: string, onProcesses: ProcessListener, podium: Podium | null = null, keeper?: HostKeeper, logger?: Logger) {
@@ -68,6 +69,11 @@ export class AgentHosts {
   /** Connects to the agent hosts that former gateways have left. */
   async reconnect(): Promise<void> {
     if (this.#keeper === undefined) await Promise.all((await this.#sockets.names()).map((name) => this.#open(name)));
+  }
+
+  /** Number of agents of former gateways that sessions may still take at this start. */
+  get untakenAgents(): number {
+    return this.#isTakingOver ? this.#links.values().reduce((sum, { former }) => sum + former.size, 0) : 0;
   }
 
   /** Whether the agent of a session has outlived its gateway. */
@@ -98,6 +104,7 @@ export class AgentHosts {
 
   /** Ends the agents that no session has taken. */
   discardRest(): void {
+    this.#isTakingOver = false;
     for (const link of this.#links.values()) for (const sessionId of link.former.keys()) link.discard(sessionId);
   }
 

@@ -29,6 +29,8 @@ export class HostLink {
   readonly former: Map<string, HostedAgent>;
   /** False for an earlier version, which would ignore the sandbox and the private home of an agent. */
   readonly canIsolate: boolean;
+  /** See `HostHello`. */
+  readonly reportsWork: boolean;
   /** Undefined for a version without processes. */
   readonly version: string | undefined;
   readonly processes: ProcessLink;
@@ -41,7 +43,7 @@ export class HostLink {
   private constructor(
     channel: JsonChannel<ToHost, FromHost>,
     taken: JsonChannel<ToHost, never>,
-    { agents, canIsolate = false, version }: HostHello,
+    { agents, canIsolate = false, reportsWork = false, version }: HostHello,
     processes: ProcessLink,
     listeners: Map<string, HostListener>,
     unavailable: Set<string>,
@@ -51,6 +53,7 @@ export class HostLink {
     this.#listeners = listeners;
     this.#unavailable = unavailable;
     this.canIsolate = canIsolate;
+    this.reportsWork = reportsWork;
     this.version = version;
     this.processes = processes;
     // An agent of an earlier version completes its turn. The next turn gets a new agent, in a sandbox.

@@ -232,10 +232,12 @@ export class HostedSession {
 
   async #answer({ id, method, args }: Call): Promise<void> {
     const outcome = await callOutcome(async () => {
+      if (method === "hasBackgroundWork") return this.#driver.hasBackgroundWork();
       if (method === "flush") await this.#driver.flush(args[0] === true);
       else if (method === END_AGENT.method) await this.#end();
       else if (method === "setMode") await this.#driver.setMode(...(args as Parameters<AgentDriver["setMode"]>));
       else await this.#driver.setOption(...(args as Parameters<AgentDriver["setOption"]>));
+      return undefined;
     });
     this.#options.send({ type: "result", sessionId: this.#options.sessionId, id, outcome });
   }

@@ -9,6 +9,7 @@ import type { TurnHosts } from "../agent/turn-hosts.ts";
 import type { SessionLog } from "../log/session-log.ts";
 import { isUrgent } from "../state/session-machine.ts";
 import { type Effect, SYSTEM_USER } from "../state/session-state.ts";
+import type { AgentSlot } from "./agent-slot.ts";
 import type { SessionLoop } from "./session-loop.ts";
 import type { SessionWorkspace } from "./session-workspace.ts";
 import { hasLeft, hasLostAccess, userOfTurn } from "./turn-access.ts";
@@ -18,6 +19,7 @@ export interface EffectRunnerOptions extends Pick<ModuleContext, "storage"> {
   readonly log: SessionLog;
   /** Returns the driver of the current agent. */
   readonly driver: () => SessionDriver;
+  readonly slot: AgentSlot;
   readonly charges: TurnCharges;
   readonly hosts: TurnHosts;
   readonly workspace: SessionWorkspace;
@@ -40,7 +42,8 @@ export class EffectRunner {
 
   /** Executes urgent effects at once, and the others in order, once the events that were appended so far are committed. */
   run(effects: readonly Effect[]): void {
-    const { log, hosts } = this.#options;
+    const { log, hosts, slot } = this.#options;
+    slot.update();
     const seq = log.lastSeq;
     const later: Effect[] = [];
     for (const effect of effects) {
@@ -110,11 +113,11 @@ export class EffectRunner {
   }
 
   #execute(effect: Effect): void {
-    const { loop, driver, charges, access, onTitle } = this.#options;
+    const { loop, driver, slot, charges, access, onTitle } = this.#options;
     switch (effect.kind) {
       case "activate":
         // The start may have been abandoned while its event was being committed.
-        if (loop.state.status === "activating" && loop.state.activations === effect.activation) void driver().activate();
+        if (loop.state.status === "activating" && loop.state.activations === effect.activation) void slot.activate();
         break;
       case "name":
         onTitle(effect.title);

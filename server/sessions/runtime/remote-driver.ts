@@ -59,6 +59,8 @@ export class RemoteDriver implements SessionDriver, HostListener {
   #isDraining = false;
   /** Number of the latest start. An earlier one has been abandoned. */
   #start = 0;
+  /** `SessionState.activations` of the agent that the linked host has got. */
+  #activation = 0;
 
   constructor(options: RemoteDriverOptions) {
     this.#options = options;
@@ -81,6 +83,7 @@ export class RemoteDriver implements SessionDriver, HostListener {
       return;
     }
     if (start !== this.#start) return;
+    this.#activation = loop.state.activations;
     this.#use(link);
     link.send({ type: "start", sessionId: this.#sessionId, entry, mcpServers: mcpServers() });
   }
@@ -145,6 +148,11 @@ export class RemoteDriver implements SessionDriver, HostListener {
 
   async setOption(...args: Parameters<AgentDriver["setOption"]>): Promise<void> {
     await this.#call("setOption", args);
+  }
+
+  /** Assumes work if the agent host is too old to report it. */
+  async hasBackgroundWork(): Promise<boolean> {
+    return !this.#link?.reportsWork || (await this.#call("hasBackgroundWork", [])) !== false;
   }
 
   /** Waits for the output of the agent. An agent host that is suspended does not delay the end of a session for long. */
@@ -212,6 +220,8 @@ export class RemoteDriver implements SessionDriver, HostListener {
     this.#calls.fail({ kind: "agent", ...HOST_ENDED, isSafe: true });
     for (const answering of this.#answering.values()) answering.abort();
     const { loop } = this.#options;
+    // The next agent may still wait for a slot, and then starts in another host.
+    if (loop.state.activations !== this.#activation) return;
     if (loop.state.status === "activating") loop.dispatch({ kind: "activation_failed", ...HOST_ENDED });
     else loop.dispatch({ kind: "agent_exited", failure: HOST_ENDED });
   }
@@ -233,10 +243,10 @@ export class RemoteDriver implements SessionDriver, HostListener {
     this.#link?.send({ type: "command", sessionId: this.#sessionId, name, args: sentArguments(args) });
   }
 
-  async #call(method: string, args: unknown[]): Promise<void> {
+  async #call(method: string, args: unknown[]): Promise<unknown> {
     const link = this.#link;
     if (link === null) return;
-    await this.#calls.make(method, args, (call) => link.send({ type: "call", sessionId: this.#sessionId, ...call }));
+    return this.#calls.make(method, args, (call) => link.send({ type: "call", sessionId: this.#sessionId, ...call }));
   }
 
   async #answerCall({ id, method, args }: Call): Promise<void> {

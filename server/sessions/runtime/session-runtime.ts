@@ -37,6 +37,7 @@ import { endForkedTurn, recover } from "../state/session-recovery.ts";
 import { type ClosingReason, initialState, type SessionState } from "../state/session-state.ts";
 import { turnsBefore } from "../state/turn-checks.ts";
 import { AgentControl } from "./agent-control.ts";
+import { AgentSlot } from "./agent-slot.ts";
 import { EffectRunner } from "./effect-runner.ts";
 import { RemoteDriver } from "./remote-driver.ts";
 import { type Activity, activityOf } from "./session-activity.ts";
@@ -76,6 +77,7 @@ export class SessionRuntime {
   readonly queue: TurnQueue;
   readonly turn: TurnControl;
   readonly agent: AgentControl;
+  readonly slot: AgentSlot;
   readonly naming: SessionNaming;
   readonly scope: CredentialScopeGuard;
   /** The settings that the agent reported last, for clients. */
@@ -161,8 +163,10 @@ export class SessionRuntime {
     this.#driver = this.#createDriver();
     const driver = () => this.#driver;
     this.agent = new AgentControl({ record, loop, log, driver, approvers });
+    const slot = new AgentSlot({ services, tenantId, record, loop, driver });
+    this.slot = slot;
     const onTitle = (title: string) => hooks.onTitle(title, this, log.tenantId);
-    this.#effects = new EffectRunner({ storage, loop, log, driver, charges, hosts, workspace, access: record, onTitle, logger });
+    this.#effects = new EffectRunner({ storage, loop, log, driver, slot, charges, hosts, workspace, access: record, onTitle, logger });
   }
 
   /** Creates the driver of the agent that the record names. */
@@ -306,7 +310,7 @@ export class SessionRuntime {
       if (this.#loop.state.active?.phase !== "starting") this.#charges.prompted(turnId, turn.turn.startedBy === "agent");
     }
     if (former === null) {
-      void this.#driver.activate();
+      void this.slot.activate();
     } else if (this.#driver instanceof RemoteDriver) {
       this.#driver.resume(former);
       passOn(this.#driver, this.#loop.state, former.agent, turn);

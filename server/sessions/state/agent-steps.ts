@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import type { AgentCommand, SettingValues } from "../../../generated/gateway/types.ts";
+import type { AgentCommand, AgentStarting, SettingValues } from "../../../generated/gateway/types.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
@@ -19,7 +19,7 @@ export function isDown({ status }: SessionState): boolean {
 export function startAgent(builder: StepBuilder): void {
   const activation = builder.state.activations + 1;
   builder.move("activating");
-  builder.set({ activations: activation, isAgentOutdated: false });
+  builder.set({ activations: activation, isAgentOutdated: false, isYielding: false });
   builder.effect({ kind: "activate", activation });
 }
 
@@ -51,12 +51,15 @@ export function activate(builder: StepBuilder): void {
   if (builder.state.status === "activating") builder.set({ isAgentWanted: true });
 }
 
+/** Progress of the start of an agent. */
+export type StartReport = Readonly<Pick<AgentStarting, "elapsedMs" | "output" | "isWaiting">>;
+
 /** Reports that the agent is still starting, with the output of its program. */
-export function reportStart(builder: StepBuilder, { elapsedMs, output }: { elapsedMs: number; output?: string }): void {
+export function reportStart(builder: StepBuilder, { elapsedMs, output, isWaiting }: StartReport): void {
   const { status, active } = builder.state;
   if (status !== "activating") return;
   const turn = active === null ? {} : { turnId: active.turn.turnId };
-  builder.emit({ type: "agent.starting", ...turn, elapsedMs, ...(output === undefined ? {} : { output }) });
+  builder.emit({ type: "agent.starting", ...turn, elapsedMs, ...omitUndefined({ output, isWaiting }) });
 }
 
 /** Handles a failed start of the agent. The turn that it was started for fails, too. */

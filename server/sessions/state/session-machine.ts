@@ -11,6 +11,7 @@ import {
   promptActive,
   reportStart,
   type SettingsReport,
+  type StartReport,
   startAgent,
   startUnpromptedTurn,
   updateCommands,
@@ -50,7 +51,7 @@ export type Input =
   /** Start the agent, independently of any turn. */
   | { readonly kind: "activate" }
   /** The agent is still starting. `output` is what its program has written since the last `starting`. */
-  | { readonly kind: "starting"; readonly elapsedMs: number; readonly output?: string }
+  | ({ readonly kind: "starting" } & StartReport)
   | { readonly kind: "activated" }
   | ({ readonly kind: "activation_failed" } & TurnFailure)
   /** Output of the agent in a turn. */
@@ -88,6 +89,7 @@ export type Input =
   | { readonly kind: "close"; readonly reason: ClosingReason }
   | { readonly kind: "drain" }
   | { readonly kind: "hold"; readonly isHeld: boolean }
+  | { readonly kind: "yield"; readonly isYielding: boolean }
   | { readonly kind: "prepared"; readonly isPrepared: boolean }
   | { readonly kind: "reopen" };
 
@@ -184,7 +186,7 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       agentExited(builder, input.failure);
       break;
     case "idle":
-      if (state.status !== "ready" || state.active !== null || state.queue.length > 0) break;
+      if (state.status !== "ready" || state.active !== null || (state.queue.length > 0 && !state.isDraining && !state.isYielding)) break;
       shutDownAgent(builder, "idle");
       break;
     case "outdated":
@@ -202,6 +204,9 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       break;
     case "hold":
       builder.set({ isHeld: input.isHeld });
+      break;
+    case "yield":
+      builder.set({ isYielding: input.isYielding });
       break;
     case "prepared":
       builder.set({ isPrepared: input.isPrepared });
@@ -227,6 +232,7 @@ function startNext(builder: StepBuilder, now: number): void {
     const { state } = builder;
     const [turn, ...rest] = state.queue;
     if (turn === undefined || state.active !== null || state.closing !== null || state.isDraining || state.isHeld) return;
+    if (state.isYielding && state.status === "ready") return;
     // A turn may start while the agent is already starting.
     if (!isDown(state) && state.status !== "activating" && state.status !== "ready") return;
     builder.set({ queue: rest });

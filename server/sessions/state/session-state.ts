@@ -79,6 +79,8 @@ export interface SessionState {
   readonly isAgentWanted: boolean;
   /** Whether the launch settings of the agent have changed since its start. It then gets no further turn. */
   readonly isAgentOutdated: boolean;
+  /** Whether the agent gets no queued turn for now, so that the `AgentLimit` can stop it for another tenant. */
+  readonly isYielding: boolean;
   /** Latest settings reported by the agent; null if there were none since the session was loaded. */
   readonly settings: AgentSettings | null;
   readonly commands: readonly AgentCommand[];
@@ -144,6 +146,7 @@ export function initialState(
     activations: 0,
     isAgentWanted: false,
     isAgentOutdated: false,
+    isYielding: false,
     settings: null,
     commands: [],
     heldEvents: [],

@@ -10,6 +10,7 @@ import { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { openTestStorage, storedEvents, type TestStorage } from "../../core/storage/testing/test-storage.ts";
 import { Uploads } from "../../files/uploads/uploads.ts";
 import { LaunchSettings } from "../agent/launch-settings.ts";
+import { AgentLimit } from "../agent/limit/agent-limit.ts";
 import { Approvers } from "../approvers.ts";
 import { SessionDirectory } from "../directory/session-directory.ts";
 import { AgentHosts } from "../hosting/agent-hosts.ts";
@@ -59,6 +60,7 @@ export async function openTestSessions(): Promise<TestSessions> {
   const directory = new SessionDirectory({
     hooks: NO_HOOKS,
     approvers: new Approvers(NO_HOOKS),
+    agentLimit: new AgentLimit({ config: { maxRunningAgents: null }, hosts: { untakenAgents: 0 }, metrics: new Metrics(), now: Date.now }),
     gate: new TenantGate(),
     storage: stored.storage,
     uploads,

@@ -1,3 +1,4 @@
+import type { AgentStarting } from "#sdk";
 import "../styles/turn.css";
 import type { ComponentChildren, JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
@@ -94,7 +95,7 @@ function WholeTurn({ turn, cwd, onRepeat, onRewind }: TurnProps): JSX.Element {
       {end === undefined && parts.length === 0 && starting !== undefined && (
         <p class="note">
           <Dot state="working" />
-          {starting.output === undefined ? "The agent is starting …" : `The agent is starting: ${starting.output}`}
+          {startText(starting)}
         </p>
       )}
       {end === undefined && retry !== undefined && <RetryNote retry={retry} />}
@@ -278,4 +279,9 @@ function RetryNote({ retry: { reason, retryAt, message } }: { retry: ModelRetry 
       </span>
     </p>
   );
+}
+
+function startText({ isWaiting, output }: AgentStarting): string {
+  if (isWaiting) return "Waiting for another agent to finish: the gateway runs its maximum number.";
+  return output === undefined ? "The agent is starting …" : `The agent is starting: ${output}`;
 }

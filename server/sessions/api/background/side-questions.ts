@@ -27,7 +27,8 @@ const ANSWER_MS = 90_000;
 /** Maximum length of an answer, in UTF-16 code units. */
 const MAX_ANSWER_UNITS = 60_000;
 
-type Options = Pick<ModuleContext, "storage" | "logger" | "now"> & Pick<SessionParts, "catalogues" | "launchSettings" | "credits">;
+type Options = Pick<ModuleContext, "storage" | "logger" | "now"> &
+  Pick<SessionParts, "catalogues" | "launchSettings" | "credits" | "agentLimit">;
 
 /**
  * Asks the agent of a session outside of its conversation. A second process answers, with the session's credentials and model, in an empty
@@ -39,9 +40,8 @@ export class SideQuestions {
   readonly #stop = new AbortController();
 
   constructor(options: Options) {
-    const { catalogues, launchSettings, storage, logger, now } = options;
     this.#options = options;
-    this.#checks = new AgentChecks({ catalogues, launchSettings, layout: storage.layout, logger, now, timeoutMs: ANSWER_MS });
+    this.#checks = new AgentChecks({ ...options, layout: options.storage.layout, timeoutMs: ANSWER_MS });
   }
 
   /**

@@ -1462,6 +1462,10 @@ class AgentStarting(TypedDict):
     """Newest lines that the program has written to its standard error since the last event of this type, without secrets
     and paths. Absent if it has written none. While the gateway installs the program, the progress of that.
     """
+    isWaiting: NotRequired[bool]
+    """True if the start has not begun, because the gateway runs its maximum number of agents. `output` then says so. Another event of this
+    type follows when the start begins.
+    """
 
 
 StepName: TypeAlias = str
