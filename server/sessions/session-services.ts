@@ -6,6 +6,7 @@ import type { ModuleContext } from "../core/modules/module.ts";
 import type { HydratedSession } from "../core/storage/projections/session-database.ts";
 import type { Uploads } from "../files/uploads/uploads.ts";
 import type { LaunchSettings } from "./agent/launch-settings.ts";
+import type { AgentLimit } from "./agent/limit/agent-limit.ts";
 import type { Approvers } from "./approvers.ts";
 import type { Checkpoints } from "./git/checkpoints.ts";
 import type { ReducedWorkspaces } from "./git/reduced-workspaces.ts";
@@ -21,6 +22,7 @@ export interface SessionServices extends Pick<ModuleContext, "storage" | "gate" 
   readonly sandboxPolicy: Pick<SandboxPolicy, "isolationOf">;
   readonly launchSettings: LaunchSettings;
   readonly hosts: AgentHosts;
+  readonly agentLimit: AgentLimit;
   readonly checkpoints: Pick<Checkpoints, "besideStart" | "beforeTurn" | "afterTurn" | "stop">;
   readonly workspaces: Pick<ReducedWorkspaces, "restore">;
   readonly uploads: Uploads;

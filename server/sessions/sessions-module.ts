@@ -87,6 +87,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     catalogues,
     launchSettings,
     ledger: credits,
+    agentLimit: parts.agentLimit,
     layout,
     now,
     logger,
@@ -125,8 +126,8 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
   const { defaultVisibility } = settings;
   const { configuration } = settings;
   const remover = new SessionRemover({ storage, directory, repositories, credits, copies, configuration, podium, logger });
-  const prepared = new PreparedSessions({ storage, gateways, directory, catalogues, clones: preparedClones, remover, now, logger });
   const reducer = new WorkspaceReducer({ ...parts, storage, platform, logger, now });
+  const prepared = new PreparedSessions({ ...parts, storage, gateways, clones: preparedClones, remover, now, logger });
   const sessions = new SessionsService({
     onArchived: (key) => reducer.soon(key, "archived"),
     storage,
@@ -252,7 +253,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
       void reducer.sweep();
       return homes.sweep(tenantIds);
     },
-    stop: () => Promise.all([signIns.close(), prepared.discardAll(), questions.stop(), reducer.stop()]),
+    stop: () => Promise.all([signIns.close(), prepared.discardAll(), questions.stop(), reducer.stop(), parts.agentLimit.close()]),
     stopTenant: (tenantId) => prepared.discardAll(tenantId),
     close: () => parts.git.sandboxes.releaseAll(),
     encryptedColumns: [MCP_SECRETS],
