@@ -61,6 +61,10 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     statements: ["server/sessions/history/prompts.ts: LIMIT"],
   },
   {
+    reason: "Runs daily, and while the disk is low. Only the files of a session show whether it is reduced.",
+    statements: ["server/sessions/api/background/workspace-reducer.ts: FROM sessions"],
+  },
+  {
     reason: "Stops at the first grant.",
     statements: ["server/billing/credit-ledger.ts: SELECT 1 WHERE EXISTS"],
   },
