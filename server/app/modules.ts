@@ -14,6 +14,7 @@ import { automationsModule } from "../features/automations/automations-module.ts
 import { githubResultsModule } from "../features/automations/github/github-results-module.ts";
 import { comparisonsModule } from "../features/comparisons/comparisons-module.ts";
 import { credentialsModule } from "../features/credentials/credentials-module.ts";
+import { diskMonitorModule } from "../features/gateways/disk-monitor-module.ts";
 import { gatewaysModule } from "../features/gateways/gateways-module.ts";
 import { transfersModule } from "../features/import-export/transfers-module.ts";
 import { conversationsModule } from "../features/integrations/conversations-module.ts";
@@ -191,6 +192,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     settings,
     tenants,
     gateways,
+    diskMonitor: diskMonitorModule(contextOf("diskMonitor"), { parts, people }),
     health: healthModule(contextOf("health"), { parts, settings, verifier, cluster, identity }),
   };
   for (const [name, module] of Object.entries(modules)) all.push({ ...module, name });

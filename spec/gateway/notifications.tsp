@@ -30,6 +30,9 @@ union NotificationKind {
   /** An automation reports a result. */
   report: "report",
 
+  /** A disk of the gateway is almost full. Only operators receive it, by all channels. */
+  diskLow: "diskLow",
+
   /** The person has asked for a test. */
   test: "test",
 }

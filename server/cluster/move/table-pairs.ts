@@ -1,7 +1,8 @@
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { type DatabaseName, databaseLabel, type OpenDatabase } from "../../core/storage/sqlite/database-pool.ts";
+import { showAllScopes } from "../database/all-scopes.ts";
 import type { Query } from "../database/database.ts";
-import { ALL_SCOPES, PLATFORM_SCOPE, SCOPE_SETTING } from "../database/tables/scopes.ts";
+import { PLATFORM_SCOPE } from "../database/tables/scopes.ts";
 
 /** A table of SQLite, and the one that has its rows in PostgreSQL. */
 export interface TablePair {
@@ -36,7 +37,7 @@ export class TablePairs {
 
   /** Makes the rows of all scopes visible for the rest of a transaction. */
   static async open(query: Query): Promise<TablePairs> {
-    await query("SELECT set_config($1, $2, true)", [SCOPE_SETTING, ALL_SCOPES]);
+    await showAllScopes(query);
     return new TablePairs(query);
   }
 

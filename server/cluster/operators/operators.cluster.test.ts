@@ -1,9 +1,11 @@
-import { rename } from "node:fs/promises";
+import { mkdir, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import type { Readiness } from "../../../generated/gateway/types.ts";
 import { checkCluster } from "../../app/commands/doctor/check-cluster.ts";
+import { checkSizes } from "../../app/commands/doctor/check-sizes.ts";
 import { runInCluster } from "../../app/commands/operator/in-cluster.ts";
+import { monitoredMetrics } from "../../features/gateways/testing/monitored-metrics.ts";
 import { apiOf } from "../../features/tenants/testing/test-tenants.ts";
 import { startCuttingProxy } from "../testing/cutting-proxy.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
@@ -42,7 +44,12 @@ test("operators see the gateways, their claims, and where the sessions of a lost
   expect(await pages(`takeovers/${listed.id}/moves`)).toMatchObject(ids.map((id) => ({ id, to: { id: other.cluster.id } })));
   expect((await operator("GET", `gateways/${listed.id}`)).status).toBe(404);
   expect((await operator("GET", `takeovers/${crypto.randomUUID()}/moves`)).status).toBe(404);
-  expect(await (await other.request("GET", "/metrics")).text()).toMatch(/^diminuendo_cluster_gateways 1$/m);
+  const metrics = await (await other.request("GET", "/metrics")).text();
+  expect(metrics).toMatch(/^diminuendo_cluster_gateways 1$/m);
+  expect(metrics).toMatch(/^diminuendo_disk_free_bytes\{folder="files"\} \d/m);
+  expect(monitoredMetrics().filter((name) => !metrics.includes(`# TYPE ${name} `))).toEqual([]);
+  await mkdir(other.workspaceOf(ids[0] ?? ""), { recursive: true });
+  expect((await checkSizes({ dataDir: other.dataDir, cluster: other.cluster.config }))[1]?.message).toContain(ids[0]);
 });
 
 test("/ready and doctor report a database that is away, and a shared folder that is not mounted", async () => {

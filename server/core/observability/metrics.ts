@@ -1,4 +1,5 @@
 import { Counter, Gauge, Histogram, type MetricObjectWithValues, type MetricValue, Registry } from "prom-client";
+import type { TurnUsage } from "../../../generated/gateway/types.ts";
 import { collectProcessMetrics } from "../../../packages/metrics/process-metrics.ts";
 
 /** Histogram buckets in seconds. They start at 0.1 ms, because most operations take less than 1 ms. */
@@ -146,6 +147,41 @@ export class Metrics {
     registers: this.#registers,
   });
 
+  readonly diskSize = new Gauge({
+    name: "diminuendo_disk_size_bytes",
+    help: "Size of the file system of a folder: data for DATA_DIR, files for FILES_DIR.",
+    labelNames: ["folder"],
+    registers: this.#registers,
+  });
+
+  readonly diskFree = new Gauge({
+    name: "diminuendo_disk_free_bytes",
+    help: "Space that the gateway can still use on the file system of a folder.",
+    labelNames: ["folder"],
+    registers: this.#registers,
+  });
+
+  readonly #tokens = new Counter({
+    name: "diminuendo_tokens_total",
+    help: "Tokens of turns that ended, by agent type and kind: input, cached_input, or output.",
+    labelNames: ["agent_type", "kind"],
+    registers: this.#registers,
+  });
+
+  readonly #cost = new Counter({
+    name: "diminuendo_cost_total",
+    help: "Cost that agents reported for turns that ended, by agent type and ISO 4217 currency.",
+    labelNames: ["agent_type", "currency"],
+    registers: this.#registers,
+  });
+
+  readonly #credits = new Counter({
+    name: "diminuendo_credits_total",
+    help: "Price of turns that ended, in credits, by agent type. Includes turns that were not charged.",
+    labelNames: ["agent_type"],
+    registers: this.#registers,
+  });
+
   readonly #updaters: (() => void)[] = [];
 
   constructor() {
@@ -162,6 +198,23 @@ export class Metrics {
   recordRequest({ operation, status, durationMs }: RequestOutcome): void {
     this.requests.inc({ operation, status });
     this.requestDuration.observe({ operation }, durationMs / 1000);
+  }
+
+  /** Counts the tokens and the cost of a turn that has ended. */
+  recordUsage(agentType: string, usage: TurnUsage): void {
+    const { inputTokens, cachedInputTokens = 0, outputTokens, cost, credits = usage.unchargedCredits } = usage;
+    const add = (counter: Counter, labels: Record<string, string>, amount: number) => {
+      // A counter throws for negative and infinite amounts.
+      if (amount >= 0 && Number.isFinite(amount)) counter.inc({ agent_type: agentType, ...labels }, amount);
+    };
+    add(this.#tokens, { kind: "input" }, inputTokens - cachedInputTokens);
+    add(this.#tokens, { kind: "cached_input" }, cachedInputTokens);
+    add(this.#tokens, { kind: "output" }, outputTokens);
+    if (credits !== undefined) add(this.#credits, {}, Number(credits));
+    if (cost === undefined) return;
+    // An agent can report any text as its currency, which would make any number of series.
+    const currency = Intl.supportedValuesOf("currency").includes(cost.currency) ? cost.currency : "(other)";
+    add(this.#cost, { currency }, Number(cost.amount));
   }
 
   /** Calls a listener before values are read, so that it can update metrics that are counted elsewhere. */

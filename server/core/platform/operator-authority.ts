@@ -34,6 +34,13 @@ export class OperatorAuthority {
     return this.#options.userIds.includes(userId) || this.#review(userId, BY_GATEWAY);
   }
 
+  /** Lists the user IDs of all operators. */
+  async list(): Promise<string[]> {
+    const userIds = new Set(this.#options.userIds);
+    for (const { userId } of await listOperators(this.#options.platform)) if (await this.#review(userId, BY_GATEWAY)) userIds.add(userId);
+    return [...userIds];
+  }
+
   /** Ends the authority of a removed member, so that joining again does not restore it. Logs failures. */
   async onMemberRemoved(userId: string, actor: Actor): Promise<void> {
     await this.#review(userId, actor).catch((error: unknown) => this.#options.logger.warn({ error }, "removing an operator failed"));

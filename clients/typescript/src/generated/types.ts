@@ -5406,7 +5406,7 @@ export interface NotificationData {
 }
 
 /** Kinds of events that people are notified of. New versions of the gateway add kinds. */
-export type NotificationKind = string | "request" | "turnEnded" | "jobDead" | "webhookDisabled" | "automationFailed" | "budgetExceeded" | "approval" | "report" | "test";
+export type NotificationKind = string | "request" | "turnEnded" | "jobDead" | "webhookDisabled" | "automationFailed" | "budgetExceeded" | "approval" | "report" | "diskLow" | "test";
 
 /** Notification settings of a person. Stored as the preference `notifications`. */
 export interface NotificationSettings {

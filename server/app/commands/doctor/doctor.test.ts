@@ -1,5 +1,6 @@
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { chmod, writeFile } from "node:fs/promises";
+import { chmod, link, mkdir, symlink, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
@@ -7,10 +8,12 @@ import { expect, onTestFinished, test } from "vitest";
 import { readConfig } from "../../../core/config/environment.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { checkAgents as check } from "./check-agents.ts";
 import { checkDisk, spaceFinding } from "./check-disk.ts";
 import { checkPort } from "./check-port.ts";
 import { checkIssuers, checkStore } from "./check-services.ts";
+import { checkSizes } from "./check-sizes.ts";
 
 const MIB = 1024 * 1024;
 const host = "127.0.0.1";
@@ -108,4 +111,21 @@ test("an OPENAI_BASE_URL that the assistant does not use is a warning", async ()
   const env = { OPENAI_API_KEY: "o", OPENAI_BASE_URL: "https://a.example/v1" };
   expect(await checkAgents(null, env)).toMatchObject([{ status: "ok" }, { status: "warning" }]);
   expect(await checkAgents(null, { ...env, ASSISTANT_PROVIDER: "openai" })).toMatchObject([{ status: "ok" }]);
+});
+
+test("sizes count each file once, and list the largest session first, without its name", async () => {
+  const gateway = await startTestGateway();
+  const client = await gateway.connect();
+  const [small, large] = [await client.createSession(), await client.createSession("echo", { name: "Layoffs" })];
+  await gateway.close();
+  for (const id of [small, large]) await mkdir(gateway.workspaceOf(id), { recursive: true });
+  const file = join(gateway.workspaceOf(large), "data");
+  await writeFile(file, randomBytes(2 * MIB));
+  await link(file, `${file}2`);
+  await symlink(gateway.workspaceOf(large), join(gateway.workspaceOf(small), "link"));
+  const config = { dataDir: gateway.dataDir, cluster: null };
+  const [tenants, sessions] = await checkSizes(config);
+  expect(tenants?.message).toMatch(/dev: sessions 2(\.\d)? MiB, package caches 0 bytes/);
+  expect(sessions?.message).toMatch(new RegExp(`MiB  ${large} of dev\n.*  ${small} of dev$`));
+  expect((await checkSizes(config, 0)).at(-1)).toMatchObject({ status: "warning", message: expect.stringContaining("incomplete") });
 });

@@ -7,6 +7,7 @@ import { checkRepositoryRoots, checkRooms } from "./check-paths.ts";
 import { checkPort } from "./check-port.ts";
 import { checkSandbox } from "./check-sandbox.ts";
 import { checkIssuers, checkStore } from "./check-services.ts";
+import { checkSizes } from "./check-sizes.ts";
 
 const MARKS = { ok: ["green", "✓"], warning: ["yellow", "!"], failed: ["red", "✗"] } as const;
 
@@ -42,7 +43,8 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
     bucket === null ? [] : import("./check-bucket.ts").then(({ checkBucket }) => checkBucket(bucket)),
     cluster === null ? [] : import("./check-cluster.ts").then(({ checkCluster }) => checkCluster(cluster, config.builtinIdentity !== null)),
   ]);
-  return [runtime, environment, ...results.flat()];
+  // Measuring blocks the thread, so it follows the checks that have time limits.
+  return [runtime, environment, ...results.flat(), ...(await checkSizes(config))];
 }
 
 function lines({ status, message, remedy }: Finding): string {

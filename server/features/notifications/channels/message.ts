@@ -11,6 +11,7 @@ const REASONS: Readonly<Partial<Record<NotificationKind, string>>> = {
   budgetExceeded: "A budget is spent",
   approval: "An automation waits for you",
   report: "Report",
+  diskLow: "A disk is almost full",
   test: "Test",
 };
 

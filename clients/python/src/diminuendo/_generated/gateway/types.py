@@ -5794,6 +5794,7 @@ NotificationKind: TypeAlias = Union[
     Literal["budgetExceeded"],
     Literal["approval"],
     Literal["report"],
+    Literal["diskLow"],
     Literal["test"],
 ]
 """Kinds of events that people are notified of. New versions of the gateway add kinds."""

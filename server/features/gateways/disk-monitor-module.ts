@@ -1,0 +1,60 @@
+import { statfs } from "node:fs/promises";
+import { hostname } from "node:os";
+import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import { tenantsOfOperator } from "../../core/platform/operator-store.ts";
+import { CoalescedTask } from "../../core/util/queues.ts";
+import type { People } from "../../identity/people/people-module.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import { type Notice, notify } from "../notifications/notice.ts";
+import { diskWarning } from "./disk-warning.ts";
+
+interface Needs {
+  readonly parts: SessionParts;
+  readonly people: People;
+}
+
+/** Interval at which disks are measured, in ms. */
+const MEASURE_MS = 30_000;
+
+/** Measures the disks of the gateway for its metrics, and notifies the operators before one is full. */
+export function diskMonitorModule({ config, storage, platform, metrics, logger, now }: ModuleContext, { parts, people }: Needs) {
+  /** Notifies an operator in only one of their tenants, so that they get one email. */
+  async function notifyOperator(notice: Notice): Promise<void> {
+    const { userId } = notice;
+    for (const tenantId of [...(await tenantsOfOperator(platform, userId)), ...(await people.memberships.storedTenantsOf(userId))]) {
+      if (!parts.directory.isActive(tenantId) || (await people.members.read(tenantId, userId))?.removed !== 0) continue;
+      await storage.transact({ kind: "registry", tenantId }, notify(notice));
+      return;
+    }
+  }
+
+  /** Returns the check of a disk. One runs at a time, because each takes a thread for as long as the file system hangs. */
+  function checkOf(folder: "data" | "files", path: string, name: string): CoalescedTask {
+    let sentKey = "";
+    return new CoalescedTask(async () => {
+      const { blocks, bavail, bsize } = await statfs(path);
+      const space = { size: blocks * bsize, free: bavail * bsize };
+      metrics.diskSize.set({ folder }, space.size);
+      metrics.diskFree.set({ folder }, space.free);
+      const warning = config.devMode ? null : diskWarning(name, space, now());
+      if (warning === null || warning.key === sentKey) return;
+      const userIds = await people.operators.list();
+      await Promise.all(userIds.map((userId) => notifyOperator({ ...warning, userId })));
+      sentKey = warning.key;
+    });
+  }
+
+  const checks = [checkOf("data", config.dataDir, `DATA_DIR on ${hostname()}`)];
+  if (config.cluster !== null) checks.push(checkOf("files", config.cluster.filesDir, "FILES_DIR"));
+  const measure = () => {
+    for (const check of checks) check.run().catch((error: unknown) => logger.warn({ error }, "checking the disk space failed"));
+  };
+  let timer: NodeJS.Timeout | undefined;
+  return {
+    async start() {
+      measure();
+      timer = setInterval(measure, MEASURE_MS).unref();
+    },
+    stop: async () => clearInterval(timer),
+  } satisfies Module;
+}
