@@ -1,7 +1,9 @@
 import { randomUUID } from "node:crypto";
+import { existsSync } from "node:fs";
 import { mkdir, readFile, rename, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { StorageError } from "../../packages/event-log/storage-error.ts";
+import { Layout } from "../core/storage/data-folder/layout.ts";
 import { syncUpTo } from "../core/util/files.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 import type { Query } from "./database/database.ts";
@@ -20,6 +22,9 @@ export async function isUsed(query: Query): Promise<boolean> {
  * @throws StorageError if it is not, for example because it is not mounted
  */
 export async function checkFilesFolder(query: Query, folder: string): Promise<void> {
+  if (existsSync(new Layout(folder).unfinishedRestore)) {
+    throw new StorageError("failed", "A restore of the cluster is not complete. Run `diminuendo restore` again, with --replace.");
+  }
   const [{ id } = { id: "" }] = await query<{ id: string }>("SELECT id FROM cluster");
   // Before the mark is read: a gateway that joins meanwhile has written it.
   const wasUsed = await isUsed(query);

@@ -1,6 +1,6 @@
 import type { Query } from "./database.ts";
 
-/** Both sides of a move. No gateway runs on either. */
+/** Both sides of a move. No gateway runs on either, except during an export from a snapshot. */
 export interface MoveContext {
   /** Data folder of a gateway without `DATABASE_URL`. An import leaves its data as it is; for an export it is new. */
   readonly dataDir: string;
@@ -11,6 +11,8 @@ export interface MoveContext {
   readonly query: Query;
   /** IDs of all tenants. */
   readonly tenantIds: readonly string[];
+  /** Whether an import replaces the data that the cluster has. */
+  readonly replaces?: boolean;
   /** Prints a line for the operator. */
   readonly report: (line: string) => void;
 }

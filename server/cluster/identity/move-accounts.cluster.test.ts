@@ -47,6 +47,9 @@ test("passwords, second factors, sessions and keys work after a move into a clus
   expect(await cluster.query("SELECT FROM app.cluster")).toHaveLength(1);
   await check("verify-totp", totp.generate({ timestamp: Date.now() + 30_000 }));
   await expect(movePart(ACCOUNTS_PART.import, before, cluster)).rejects.toThrow("The cluster has accounts already.");
+  await cluster.query(`UPDATE app."user" SET email = 'later@example.com'`);
+  await movePart((context) => ACCOUNTS_PART.import({ ...context, replaces: true }), before, cluster);
+  refreshToken = await deviceOf(identity.person(), ada);
   const accounts = new PostgresAccounts(cluster.databaseUrl);
   const recovery = await createRecovery(accounts, EMAIL, Date.now()).finally(() => accounts.close());
   await identity.restart(async () => {

@@ -36,11 +36,14 @@ const START_MS = 120_000;
 
 /** Moves people's accounts with their sessions, keys and secrets. */
 export const ACCOUNTS_PART: DataPart = {
-  async import({ dataDir, filesDir, databaseUrl, query, report }) {
+  async import({ dataDir, filesDir, databaseUrl, query, report, replaces }) {
     const path = join(identityFolder(dataDir), DATABASE_FILE);
-    if (!existsSync(path)) return;
-    await dropUnusedTables(databaseUrl);
-    await createTables(dataDir, filesDir, databaseUrl, query);
+    if (!existsSync(path)) {
+      if (replaces) for (const { table } of await tablesOf(query, databaseUrl)) await query(`DELETE FROM ${table}`);
+      return;
+    }
+    if (await dropUnusedTables(databaseUrl)) await createTables(dataDir, filesDir, databaseUrl, query);
+    else if (!replaces) throw new Error("The cluster has accounts already. Import into an empty database.");
     const sqlite = new Database(path, { readonly: true });
     try {
       const known = sqlite.prepare("SELECT name FROM sqlite_schema WHERE type = 'table'").pluck().all();
@@ -96,15 +99,14 @@ async function insertRows(query: Query, table: string, rows: readonly Row[]): Pr
   for (let from = 0; from < rows.length; from += AT_ONCE) await query(sql, [JSON.stringify(rows.slice(from, from + AT_ONCE), storable)]);
 }
 
-/** Removes the signing key that a gateway has created in the empty cluster, as other secrets replace its own. @throws Error if there are accounts */
-async function dropUnusedTables(databaseUrl: string): Promise<void> {
+/** Removes the signing key of an empty cluster, as other secrets replace its own. Returns false if there are accounts. */
+async function dropUnusedTables(databaseUrl: string): Promise<boolean> {
   const accounts = new PostgresAccounts(databaseUrl);
   try {
-    if (!(await accounts.tables()).includes("user")) return;
-    if ((await accounts.query('SELECT FROM "user" LIMIT 1')).length > 0) {
-      throw new Error("The cluster has accounts already. Import into an empty database.");
-    }
+    if (!(await accounts.tables()).includes("user")) return true;
+    if ((await accounts.query('SELECT FROM "user" LIMIT 1')).length > 0) return false;
     await accounts.run("DROP TABLE IF EXISTS jwks");
+    return true;
   } finally {
     await accounts.close();
   }
@@ -114,7 +116,7 @@ async function dropUnusedTables(databaseUrl: string): Promise<void> {
 async function createTables(from: string, to: string, databaseUrl: string | null, query: Query): Promise<void> {
   const folder = identityFolder(to);
   await mkdir(folder, { recursive: true, mode: 0o700 });
-  await copyFile(join(from, ACCOUNT_SECRETS), join(to, ACCOUNT_SECRETS));
+  if (from !== to) await copyFile(join(from, ACCOUNT_SECRETS), join(to, ACCOUNT_SECRETS));
   const identity = new OwnIdentity({
     ...{ publicUrl: "http://localhost", folder, databaseUrl, smtpUrl: null, mailFrom: "", isOpen: false, providerNetworks: [] },
     // Without accounts and requests, it asks nothing else.

@@ -9,13 +9,24 @@ import { applySections, countQueuedTurns, createSession } from "../../core/stora
 import { DatabasePool } from "../../core/storage/sqlite/database-pool.ts";
 import { MIGRATIONS } from "../../features/migrations.ts";
 import type { Query } from "../database/database.ts";
-import { isUsed } from "../files-folder.ts";
+import { checkFilesFolder, isUsed } from "../files-folder.ts";
 import { readLog } from "../logs/log-table.ts";
-import { withDatabase } from "../operators/with-database.ts";
+import { withConnection, withDatabase } from "../operators/with-database.ts";
 import { convertSnapshots } from "./convert-snapshots.ts";
 import { copyFiles, syncTarget } from "./copy-files.ts";
 import { unloadTables } from "./copy-tables.ts";
-import { DATA_PARTS, inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
+import {
+  abortable,
+  checkSameVersion,
+  DATA_PARTS,
+  inMove,
+  type MovedCounts,
+  type MoveOptions,
+  OPEN_DATABASES,
+  STATEMENT_MS,
+  sessionsOf,
+  tenantsIn,
+} from "./move.ts";
 
 /**
  * Writes the data of a cluster that is stopped to an empty data folder, which stays empty if that fails. The cluster changes only as it
@@ -29,29 +40,61 @@ export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
   if ((await readdir(layout.root)).length > 0) throw new StorageError("failed", `${layout.root} is not empty. Name a new folder.`);
   // Fails in a wrong database or schema, before the migration would create tables there.
   await withDatabase(options, (query) => query("SELECT FROM cluster"));
-  const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: OPEN_DATABASES, readonly: false });
   try {
     const logger = createLogger("info", { write: (line) => options.report(line.trimEnd()) });
     const conversion = convertSnapshots(join(layout.root, "copies"), logger);
     return await inMove({ ...options, conversion }, async (query) => {
-      if (!(await isUsed(query))) throw new StorageError("failed", "No cluster has used this database.");
-      await unloadTables(query, layout);
-      const tenantIds = tenantsIn(layout);
-      let sessions = 0;
-      for (const tenantId of tenantIds) sessions += await exportSessions(query, pool, tenantId);
-      pool.close();
+      await checkIsUsed(query);
+      const counts = await exportDatabases(query, options);
       options.report("Copying the files …");
       await copyFiles(options.filesDir, layout.root, options.report);
-      for (const part of DATA_PARTS) await part.export({ ...options, query, tenantIds });
-      await mkdir(layout.journal);
       await syncTarget(layout.root);
-      return { tenants: tenantIds.length, sessions };
+      return counts;
     });
   } catch (error) {
-    pool.close();
     for (const name of await readdir(layout.root)) await removeTree(join(layout.root, name));
     throw error;
   }
+}
+
+/**
+ * Writes the databases of a cluster, as they are at one moment, to a new data folder. Gateways may be running. Changes nothing in the
+ * cluster, and leaves out the files of its shared folder.
+ *
+ * @throws StorageError
+ */
+export async function exportSnapshot(options: MoveOptions, signal: AbortSignal): Promise<void> {
+  await mkdir(options.dataDir);
+  await withDatabase(options, (query) => query("SELECT FROM cluster"));
+  const read = async (query: Query) => {
+    await query("SET LOCAL idle_in_transaction_session_timeout = 0");
+    await checkSameVersion(query, "Use the newest version of Diminuendo that has run in the cluster.");
+    await checkIsUsed(query);
+    await checkFilesFolder(query, options.filesDir);
+    await exportDatabases(query, options);
+  };
+  const settings = { mode: "ISOLATION LEVEL REPEATABLE READ READ ONLY", answerMs: STATEMENT_MS };
+  await withConnection(options, (database) => database.transaction((query) => read(abortable(query, signal)), settings));
+}
+
+async function checkIsUsed(query: Query): Promise<void> {
+  if (!(await isUsed(query))) throw new StorageError("failed", "No cluster has used this database.");
+}
+
+async function exportDatabases(query: Query, options: MoveOptions): Promise<MovedCounts> {
+  const layout = new Layout(options.dataDir);
+  await unloadTables(query, layout);
+  const tenantIds = tenantsIn(layout);
+  const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: OPEN_DATABASES, readonly: false });
+  let sessions = 0;
+  try {
+    for (const tenantId of tenantIds) sessions += await exportSessions(query, pool, tenantId);
+  } finally {
+    pool.close();
+  }
+  for (const part of DATA_PARTS) await part.export({ ...options, query, tenantIds });
+  await mkdir(layout.journal);
+  return { tenants: tenantIds.length, sessions };
 }
 
 /** Returns the number of sessions. */

@@ -34,18 +34,10 @@ export async function importFolder(options: MoveOptions): Promise<MovedCounts> {
   const layout = new Layout(options.dataDir);
   if (!existsSync(layout.journal)) throw new StorageError("failed", `There is no data of a gateway in ${layout.root}.`);
   const unlock = lockFolder(layout.root);
-  const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: OPEN_DATABASES, readonly: false });
-  const applier = new LogApplier({ pool, layout, onFault: ({ error }) => options.report(error.message) });
   try {
     return await inMove(options, async (query) => {
       if (await isUsed(query)) throw new StorageError("failed", "A cluster has used this database. Import into an empty one.");
-      const [fault] = applier.recover().faults;
-      if (fault !== undefined) throw damaged(fault.sessionId, fault.error);
-      const tenantIds = tenantsIn(layout);
-      const mayHaveLostEvents = await readCrashedLogs(layout.openLogs);
-      const sessions = await importSessions(query, { pool, applier, mayHaveLostEvents }, tenantIds);
-      pool.close();
-      await loadTables(query, { layout, tenantIds });
+      const { tenantIds, sessions } = await importDatabases(query, options);
       options.report("Copying the files …");
       await copyFiles(layout.root, options.filesDir, options.report);
       for (const part of DATA_PARTS) await part.import({ ...options, query, tenantIds });
@@ -53,9 +45,27 @@ export async function importFolder(options: MoveOptions): Promise<MovedCounts> {
       return { tenants: tenantIds.length, sessions };
     });
   } finally {
+    unlock();
+  }
+}
+
+/** Loads the sessions, the registries and the platform of a data folder into empty tables. @throws StorageError */
+export async function importDatabases(query: Query, { dataDir, report }: MoveOptions): Promise<{ tenantIds: string[]; sessions: number }> {
+  const layout = new Layout(dataDir);
+  const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: OPEN_DATABASES, readonly: false });
+  const applier = new LogApplier({ pool, layout, onFault: ({ error }) => report(error.message) });
+  try {
+    const [fault] = applier.recover().faults;
+    if (fault !== undefined) throw damaged(fault.sessionId, fault.error);
+    const tenantIds = tenantsIn(layout);
+    const mayHaveLostEvents = await readCrashedLogs(layout.openLogs);
+    const sessions = await importSessions(query, { pool, applier, mayHaveLostEvents }, tenantIds);
+    pool.close();
+    await loadTables(query, { layout, tenantIds });
+    return { tenantIds, sessions };
+  } finally {
     applier.finish();
     pool.close();
-    unlock();
   }
 }
 

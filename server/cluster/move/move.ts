@@ -9,7 +9,7 @@ import { prepareDatabase } from "../database/checks/check-database.ts";
 import type { DataPart } from "../database/data-part.ts";
 import { Database, type Query } from "../database/database.ts";
 import { explainFailure } from "../database/explain-failure.ts";
-import { type MigrateOptions, migrate } from "../database/schema.ts";
+import { MIGRATIONS, type MigrateOptions, migrate } from "../database/schema.ts";
 import { checkFilesFolder } from "../files-folder.ts";
 import { ACCOUNTS_PART } from "../identity/move-accounts.ts";
 import { ROOMS_PART } from "../rooms/rooms-part.ts";
@@ -34,11 +34,19 @@ export interface MovedCounts {
 /** Maximum number of open databases. */
 export const OPEN_DATABASES = 16;
 /** Maximum duration of a statement, in ms. */
-const STATEMENT_MS = 600_000;
+export const STATEMENT_MS = 600_000;
 
 /** Runs a move in one transaction, during which no gateway can join. */
-export async function inMove<T>(
-  { databaseUrl, dataDir, filesDir, ...migration }: MoveOptions & MigrateOptions,
+export function inMove<T>(options: MoveOptions & MigrateOptions, move: (query: Query) => Promise<T>): Promise<T> {
+  return whileStopped(options, async (query) => {
+    await checkFilesFolder(query, options.filesDir);
+    return move(query);
+  });
+}
+
+/** Like `inMove`, but does not check the shared folder. @throws StorageError if gateways are running */
+export async function whileStopped<T>(
+  { databaseUrl, dataDir, ...migration }: Pick<MoveOptions, "databaseUrl" | "dataDir"> & MigrateOptions,
   move: (query: Query) => Promise<T>,
 ): Promise<T> {
   const database = new Database({ url: databaseUrl, name: "diminuendo move", connections: 1 });
@@ -48,7 +56,6 @@ export async function inMove<T>(
     await query("LOCK gateways IN EXCLUSIVE MODE");
     const running = await query("SELECT FROM beats JOIN gateways ON id = gateway WHERE at > now() - takeover_ms * interval '1 ms'");
     if (running.length > 0) throw new StorageError("failed", `Gateways are using the database (${running.length}). Stop them first.`);
-    await checkFilesFolder(query, filesDir);
     return move(query);
   };
   try {
@@ -60,6 +67,21 @@ export async function inMove<T>(
   } finally {
     database.close();
   }
+}
+
+/** @throws StorageError unless the database has exactly the tables that this program knows */
+export async function checkSameVersion(query: Query, remedy: string): Promise<void> {
+  const [{ version } = { version: 0 }] = await query<{ version: number }>("SELECT version FROM cluster");
+  if (version === MIGRATIONS.length) return;
+  throw new StorageError("failed", `The database has version ${version}, but this program has ${MIGRATIONS.length}. ${remedy}`);
+}
+
+/** Returns a `Query` that fails once a signal is aborted. */
+export function abortable(query: Query, signal: AbortSignal): Query {
+  return async (sql, params) => {
+    signal.throwIfAborted();
+    return query(sql, params);
+  };
 }
 
 export function tenantsIn(layout: Layout): string[] {

@@ -5,10 +5,10 @@ import { HOST_OPTIONS } from "../../options/shared-options.ts";
 export const COMMANDS = [
   command({
     name: "backup",
-    about: "write all data of a gateway to one verified archive",
+    about: "write all data of a gateway or cluster to one verified archive",
     example: "diminuendo backup backup.tar.gz --data-dir /var/lib/diminuendo",
     details:
-      "Run it on the gateway's host, as the gateway's user and with its variables; the gateway may be running or not. The archive has everything that was acknowledged before the command began. Exits with 1 if it lacks something, and says what. It is not for clusters.",
+      "Run it on the gateway's host, as the gateway's user and with its variables; the gateway may be running or not. The archive has everything that was acknowledged before the command began. Exits with 1 if it lacks something, and says what. With DATABASE_URL and FILES_DIR, it backs up that cluster.",
     arguments: [{ name: "FILE" }],
     options: {
       "include-keys": { type: "boolean", about: "also the keys that decrypt secrets, and the sign-ins of agents" },
@@ -28,13 +28,13 @@ export const COMMANDS = [
   }),
   command({
     name: "restore",
-    about: "verify a backup, and make it the data of a stopped gateway",
+    about: "verify a backup, and make it the data of a stopped gateway or cluster",
     example: "diminuendo restore backup.tar.gz --replace --data-dir /var/lib/diminuendo",
     details:
-      "Run it as the gateway's user. Keys that the archive lacks are taken from the data folder. Sessions and rooms get a new epoch, and everybody has to sign in again.",
+      "Run it as the gateway's user. Keys that the archive lacks are taken from the data folder. Sessions and rooms get a new epoch, and everybody has to sign in again. With DATABASE_URL and FILES_DIR, it restores into that cluster.",
     arguments: [{ name: "FILE" }],
     options: {
-      replace: { type: "boolean", about: "move the data that the folder has into a folder inside it" },
+      replace: { type: "boolean", about: "move the data that the folder has into a folder inside it; delete the rows of a cluster" },
       check: { type: "boolean", about: "only verify the archive" },
       ...HOST_OPTIONS,
     },

@@ -15,7 +15,10 @@ import { LiveCopy, type LiveCopyOptions } from "./live-copy.ts";
 import type { Manifest } from "./manifest.ts";
 
 export interface BackUpOptions extends Pick<LiveCopyOptions, "includesKeys" | "keyVariable" | "without" | "signal"> {
+  /** For a cluster, its shared folder. */
   readonly dataDir: string;
+  /** Set for a cluster. */
+  readonly databaseUrl?: string | undefined;
   readonly file: string;
   readonly bucket: BucketConfig | null;
 }
@@ -27,18 +30,21 @@ export interface WrittenBackup {
   readonly changed: readonly BytePath[];
 }
 
-/** Writes a backup of a data folder, whose gateway may run. The file exists only once it is complete and verified. @throws CommandFailure */
+/** Writes a backup of a gateway or cluster, which may run. The file exists only once it is complete and verified. @throws CommandFailure */
 export async function backUp(options: BackUpOptions): Promise<WrittenBackup> {
-  const { dataDir, file, signal } = options;
-  const layout = new Layout(resolve(dataDir));
-  await checkPlaces(layout, file);
+  const { dataDir, databaseUrl, file, signal } = options;
+  // The snapshot of a cluster is older than the copy of its files.
+  const createdAt = new Date().toISOString();
+  const source = new Layout(resolve(dataDir));
+  await checkPlaces(source, options);
   const scratch = await mkdtemp(`${resolve(file)}.partial-`);
   let bucket: BucketObjects | null = null;
   try {
     if (options.bucket !== null) bucket = await BucketObjects.open(options.bucket, signal);
+    const layout = databaseUrl === undefined ? source : await takeSnapshot(databaseUrl, source.root, scratch, signal);
     const copy = new LiveCopy({ ...options, layout, scratch, bucket });
     const written = join(scratch, "archive");
-    await writeArchive(written, copy.items(), () => copy.manifest(), signal);
+    await writeArchive(written, copy.items(), () => ({ ...copy.manifest(), createdAt }), signal);
     const manifest = await readArchive(written, signal);
     checkIsNew(file);
     await rename(written, file);
@@ -50,10 +56,18 @@ export async function backUp(options: BackUpOptions): Promise<WrittenBackup> {
   }
 }
 
-async function checkPlaces(layout: Layout, file: string): Promise<void> {
+/** Writes the databases of a cluster as a single gateway has them, so that both have the same kind of archive. */
+async function takeSnapshot(databaseUrl: string, filesDir: string, scratch: string, signal: AbortSignal): Promise<Layout> {
+  const { exportSnapshot } = await import("../../../cluster/move/export-folder.ts");
+  const dataDir = join(scratch, "snapshot");
+  await exportSnapshot({ databaseUrl, filesDir, dataDir, report: () => undefined }, signal);
+  return new Layout({ root: dataDir, shared: { root: filesDir, gatewayId: "" } });
+}
+
+async function checkPlaces(layout: Layout, { file, databaseUrl }: BackUpOptions): Promise<void> {
   const names = await namesIn(layout.root);
   if (existsSync(layout.unfinishedRestore)) throw new CommandFailure(`A restore of ${layout.root} is not complete. Run it again first.`);
-  if (!existsSync(layout.journal)) {
+  if (databaseUrl === undefined && !existsSync(layout.journal)) {
     throw new CommandFailure(`There is no data of a gateway in ${layout.root}. Name the gateway's folder with --data-dir or DATA_DIR.`);
   }
   checkIsNew(file);

@@ -202,6 +202,6 @@ test("data outside of the folder is never omitted silently", async () => {
   expect(await diminuendo(dataDir, ["backup", file, ...without], external)).toMatchObject({ code: 0 });
   expect(await diminuendo(dataDir, ["restore", file, "--check"])).toMatchObject({ ...rejected("not have the configuration"), code: 0 });
   await writeFile(join(dataDir, "gateway-id"), "");
-  expect(await diminuendo(dataDir, ["backup", `${file}2`])).toMatchObject(rejected("pg_dump"));
-  expect(await diminuendo(dataDir, ["restore", file, "--replace"])).toMatchObject(rejected("cluster import"));
+  expect(await diminuendo(dataDir, ["backup", `${file}2`])).toMatchObject(rejected("Set DATABASE_URL"));
+  expect(await diminuendo(dataDir, ["restore", file, "--replace"])).toMatchObject(rejected("Set DATABASE_URL"));
 });

@@ -20,6 +20,7 @@ import { PendingLog, type RegisteredSession } from "./pending-log.ts";
 import { hasObject, hasSession, purgedTenants, readRegistry } from "./registry-facts.ts";
 
 export interface LiveCopyOptions {
+  /** For a cluster, `root` has a snapshot of its databases. */
   readonly layout: Layout;
   /** Folder for copies of databases. */
   readonly scratch: string;
@@ -114,7 +115,7 @@ export class LiveCopy {
     if (configuration !== null) yield* this.#walk.entry(configuration, CONFIGURATION_FILE);
     yield* this.#copied("platform.db", platform);
     yield* this.#keyVariable();
-    yield* this.#walk.contentOf(layout.root, "");
+    yield* this.#walk.contentOf(layout.files, "");
     yield* this.#copied(`identity/${DATABASE_FILE}`, accounts);
     yield folderItem("sessions");
     for (const sessionId of new Set([...this.#sessions.keys(), ...sessionFolders])) yield* this.#session(sessionId);
@@ -175,7 +176,7 @@ export class LiveCopy {
     yield* this.#copied(`${path}/registry.db`, registry);
     yield* this.#walk.entry(layout.parkedRoomEvents(tenantId), `${path}/rooms.parked.journal`);
     yield* this.#copied(`${path}/rooms.db`, this.#take(`${path}/rooms.db`, "rooms"));
-    yield* this.#walk.contentOf(layout.tenant(tenantId), path);
+    yield* this.#walk.contentOf(layout.tenantFiles(tenantId), path);
     if (!this.#options.without.includes("objects")) yield* this.#bucketObjects(tenantId);
   }
 
@@ -205,15 +206,16 @@ export class LiveCopy {
 
   /** @throws CommandFailure if the path is a link that leads nowhere */
   #isFolder(path: string): boolean {
-    const location = join(this.#options.layout.root, path);
-    const facts = lstatSync(location, { throwIfNoEntry: false });
-    return (facts?.isSymbolicLink() ? statSync(linkTarget(location, path)) : facts)?.isDirectory() ?? false;
+    const { root, files } = this.#options.layout;
+    const shared = join(files, path);
+    if (lstatSync(shared, { throwIfNoEntry: false })?.isSymbolicLink()) linkTarget(shared, path);
+    return statSync(join(root, path), { throwIfNoEntry: false })?.isDirectory() ?? false;
   }
 
   #includes(path: BytePath): boolean {
     if (LATER.test(path) || isOmitted(path)) return false;
     if (this.#options.includesKeys || lossWithout(path) === null) return true;
-    const location = join(this.#options.layout.root, path);
+    const location = join(this.#options.layout.files, path);
     this.#omittedKeys[path] = statSync(location).isFile() ? fingerprintOf(location) : null;
     return false;
   }

@@ -5,7 +5,7 @@ import { CommandFailure } from "../command-failure.ts";
 import { backUp } from "./back-up.ts";
 import { OUTSIDE_PARTS } from "./manifest.ts";
 import { backupReport } from "./reports.ts";
-import { rejectCluster, runCommand } from "./run-command.ts";
+import { locateData, runCommand } from "./run-command.ts";
 
 // `diminuendo` has checked the arguments, and has set DATA_DIR.
 const { values, positionals } = parseArgs({
@@ -19,13 +19,9 @@ const { values, positionals } = parseArgs({
 });
 const [file = ""] = positionals;
 const env = withoutLineEnds(process.env);
-const dataDir = env["DATA_DIR"] || "./data";
 
 await runCommand(values.json, "No archive was written.", async (signal) => {
-  rejectCluster(
-    dataDir,
-    "Back up the database with `PGOPTIONS='-c diminuendo.tenant=*' pg_dump --enable-row-security`, and then FILES_DIR with tar.",
-  );
+  const data = locateData(env, values["data-dir"]);
   const without = OUTSIDE_PARTS.filter((part) => values.without.includes(part));
   const problems: string[] = [];
   const bucket = without.includes("objects") ? null : readObjects({ ...env, MAX_FILE_QUOTA: "" }, problems).bucket;
@@ -36,5 +32,5 @@ await runCommand(values.json, "No archive was written.", async (signal) => {
     );
   }
   const keys = { includesKeys: values["include-keys"], keyVariable: env["ENCRYPTION_KEYS"] ?? "" };
-  return backupReport(file, await backUp({ dataDir, file, ...keys, without, bucket, signal }));
+  return backupReport(file, await backUp({ ...data, file, ...keys, without, bucket, signal }));
 });

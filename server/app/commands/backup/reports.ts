@@ -3,7 +3,7 @@ import type { WrittenBackup } from "./back-up.ts";
 import { displayPath } from "./entry.ts";
 import type { Manifest, OutsidePart } from "./manifest.ts";
 import type { OmittedKey } from "./prepare-data.ts";
-import type { Restored } from "./restore.ts";
+import type { Restored, RestoreOptions } from "./restore.ts";
 
 /** Output of a command. */
 export interface Report {
@@ -39,7 +39,11 @@ export function checkReport(file: string, manifest: Manifest): Report {
 }
 
 /** @param hasKeyFile whether the restored folder has the value of `ENCRYPTION_KEYS` */
-export function restoreReport(dataDir: string, { manifest, keys, replaced, links }: Restored, hasKeyFile: boolean): Report {
+export function restoreReport(
+  { dataDir, databaseUrl }: Pick<RestoreOptions, "dataDir" | "databaseUrl">,
+  { manifest, keys, replaced, links }: Restored,
+  hasKeyFile: boolean,
+): Report {
   const notes = [...keys.flatMap(restoredKeyNote), ...lacking(manifest)];
   if (keys.some(({ path, state }) => state !== "kept" && path !== KEY_VARIABLE_FILE)) {
     notes.push("If you have these keys, put them at their paths in the data folder, and restore again with --replace.");
@@ -48,7 +52,8 @@ export function restoreReport(dataDir: string, { manifest, keys, replaced, links
   if (links.length > 0) notes.push(`These were links, and now have their data in the data folder itself: ${links.join(", ")}.`);
   if (replaced !== null) notes.push(`What the folder had before is in ${replaced}. Delete it when you no longer need it.`);
   notes.push("Everybody has to sign in again. Members and API keys that were removed since the backup are back: remove them again.");
-  const text = `Restored ${describeContent(manifest)}, of ${manifest.createdAt}, into ${dataDir}. Start the gateway.`;
+  const ending = databaseUrl === undefined ? `${dataDir}. Start the gateway.` : `PostgreSQL and ${dataDir}. Start the gateways.`;
+  const text = `Restored ${describeContent(manifest)}, of ${manifest.createdAt}, into ${ending}`;
   return { text, notes, json: { dataDir, ...manifestSummary(manifest), keys, replaced, notes }, isIncomplete: false };
 }
 

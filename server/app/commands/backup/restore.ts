@@ -35,7 +35,10 @@ import { type OmittedKey, prepareData } from "./prepare-data.ts";
 const ZEROS = Buffer.alloc(1024 * 1024);
 
 export interface RestoreOptions {
+  /** For a cluster, its shared folder. */
   readonly dataDir: string;
+  /** Set for a cluster. */
+  readonly databaseUrl?: string | undefined;
   readonly file: string;
   /** Whether the folder may have data. */
   readonly replaces: boolean;
@@ -53,18 +56,23 @@ export interface Restored {
 
 /**
  * Replaces the data of a folder by a backup. It is unpacked beside the data, which is then moved aside: the data folder itself may be a
- * mount point. A failure leaves the data as it was, and a gateway does not start after a kill during the moves.
+ * mount point. A failure leaves the data as it was, and a gateway does not start after a kill during the moves. In a cluster, the
+ * databases of the backup go into PostgreSQL.
  *
  * @throws CommandFailure
  */
-export async function restore({ dataDir, file, replaces, signal }: RestoreOptions): Promise<Restored> {
+export async function restore({ dataDir, databaseUrl, file, replaces, signal }: RestoreOptions): Promise<Restored> {
   const layout = new Layout(resolve(dataDir));
   const { root } = layout;
   // Checking the folder first spares the wait for a large archive.
   if (existsSync(root)) checkOwner(root);
   if (existsSync(join(root, "gateway.lock"))) lock(root)();
-  checkMayReplace(layout, file, replaces);
+  // For a cluster, the message about its database comes first, because `--replace` deletes those rows.
+  if (databaseUrl === undefined) checkMayReplace(layout, file, replaces);
   await readArchive(file, signal);
+  const target = databaseUrl === undefined ? null : { databaseUrl, filesDir: root, replaces, signal };
+  const cluster = target && { target, ...(await import("../../../cluster/move/restore-database.ts")) };
+  await cluster?.checkRestoreTarget(cluster.target);
   mkdirSync(root, { recursive: true, mode: 0o700 });
   const unlock = lock(root);
   const unpacked = join(root, UNPACKED);
@@ -87,9 +95,13 @@ export async function restore({ dataDir, file, replaces, signal }: RestoreOption
       ],
       signal,
     );
-    await syncDisk(unpacked);
-    signal.throwIfAborted();
-    const moved = swap(layout, unpacked, relative(realpathSync(root), realpathSync(file)));
+    const install = async () => {
+      await syncDisk(unpacked);
+      signal.throwIfAborted();
+      return swap(layout, unpacked, relative(realpathSync(root), realpathSync(file)));
+    };
+    const moved = await (cluster === null ? install() : cluster.restoreDatabase(cluster.target, unpacked, install));
+    rmSync(layout.unfinishedRestore);
     await syncUpTo(root, dirname(root));
     // Agents that have outlived the gateway belong to the replaced data.
     await removeTree(socketFolderOf(root));
@@ -129,7 +141,11 @@ function checkMayReplace({ root, journal, platform, unfinishedRestore }: Layout,
   }
 }
 
-/** Moves the data aside, and the unpacked data into its place. @param archive path of the backup, relative to the data folder */
+/**
+ * Moves the data aside, and the unpacked data into its place. The caller removes the marker `unfinishedRestore`.
+ *
+ * @param archive path of the backup, relative to the data folder
+ */
 function swap({ root, unfinishedRestore }: Layout, unpacked: string, archive: string): Pick<Restored, "replaced" | "links"> {
   const replaced = join(root, REPLACED + new Date().toISOString().replace(/[-:.]/g, ""));
   const arriving = readdirSync(unpacked).filter((name) => !isStaying(name));
@@ -154,7 +170,6 @@ function swap({ root, unfinishedRestore }: Layout, unpacked: string, archive: st
     }
   }
   syncUpToBlocking(replaced, root);
-  rmSync(unfinishedRestore);
   return { replaced: leaving.length > 0 ? replaced : null, links };
 }
 

@@ -1,6 +1,10 @@
 import { existsSync } from "node:fs";
 import { constants } from "node:os";
 import { join } from "node:path";
+import { StorageError } from "../../../../packages/event-log/storage-error.ts";
+import { CLUSTER_FILE } from "../../../cluster/files-folder.ts";
+import { readClusterOfCommand } from "../../../core/config/cluster.ts";
+import type { Env } from "../../../core/config/variables.ts";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
 import { CommandFailure } from "../command-failure.ts";
 import type { Report } from "./reports.ts";
@@ -29,17 +33,29 @@ export async function runCommand(isJson: boolean, outcome: string, run: (signal:
   }
 }
 
-/** @throws CommandFailure for a gateway of a cluster, whose folder has only copies */
-export function rejectCluster(dataDir: string, remedy: string): void {
-  if (!process.env["DATABASE_URL"] && !existsSync(join(dataDir, "gateway-id"))) return;
-  throw new CommandFailure(
-    `This is a gateway of a cluster, whose data is in PostgreSQL and FILES_DIR. ${remedy} See docs/operate/backup.md.`,
-  );
+/**
+ * Returns the folder with the data and, for a cluster, the URL of its database.
+ *
+ * @param option value of `--data-dir`
+ * @throws CommandFailure
+ */
+export function locateData(env: Env, option: string | undefined): { dataDir: string; databaseUrl?: string } {
+  const problems: string[] = [];
+  const cluster = readClusterOfCommand(env, problems);
+  if (problems.length > 0) throw new CommandFailure(problems.join(" "));
+  // Whoever names a folder must not replace the data of a cluster instead.
+  if (cluster !== null && option !== undefined) {
+    throw new CommandFailure("--data-dir names a single gateway, but DATABASE_URL a cluster. Leave out one of them.");
+  }
+  if (cluster !== null) return { dataDir: cluster.filesDir, databaseUrl: cluster.databaseUrl };
+  const dataDir = env["DATA_DIR"] || "./data";
+  if (!existsSync(join(dataDir, "gateway-id")) && !existsSync(join(dataDir, CLUSTER_FILE))) return { dataDir };
+  throw new CommandFailure(`${dataDir} belongs to a cluster. Set DATABASE_URL and FILES_DIR as for its gateways.`);
 }
 
 function explanationOf(error: unknown): string {
   const { code = "", message } = error as NodeJS.ErrnoException;
-  if (error instanceof CommandFailure) return message;
+  if (error instanceof CommandFailure || error instanceof StorageError) return message;
   if (/^(ENOSPC|EDQUOT|EFBIG|SQLITE_FULL|SQLITE_IOERR_(WRITE|SHMSIZE))$/.test(code))
     return `The disk is full, or takes no larger file (${code}).`;
   if (/^(EACCES|EPERM|SQLITE_(READONLY|CANTOPEN|PERM))/.test(code)) {

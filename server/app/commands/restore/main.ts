@@ -6,7 +6,7 @@ import { KEY_VARIABLE_FILE } from "../../../core/storage/data-folder/folder-rule
 import { readArchive } from "../backup/archive-reader.ts";
 import { checkReport, restoreReport } from "../backup/reports.ts";
 import { restore } from "../backup/restore.ts";
-import { rejectCluster, runCommand } from "../backup/run-command.ts";
+import { locateData, runCommand } from "../backup/run-command.ts";
 import { CommandFailure } from "../command-failure.ts";
 
 // `diminuendo` has checked the arguments, and has set DATA_DIR.
@@ -20,13 +20,12 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
 });
 const [file = ""] = positionals;
-const dataDir = withoutLineEnds(process.env)["DATA_DIR"] || "./data";
 
 await runCommand(values.json, "Nothing was restored.", async (signal) => {
   // The archive is read twice, which a pipe does not permit.
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) throw new CommandFailure(`There is no file ${file}.`);
   if (values.check) return checkReport(file, await readArchive(file, signal));
-  rejectCluster(dataDir, "Restore into a new folder without DATABASE_URL, and move that in with `diminuendo cluster import`.");
-  const restored = await restore({ dataDir, file, replaces: values.replace, signal });
-  return restoreReport(dataDir, restored, existsSync(join(dataDir, KEY_VARIABLE_FILE)));
+  const data = locateData(withoutLineEnds(process.env), values["data-dir"]);
+  const restored = await restore({ ...data, file, replaces: values.replace, signal });
+  return restoreReport(data, restored, existsSync(join(data.dataDir, KEY_VARIABLE_FILE)));
 });

@@ -125,7 +125,7 @@ function compared({ owners, ...schema }: Schema, created: readonly string[], nee
 }
 
 /** Returns the names of the objects that migrations create. Those of functions end in `()`. */
-function namesIn(migrations: readonly string[]): string[] {
+export function namesIn(migrations: readonly string[]): string[] {
   const created = migrations.join().matchAll(/CREATE (?:[A-Z]+ )*?(TABLE|VIEW|INDEX|SEQUENCE|FUNCTION) (?:[A-Z]+ )*([a-z_]\w*)/g);
   return migrations.length === 0 ? [] : ["cluster", ...created.map(([, kind, name = ""]) => (kind === "FUNCTION" ? `${name}()` : name))];
 }
