@@ -107,6 +107,7 @@ export async function joinCluster({
   const { openCluster } = await import("../cluster/open-cluster.ts");
   return openCluster({
     config: config.cluster,
+    keys: config,
     hasAccounts: config.builtinIdentity !== null,
     dataDir: config.dataDir,
     version,

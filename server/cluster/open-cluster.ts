@@ -25,6 +25,7 @@ import { checkFilesFolder } from "./files-folder.ts";
 import { askOthersWhileSilent } from "./membership/ask-others.ts";
 import { connectionName, Membership } from "./membership/membership.ts";
 import { convertSnapshots } from "./move/convert-snapshots.ts";
+import { checkKeys, type KeySettings } from "./operators/check-keys.ts";
 import { PeerServer } from "./peers/peer-server.ts";
 import { moveSessions } from "./sessions/session-moves.ts";
 import { SharedStorage } from "./shared-storage.ts";
@@ -34,6 +35,8 @@ export interface OpenClusterOptions extends Pick<ModuleContext, "logger" | "onFa
   readonly config: ClusterConfig;
   /** Whether the database also has to hold accounts; false by default. */
   readonly hasAccounts?: boolean;
+  /** Absent for a command that reads no secrets. */
+  readonly keys?: KeySettings;
   readonly dataDir: string;
   readonly version: string;
   /** Starts the storage threads. Default: as new worker threads. */
@@ -46,11 +49,12 @@ const START_MS = 30_000;
 /**
  * Joins the cluster.
  *
- * @throws StorageError if a folder cannot be used, or if PostgreSQL does not answer or rejects the gateway
+ * @throws StorageError if a folder cannot be used, if a key is missing, or if PostgreSQL does not answer or rejects the gateway
  */
 export async function openCluster({
   config,
   hasAccounts = false,
+  keys,
   dataDir,
   version,
   logger,
@@ -87,6 +91,7 @@ export async function openCluster({
     };
     await database.persist(() => migrate(database, migration).catch((error: Error) => withMistake(error, databaseUrl)), START_MS);
     await checkFilesFolder(database.query, filesDir);
+    if (keys !== undefined) await checkKeys(database, filesDir, keys);
     const peerServer = await PeerServer.open(config);
     undo.push(() => peerServer.close());
     const membership = new Membership({

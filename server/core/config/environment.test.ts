@@ -88,6 +88,7 @@ test("an empty environment starts dev mode on a loopback address", () => {
     choosesAssistant: false,
     embedding: null,
     encryptionKeys: [],
+    lostEncryptionKeys: [],
     integrationNetworks: ["127.0.0.0/8", "::1"],
     webhookNetworks: ["127.0.0.0/8", "::1"],
     repositoryRoots: [],

@@ -46,6 +46,8 @@ export interface Config
   embedding: EmbeddingConfig | null;
   /** Keys that encrypt stored secrets. The first one encrypts, all of them decrypt. */
   encryptionKeys: readonly EncryptionKeyConfig[];
+  /** IDs of the keys without which a gateway may join its cluster. */
+  lostEncryptionKeys: readonly string[];
   /** Private addresses and ranges in which connected services may be. */
   integrationNetworks: readonly string[];
   /** Private addresses and ranges in which the endpoints of webhooks and the MCP servers of members may be. */
@@ -94,6 +96,7 @@ export function readConfig(variables: Env): Config {
     sandbox: readSandbox(env, devMode, problems),
     embedding: readEmbedding(env, problems),
     encryptionKeys: readEncryptionKeys(env, problems),
+    lostEncryptionKeys: list(env, "LOST_ENCRYPTION_KEYS"),
     integrationNetworks: readPrivateNetworks(env, "INTEGRATION_NETWORKS", devMode, problems),
     webhookNetworks: readPrivateNetworks(env, "WEBHOOK_ALLOW", devMode, problems),
     repositoryRoots: readRepositoryRoots(env, problems),

@@ -36,6 +36,9 @@ const PROCESS = {
   },
   DRAIN_TIME: { default: "600000", about: "time in ms for which a [drain](../operate/service.md#drain) waits for running turns" },
   ENCRYPTION_KEYS: { about: "keys that [encrypt stored secrets](../guides/credentials.md#encryption), separated by commas" },
+  LOST_ENCRYPTION_KEYS: {
+    about: "names of [lost keys](../guides/credentials.md#encryption), without which a gateway may join its cluster",
+  },
 } as const;
 
 const NETWORK = {

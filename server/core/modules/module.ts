@@ -102,7 +102,8 @@ export interface NamedModule extends Omit<Module, "operations" | "messages"> {
 
 /** A column with encrypted secrets in the registry of each tenant. */
 export interface EncryptedColumn {
-  readonly table: string;
+  /** Add a new table here. The compiler then requires it in the check of keys with which a gateway joins its cluster. */
+  readonly table: "automations" | "integrations" | "mcp_servers" | "personal_credentials" | "sign_in_providers" | "webhooks";
   readonly column: string;
   /** Path of the resources in the table. Their names follow it. */
   readonly path: string;

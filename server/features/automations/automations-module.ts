@@ -1,4 +1,4 @@
-import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { EncryptedColumn, Module, ModuleContext } from "../../core/modules/module.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import type { RepositoryRegistry } from "../repositories/registration.ts";
@@ -19,6 +19,8 @@ import { entryReader } from "./triggers/entry-reader.ts";
 import { fireJob } from "./triggers/fire-job.ts";
 import { SealedWebhooks } from "./triggers/webhook-secrets.ts";
 import { AgentTurns, type ReviewRun } from "./turns/agent-turns.ts";
+
+export const AUTOMATION_SECRETS: EncryptedColumn = { table: "automations", column: "secrets", path: "automations", names: "id" };
 
 interface Needs {
   readonly sessions: Sessions;
@@ -72,7 +74,7 @@ export function automationsModule(context: ModuleContext, needs: Needs) {
       stopJob(storage, background),
     ],
     readers: [gateways.isCluster ? withStops(reader) : reader],
-    encryptedColumns: [{ table: "automations", column: "secrets", path: "automations", names: "id" }],
+    encryptedColumns: [AUTOMATION_SECRETS],
     auditNames: [{ prefix: "automations/", table: "automations", id: "id", name: "name" }],
     holdingsOf: (...member) => automations.holdingsOf(...member),
     onMemberRemoval: (...member) => automations.endingsOf(...member),

@@ -1,4 +1,4 @@
-import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { EncryptedColumn, Module, ModuleContext } from "../../core/modules/module.ts";
 import { permittedHost, restrictedRequest } from "../../core/security/restricted-fetch.ts";
 import { JournalReader } from "../audit/journal-reader.ts";
 import { DeliveryStore } from "./delivery-store.ts";
@@ -7,6 +7,8 @@ import { cancelAll, WebhookSender } from "./webhook-sender.ts";
 import { transferWebhook, WebhookStore } from "./webhook-store.ts";
 import { WebhooksOperations } from "./webhooks-operations.ts";
 import { webhooksReader } from "./webhooks-reader.ts";
+
+export const WEBHOOK_SECRETS: EncryptedColumn = { table: "webhooks", column: "secrets", path: "webhooks", names: "id" };
 
 export function webhooksModule(context: ModuleContext) {
   const { storage, config, secrets, now } = context;
@@ -19,7 +21,7 @@ export function webhooksModule(context: ModuleContext) {
     operations: { webhooks: new WebhooksOperations({ storage, webhooks, deliveries, sender, isPermitted: permittedHost(networks), now }) },
     jobs: [sender.job],
     readers: [webhooksReader(storage, webhooks, now)],
-    encryptedColumns: [{ table: "webhooks", column: "secrets", path: "webhooks", names: "id" }],
+    encryptedColumns: [WEBHOOK_SECRETS],
     auditNames: [{ prefix: "webhooks/", table: "webhooks", id: "id", name: "description" }],
     // The path of a URL may contain a secret.
     holdingsOf: async (tenantId, userId) =>
