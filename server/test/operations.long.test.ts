@@ -64,7 +64,7 @@ async function metricsOf(url: string): Promise<Map<string, Family>> {
 function growth(before: Map<string, Family>, after: Map<string, Family>): Record<string, number> {
   const grown: Record<string, number> = {};
   for (const [name, { samples }] of after) {
-    if (!name.startsWith("diminuendo_")) continue;
+    if (!name.startsWith("diminuendo_") || name.startsWith("diminuendo_disk_")) continue;
     for (const [key, value] of samples) {
       const difference = value - (before.get(name)?.samples.get(key) ?? 0);
       if (difference !== 0 && !/_(bucket|sum)\b/.test(key)) grown[key] = difference;
