@@ -21,6 +21,7 @@ import { hasObject, hasSession, purgedTenants, readRegistry } from "./registry-f
 import { WorkspaceCopies } from "./workspace-copies.ts";
 
 export interface LiveCopyOptions {
+  /** For a cluster, `root` has a snapshot of its databases. */
   readonly layout: Layout;
   /** Folder for copies of databases. */
   readonly scratch: string;
@@ -118,7 +119,7 @@ export class LiveCopy {
     if (configuration !== null) yield* this.#walk.entry(configuration, CONFIGURATION_FILE);
     yield* this.#copied("platform.db", platform);
     yield* this.#keyVariable();
-    yield* this.#walk.contentOf(layout.root, "");
+    yield* this.#walk.contentOf(layout.files, "");
     yield* this.#copied(`identity/${DATABASE_FILE}`, accounts);
     yield folderItem("sessions");
     for (const sessionId of new Set([...this.#sessions.keys(), ...sessionFolders])) yield* this.#session(sessionId);
@@ -181,7 +182,7 @@ export class LiveCopy {
     yield* this.#copied(`${path}/registry.db`, registry);
     yield* this.#walk.entry(layout.parkedRoomEvents(tenantId), `${path}/rooms.parked.journal`);
     yield* this.#copied(`${path}/rooms.db`, this.#take(`${path}/rooms.db`, "rooms"));
-    yield* this.#walk.contentOf(layout.tenant(tenantId), path);
+    yield* this.#walk.contentOf(layout.tenantFiles(tenantId), path);
     if (!this.#options.without.includes("objects")) yield* this.#bucketObjects(tenantId);
   }
 
@@ -211,15 +212,16 @@ export class LiveCopy {
 
   /** @throws CommandFailure if the path is a link that leads nowhere */
   #isFolder(path: string): boolean {
-    const location = join(this.#options.layout.root, path);
-    const facts = lstatSync(location, { throwIfNoEntry: false });
-    return (facts?.isSymbolicLink() ? statSync(linkTarget(location, path)) : facts)?.isDirectory() ?? false;
+    const { root, files } = this.#options.layout;
+    const shared = join(files, path);
+    if (lstatSync(shared, { throwIfNoEntry: false })?.isSymbolicLink()) linkTarget(shared, path);
+    return statSync(join(root, path), { throwIfNoEntry: false })?.isDirectory() ?? false;
   }
 
   #includes(path: BytePath): boolean {
     if (LATER.test(path) || isOmitted(path)) return false;
     if (this.#options.includesKeys || lossWithout(path) === null) return true;
-    const location = join(this.#options.layout.root, path);
+    const location = join(this.#options.layout.files, path);
     this.#omittedKeys[path] = statSync(location).isFile() ? fingerprintOf(location) : null;
     return false;
   }
