@@ -39,6 +39,13 @@ groups:
         annotations:
           summary: The {{ $labels.folder }} disk of {{ $labels.instance }} will be full within four days.
 
+      - alert: DiminuendoTurnsWaiting
+        expr: diminuendo_waiting_agents > 0
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: Turns on {{ $labels.instance }} wait for an agent. Add memory or gateways, or raise MAX_RUNNING_AGENTS.
+
       - alert: DiminuendoTurnsFailing
         expr: >-
           sum by (job) (increase(diminuendo_turns_total{outcome!~"ok|stopped"}[15m])) >= 5

@@ -1,4 +1,5 @@
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
+import type { TurnUsage } from "../../../generated/gateway/types.ts";
 import type { Span } from "../../core/observability/tracing.ts";
 import type { SessionRecord } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
@@ -23,13 +24,13 @@ export class SessionTelemetry {
         this.turnStarted(event.turnId);
         break;
       case "turn_complete":
-        this.#turnEnded("ok");
+        this.#turnEnded("ok", event.usage);
         break;
       case "turn_stopped":
-        this.#turnEnded("stopped");
+        this.#turnEnded("stopped", event.usage);
         break;
       case "turn_error":
-        this.#turnEnded(event.code);
+        this.#turnEnded(event.code, event.usage);
         break;
       case "sandbox.limit_exceeded":
         this.#services.metrics.exceededLimits.inc({ resource: event.resource, killed: event.killed });
@@ -53,7 +54,7 @@ export class SessionTelemetry {
   }
 
   /** @param outcome `ok`, `stopped` or an error code */
-  #turnEnded(outcome: string): void {
+  #turnEnded(outcome: string, usage: TurnUsage | undefined): void {
     // The turn that a recovery ends has started in another process.
     if (this.#running === undefined) return;
     const { turnId, span } = this.#running;
@@ -62,7 +63,9 @@ export class SessionTelemetry {
     const { id: sessionId, agentType } = this.#record;
     metrics.runningTurns.dec();
     // Tenants choose the names of their agents, so these would make any number of series.
-    metrics.turns.inc({ agent_type: catalogues.operator.entries.has(agentType) ? agentType : "(tenant)", outcome });
+    const label = catalogues.operator.entries.has(agentType) ? agentType : "(tenant)";
+    metrics.turns.inc({ agent_type: label, outcome });
+    if (usage !== undefined) metrics.recordUsage(label, usage);
     logger.info({ tenantId: this.#tenantId, sessionId, turnId, agentType, outcome }, "turn ended");
     span.end(outcome === "ok" || outcome === "stopped" ? undefined : outcome);
   }
