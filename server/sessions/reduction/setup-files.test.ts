@@ -1,4 +1,4 @@
-import { renameSync, rmSync } from "node:fs";
+import { mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { SetupFiles } from "./setup-files.ts";
 import { writeSetup } from "./setup-record.ts";
@@ -6,13 +6,13 @@ import { FILES, testWorkspace } from "./testing/test-workspace.ts";
 
 const SETUP = `mkdir -p node_modules/a data .venv/bin keys; echo a > node_modules/a/index.js; head -c 70000 /dev/zero > data/seed
   pwd > .venv/bin/activate; echo $$ > keys/key; echo example > .env; ln -s data link`;
-/** Waits until the clock of the file system has passed the end of the set-up. */
-const LATER = "until touch ../tick && [ ../tick -nt ../setup.json ]; do :; done";
 const BUILT = [".venv", "data", "node_modules"];
 
 async function setUp({ isAlone = true, report = "" } = {}) {
   const { layout, sh } = await testWorkspace();
-  sh("printf '%s\\n' data keys target copied notes .env > .gitignore; mkdir copied; head -c 70000 /dev/zero > copied/a; echo old > old");
+  mkdirSync(`${layout.workspace("a")}/copied`);
+  const first = { ".gitignore": "data\nkeys\ntarget\ncopied\nnotes\n.env\n", "copied/a": "a".repeat(70_000), old: "old" };
+  for (const [path, text] of Object.entries(first)) writeFileSync(`${layout.workspace("a")}/${path}`, text);
   const files = new SetupFiles(layout, "a");
   const run = () =>
     files.during(
@@ -21,11 +21,13 @@ async function setUp({ isAlone = true, report = "" } = {}) {
     );
   await run();
   await writeSetup(layout, "a", { command: SETUP, report });
-  sh(LATER);
+  // The clock of the file system has to pass the end of the set-up.
+  do writeFileSync(`${layout.root}/tick`, "a");
+  while (statSync(`${layout.root}/tick`).mtimeMs <= statSync(layout.setupRecord("a")).mtimeMs);
   const removed = async (tracked = "") => {
-    const before = sh("ls -A").split("\n");
+    const before = readdirSync(layout.workspace("a")).sort();
     await files.reduce((folder) => folder === tracked, new AbortController().signal);
-    const after = sh("ls -A").split("\n");
+    const after = readdirSync(layout.workspace("a")).sort();
     return before.filter((name) => !after.includes(name));
   };
   return { layout, sh, files, run, removed };
