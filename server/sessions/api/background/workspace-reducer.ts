@@ -5,6 +5,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { addFact } from "../../../core/platform/gateway-facts.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { diskLevel } from "../../../core/util/disk-level.ts";
 import { CoalescedTask, SerialQueue } from "../../../core/util/queues.ts";
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import type { SessionKey, SessionOperation } from "../../directory/owner-calls.ts";
@@ -22,8 +23,6 @@ type Reason = "archived" | "ended" | number;
 const DELAYS_MS = [0, 250, 1000, 2000, 5000, 15_000, 60_000, 600_000, 3_600_000];
 /** Interval of checks of the free space, in ms. */
 const SPACE_CHECK_MS = 60_000;
-/** The disk is low if less than both of these is free. */
-const LOW_SPACE = { share: 0.15, bytes: 50 * 1024 ** 3 };
 const RESTING = "SELECT id, archived, updated_at FROM sessions WHERE updated_at <= ? ORDER BY updated_at";
 
 /** Decides when workspaces are reduced, one at a time. */
@@ -135,7 +134,7 @@ export class WorkspaceReducer {
   async #isLow(): Promise<boolean> {
     const { layout } = this.#options.storage;
     const disk = await statfs(layout.separateWorkspace("") ?? layout.sessions).catch(() => null);
-    return disk !== null && disk.bavail < disk.blocks * LOW_SPACE.share && disk.bavail * disk.bsize < LOW_SPACE.bytes;
+    return disk !== null && diskLevel(disk.blocks * disk.bsize, disk.bavail * disk.bsize) !== null;
   }
 
   #warn(fields: object): undefined {
