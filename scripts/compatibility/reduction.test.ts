@@ -1,4 +1,4 @@
-import { cpSync } from "node:fs";
+import { cpSync, statSync } from "node:fs";
 import { expect, test } from "vitest";
 import { ReducedWorkspaces } from "../../server/sessions/git/reduced-workspaces.ts";
 import { SetupFiles } from "../../server/sessions/reduction/setup-files.ts";
@@ -15,5 +15,7 @@ test("a workspace that was reduced in format 1 is restored", async () => {
     async () => sh("echo example > .env"),
     () => true,
   );
-  expect(sh("cat src/* .env; stat -c %a src; stat -c '%a %Y' src/b")).toBe("b\nmine\n700\n600 1700000000\n");
+  expect(sh("cat src/* .env")).toBe("b\nmine\n");
+  const facts = ["src", "src/b"].map((path) => statSync(`${layout.workspace("a")}/${path}`));
+  expect(facts).toMatchObject([{ mode: 0o40700 }, { mode: 0o100600, mtimeMs: 1_700_000_000_000 }]);
 });

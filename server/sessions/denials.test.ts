@@ -94,6 +94,7 @@ test.each([
       charges: { has: () => false, reserve: ignore, prompted: ignore },
       workspace: { beforeTurn: () => null },
       storage: { query: async (_registry: unknown, _sql: string, [userId]: string[]) => (userId === "ben" ? [{}] : []) },
+      slot: { update: ignore },
       access: { createdBy: "ada" },
     }),
   );

@@ -28,6 +28,7 @@ async function prepared() {
     now: 0,
     member: memberWithout(),
     record: { id: "session", createdBy: "ada", credentialScope: "personal", archived: false },
+    restoreWorkspace: async () => {},
   };
   const [layout, now, ignore] = [stub({ workspace: () => folder }), () => state.now, () => undefined];
   const hosts = new PreviewHosts({ devMode: false, previewDomain: "previews.example", allowedOrigins: [], isCluster: false });
@@ -39,7 +40,7 @@ async function prepared() {
   await once(server, "listening");
   onTestFinished(() => void server.close().closeAllConnections());
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const session = { record: state.record, scope: new CredentialScopeGuard(stub(state.record), pass) };
+  const session = { ...state, scope: new CredentialScopeGuard(stub(state.record), pass) };
   const call = stub({ session, membership: state.member, http: { gatewayUrl: url, closed: new AbortController().signal } });
   const create = (body: unknown) =>
     new SessionPreviewsOperations({ layout, hosts, grants }).create(stub({ sessionId: "session", body }), call);
