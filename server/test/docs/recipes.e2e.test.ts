@@ -57,7 +57,7 @@ async function follow(heading: string, commandFor: (prompt: string) => string, c
 
 test("a test follows each recipe", async () => {
   const files = globSync(`${import.meta.dirname}/recipes*test.ts`);
-  const tests = (await Promise.all(files.map((file) => readFile(file, "utf8")))).join("\n");
+  const tests = (await Promise.all(files.map((file) => readFile(file, "utf8")))).join("\n").replaceAll(/\(\s+/g, "(");
   const headings = PAGE.text.match(/(?<=^## ).+/gm) ?? [];
   expect(headings).not.toEqual([]);
   expect(headings.filter((heading) => !tests.includes(`("${heading}"`))).toEqual([]);
