@@ -14,6 +14,7 @@ const WIRE = everywhere(({ wire }) => wire);
 
 /** Every default of the contract: type, field, value. */
 const GATEWAY_DEFAULTS: [string, string, unknown][] = [
+  ["FindingsToDismiss", "dismissed", true],
   ["TurnRequest", "maxCorrections", 2],
   ["TurnRequest", "permissions", "reject"],
   ["TurnRequest", "questions", "dismiss"],
