@@ -17,7 +17,7 @@ const read = async (name: string): Promise<unknown> => JSON.parse(await readFile
 /** A rule that only moves within its file needs no new run. */
 const withoutLines = (traced: unknown): unknown => JSON.parse(JSON.stringify(traced).replaceAll(/\.tsp:\d+/g, ".tsp"));
 /** Timeout of the whole suite. */
-const RUN_MS = 600_000;
+const RUN_MS = 1_800_000;
 
 const spec = await readSpec();
 const checks = await loadChecks();

@@ -10,8 +10,8 @@ export const KEYS = { full: "conformance-full-key", agent: "conformance-agent-ke
 /** Timeout for electing a leader or adding a node. */
 const TIMEOUT_MS = 30_000;
 const POLL_MS = 25;
-/** Timeouts long enough that a busy machine does not cause elections. */
-const RARE_ELECTIONS = ["--election-ms", "1000", "--heartbeat-ms", "100"];
+/** Long enough that a busy machine does not cause elections. */
+const ELECTION_MS = 1000;
 
 interface Status {
   role: string;
@@ -37,8 +37,9 @@ export class ConcordanceCluster {
   }
 
   /** Resolves when every node can vote. */
-  static async start(command: readonly string[], nodes: number): Promise<ConcordanceCluster> {
-    const cluster = new ConcordanceCluster(command, await TemporaryFolder.make("concordance"));
+  static async start(command: readonly string[], nodes: number, electionMs = ELECTION_MS): Promise<ConcordanceCluster> {
+    const timeouts = ["--election-ms", String(electionMs), "--heartbeat-ms", "100"];
+    const cluster = new ConcordanceCluster([...command, ...timeouts], await TemporaryFolder.make("concordance"));
     try {
       for (let count = 0; count < nodes; count += 1) await cluster.#add();
       return cluster;
@@ -94,7 +95,7 @@ export class ConcordanceCluster {
     const own = ["--node-id", name, "--listen", listen, "--data-dir", join(this.#folder.path, name)];
     const keys = ["--api-key", KEYS.full, "--agent-key", KEYS.agent];
     return StartedProcess.start({
-      command: [...this.#command, ...own, ...keys, "--log-level", "error", ...RARE_ELECTIONS, ...more],
+      command: [...this.#command, ...own, ...keys, "--log-level", "error", ...more],
       env: {},
     });
   }

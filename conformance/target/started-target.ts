@@ -64,9 +64,9 @@ export class StartedTarget implements Target {
     return new StartedTarget(options, await Issuer.start(), model, folder);
   }
 
-  async servers({ env, restarts = false, nodes }: ServerRequirements): Promise<TargetServers> {
+  async servers({ env, restarts = false, nodes, electionMs }: ServerRequirements): Promise<TargetServers> {
     const number = this.#lastNumber++;
-    const cluster = nodes === undefined ? this.#cluster : new Lazy(() => this.#startCluster(nodes));
+    const cluster = nodes === undefined ? this.#cluster : new Lazy(() => this.#startCluster(nodes, electionMs));
     const isOwn = env !== undefined || restarts || nodes !== undefined;
     const spare = env === undefined && nodes === undefined ? this.#restarted : undefined;
     const gateway = isOwn ? new Lazy(async () => spare?.pop() ?? this.#startGateway(env ?? {}, cluster)) : this.#gateway;
@@ -102,9 +102,9 @@ export class StartedTarget implements Target {
     return GatewayServer.start(this.#options.gateway, { ...own, ...store, ...env });
   }
 
-  async #startCluster(nodes: number): Promise<ConcordanceCluster> {
+  async #startCluster(nodes: number, electionMs?: number): Promise<ConcordanceCluster> {
     if (this.#options.concordance === null) throw new MissingPrerequisite("Requires Concordance: use --start-concordance.");
-    return ConcordanceCluster.start(this.#options.concordance, nodes);
+    return ConcordanceCluster.start(this.#options.concordance, nodes, electionMs);
   }
 }
 

@@ -29,6 +29,8 @@ export interface ServerRequirements {
   restarts?: boolean;
   /** Requires its own Concordance cluster with this number of nodes. */
   nodes?: number;
+  /** Minimum election timeout of that cluster, in ms. */
+  electionMs?: number;
   /** Requires a tenant of its own, although no message that passes its context shows that: it fills the tenant, or calls it directly. */
   ownTenant?: boolean;
   /** Expects the role or the permissions of an owner. */

@@ -11,6 +11,9 @@ import { callAll, currentRoles, numberedWrites, openStream } from "./calls.ts";
 const FIRST_PAGE = 4096;
 /** Additional time for a busy machine. */
 const SLACK_MS = 15_000;
+/** Number of writes above the limit, and of attempts to reach it. */
+const EXTRA_WRITES = 50;
+const MAX_OVERLOADS = 4;
 
 interface Put {
   namespace: string;
@@ -23,13 +26,26 @@ function put(context: CheckContext, { namespace, key, node }: Put) {
 }
 
 /** Runs `work` while nodes are suspended, so that nothing can be committed. */
-async function asleep(context: CheckContext, nodes: readonly number[], work: () => Promise<void>): Promise<void> {
+async function asleep<Result>(context: CheckContext, nodes: readonly number[], work: () => Promise<Result>): Promise<Result> {
   const processes = await Promise.all(nodes.map((node) => context.servers.process("concordance", node)));
   for (const process of processes) process.signal("SIGSTOP");
   try {
-    await work();
+    return await work();
   } finally {
     for (const process of processes) process.signal("SIGCONT");
+  }
+}
+
+/** Sends writes to a leader that cannot commit. On a busy machine the first time out before it has read the last, so that is repeated. */
+async function overload(context: CheckContext, count: number) {
+  for (let attempt = 1; ; attempt += 1) {
+    const namespace = `${String(context.servers.names["tenant"])}-${attempt}`;
+    const { leader, followers } = await currentRoles(context);
+    const connection = await openStream(context, "CC-ERROR-1", leader);
+    const withinMs = context.limit("proposalTimeout") + SLACK_MS;
+    const answers = await asleep(context, followers, () => callAll(connection, numberedWrites(namespace, count), "CC-ERROR-1", withinMs));
+    const isReached = answers.slice(-EXTRA_WRITES).every((answer) => rpcErrorCode(answer) === "OVERLOADED");
+    if (isReached || attempt === MAX_OVERLOADS) return { connection, namespace, answers };
   }
 }
 
@@ -89,35 +105,19 @@ export const REJECTION_CHECKS: Check[] = [
     id: "concordance-v1/cluster/overloaded",
     covers: ["CC-ERROR-1"],
     about: "A write above the limit of pending proposals fails with OVERLOADED and has no effect.",
-    needs: { nodes: 3 },
+    // The leader must not step down before it has read all writes.
+    needs: { nodes: 3, electionMs: 5000 },
     async run(context) {
-      const namespace = String(context.servers.names["tenant"]);
-      const { leader, followers } = await currentRoles(context);
-      const connection = await openStream(context, "CC-ERROR-1", leader);
       const max = context.limit("pendingProposals");
-      const extra = 50;
-      let rejected: string[] = [];
-      await asleep(context, followers, async () => {
-        const answers = await callAll(
-          connection,
-          numberedWrites(namespace, max + extra),
-          "CC-ERROR-1",
-          context.limit("proposalTimeout") + SLACK_MS,
-        );
-        const overloaded = answers.flatMap((answer, at) => (rpcErrorCode(answer) === "OVERLOADED" ? [at] : []));
-        verifyEqual(
-          overloaded,
-          Array.from({ length: extra }, (_, at) => max + at),
-          "CC-ERROR-1",
-          "The rejected writes are not those above the limit.",
-        );
-        verifyMatch({ error: { code: -32011 } }, answers[max], "CC-ERROR-1");
-        rejected = overloaded.map((at) => String(at).padStart(6, "0"));
-      });
-      const keys = rejected.map((key) => ({ namespace, key }));
+      const { connection, namespace, answers } = await overload(context, max + EXTRA_WRITES);
+      const overloaded = answers.flatMap((answer, at) => (rpcErrorCode(answer) === "OVERLOADED" ? [at] : []));
+      const above = Array.from({ length: EXTRA_WRITES }, (_, at) => max + at);
+      verifyEqual(overloaded, above, "CC-ERROR-1", "The rejected writes are not those above the limit.");
+      verifyMatch({ error: { code: -32011 } }, answers[max], "CC-ERROR-1");
+      const keys = overloaded.map((at) => ({ namespace, key: String(at).padStart(6, "0") }));
       const deadline = performance.now() + SLACK_MS;
       let answer = await connection.callMethod("kv/mget", { keys, consistency: "linearizable" }, "CC-ERROR-1");
-      while (rpcErrorCode(answer) === "NO_LEADER" && performance.now() < deadline) {
+      while (["NO_LEADER", "PROPOSAL_TIMEOUT"].includes(String(rpcErrorCode(answer))) && performance.now() < deadline) {
         answer = await connection.callMethod("kv/mget", { keys, consistency: "linearizable" }, "CC-ERROR-1");
       }
       verifyMatch({ result: { items: { $each: null } } }, answer, "CC-ERROR-1");
