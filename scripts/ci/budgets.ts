@@ -1,4 +1,4 @@
-import { BUDGETS, type Costs, totalOf } from "../test/costs.ts";
+import { BUDGETS, type Costs, scaleOf, totalOf } from "../test/costs.ts";
 import { KINDS_OF_START, type Usage } from "../test/usage.ts";
 import type { Part, Plan } from "./plan.ts";
 
@@ -12,6 +12,8 @@ const MAX_GROWTH_OF_STARTS = 1.1;
 const SHARED_STARTS = 6;
 /** CPU-seconds that depend on the order of files: the first in a worker loads, compiles and starts what the others share. */
 const WARM_UP_SECONDS = 10;
+/** Number of files before and after one that show the speed of the machine at its time. */
+const NEIGHBOURS = 8;
 
 const NAMES: Readonly<Record<Part, string>> = {
   unit: "npm test",
@@ -23,10 +25,18 @@ const NAMES: Readonly<Record<Part, string>> = {
 
 const partsOf = ({ parts }: Plan) => (Object.keys(NAMES) as Part[]).map((part) => [part, parts[part]] as const);
 
-/** Returns a message for each file that takes twice its recorded CPU time. */
-export function slowerFiles(costs: Costs, measured: Measured, scale: number): Map<string, string> {
+/**
+ * Returns a message for each file that takes twice its recorded CPU time. The speed of a machine changes during a run, so each file is
+ * scaled by those that ran at about the same time, if they were slower than the rest.
+ *
+ * @param measured in the order in which the files ended
+ */
+export function slowerFiles(costs: Costs, measured: Measured, overall: number): Map<string, string> {
   const slower = new Map<string, string>();
-  for (const [path, { cpu }] of measured) {
+  const files = [...measured];
+  for (const [index, [path, { cpu }]] of files.entries()) {
+    const neighbours = new Map(files.slice(Math.max(0, index - NEIGHBOURS), index + NEIGHBOURS + 1));
+    const scale = Math.min(overall, scaleOf(costs, neighbours) ?? overall);
     const [scaled, recorded] = [cpu * scale, costs.get(path)?.cpu ?? 0];
     if (scaled <= Math.max(2 * recorded, recorded + WARM_UP_SECONDS)) continue;
     const remedy = `Make it cheaper, or run: npm run test:record -- ${path}`;

@@ -126,6 +126,12 @@ test("a new slice begins when the others are full", () => {
   expect(next.get("new.e2e.test.ts")?.schedule).toBe(2);
 });
 
+test("no file fails because the machine was slow for a while", () => {
+  const costs = many(40, () => [1, 20]);
+  const measured = new Map([...costs.keys()].map((path, index) => [path, usage(index >= 20 && index < 30 ? 60 : 20)]));
+  expect(slowerFiles(costs, measured, scaleOf(costs, measured) ?? 1).size).toBe(0);
+});
+
 test("on a machine of a third of the speed, only the file that has doubled fails", () => {
   const costs = many(9, () => [1, 20]);
   const measured = new Map([...costs.keys()].map((path, index) => [path, usage([123, 117][index] ?? 60)]));

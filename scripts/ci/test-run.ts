@@ -19,6 +19,7 @@ const BARE_PROGRAMS = ["node", "npm", "git", "sh"];
 export class TestRun {
   /** Folder for installed programs and results. It is removed when this process exits. */
   readonly folder = mkdtempSync(join(tmpdir(), "diminuendo-ci-"));
+  /** In the order in which the files first ended. */
   readonly results = new Map<string, FileResult>();
   /** Failures that belong to no test file. */
   readonly errors: string[] = [];
@@ -88,7 +89,8 @@ export class TestRun {
     const step = await runStep(name, command, { env: { ...env, TEST_RESULTS: report }, isLive: true });
     const lines = readFileSync(report, "utf8").split("\n").filter(Boolean);
     const results = new Map(lines.map((line) => JSON.parse(line) as FileResult).map((result) => [result.path, result]));
-    for (const path of files) this.results.set(path, results.get(path) ?? notRun(path));
+    const inOrder = new Set([...results.keys().filter((path) => files.includes(path)), ...files]);
+    for (const path of inOrder) this.results.set(path, results.get(path) ?? notRun(path));
     const hasFailedFile = results.values().some(({ failures }) => failures.length > 0);
     if (/Vitest caught \d+ unhandled error/.test(step.output) || (!step.isPassed && !hasFailedFile)) {
       this.errors.push(`${name} failed outside of its tests`);
