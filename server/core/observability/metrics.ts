@@ -4,6 +4,8 @@ import { collectProcessMetrics } from "../../../packages/metrics/process-metrics
 
 /** Histogram buckets in seconds. They start at 0.1 ms, because most operations take less than 1 ms. */
 const DURATION_BUCKETS = [0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5];
+/** Read at the first cost. */
+let currencies: readonly string[] | undefined;
 
 /** Result of a client's message. */
 interface MessageOutcome {
@@ -213,7 +215,8 @@ export class Metrics {
     if (credits !== undefined) add(this.#credits, {}, Number(credits));
     if (cost === undefined) return;
     // An agent can report any text as its currency, which would make any number of series.
-    const currency = Intl.supportedValuesOf("currency").includes(cost.currency) ? cost.currency : "(other)";
+    currencies ??= Intl.supportedValuesOf("currency");
+    const currency = currencies.includes(cost.currency) ? cost.currency : "(other)";
     add(this.#cost, { currency }, Number(cost.amount));
   }
 

@@ -70,7 +70,7 @@ export function automationsModule(context: ModuleContext, needs: Needs) {
     // A single gateway needs `stopJob` too, as its data may come from a cluster.
     jobs: [
       fireJob(stores.automations, now),
-      runJob({ ...stores, agents, sessions: agents, reviewRun: needs.reviews.reviewRun, background, members, logger }),
+      runJob({ ...stores, agents, reviewRun: needs.reviews.reviewRun, background, members, logger }),
       stopJob(storage, background),
     ],
     readers: [gateways.isCluster ? withStops(reader) : reader],

@@ -21,14 +21,13 @@ import { giveUpRun, reportRun } from "./run-notices.ts";
 import { assignRunTurn, endRun, RUN_JOB, type RunEnd, type RunInput, setRunSession } from "./run-store.ts";
 import { templateData } from "./steps/stored-step.ts";
 import { type WorkflowOptions, WorkflowRun } from "./steps/workflow-run.ts";
-import type { AgentTurn, AgentTurns, ReviewRun } from "./turns/agent-turns.ts";
+import type { AgentTurn, ReviewRun } from "./turns/agent-turns.ts";
 
 export type RunJobOptions = WorkflowOptions &
   AdmissionOptions &
   FinishOptions &
   RunAgentsOptions & {
     readonly members: Pick<MemberDirectory, "current">;
-    readonly sessions: Pick<AgentTurns, "open">;
     readonly reviewRun: ReviewRun;
   };
 
@@ -125,14 +124,14 @@ async function work(
 
 /** Reviews the pull request of a run's webhook. It is named by its page, so that one of another repository fails. */
 async function reviewPullRequest(
-  { sessions, reviewRun }: RunJobOptions,
+  { agents, reviewRun }: RunJobOptions,
   run: StoredRun,
   { repositoryId }: AutomationReview,
   turn: AgentTurn,
 ): ReturnType<ReviewRun> {
   const pullRequest = bodyField(run.input["body"], "pull_request.html_url") || bodyField(run.input["body"], "object_attributes.url");
   if (pullRequest === "") throw new GatewayError("INVALID_MESSAGE", "No webhook about a pull request has started the run.");
-  const sessionId = await sessions.open({ ...turn, newSession: { ...turn.newSession, source: { repositoryId, pullRequest } } });
+  const sessionId = await agents.open({ ...turn, newSession: { ...turn.newSession, source: { repositoryId, pullRequest } } });
   return reviewRun(sessionId, turn, run.definition.report);
 }
 

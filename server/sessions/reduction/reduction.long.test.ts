@@ -88,7 +88,7 @@ async function start(options: TestGatewayOptions = {}) {
   };
   const shell = (id: string, command: string) => client.join(id).then(() => runShell(client, id, command));
   const has = (id: string) => ["src", "node_modules"].filter((name) => existsSync(join(layout.workspace(id), name)));
-  const reduced = (id: string) => expect.poll(() => has(id), { timeout: 20_000 }).toEqual([]);
+  const reduced = (id: string) => expect.poll(() => has(id)).toEqual([]);
   const open = async () => {
     const location = await createRepository({ ".gitignore": "node_modules\n.env\n", "src/a": "a\n", "src/b": "b\n" });
     const setupCommand = "mkdir node_modules && echo library > node_modules/a && echo example > .env";
@@ -142,7 +142,7 @@ test("a backup has no dependencies, and an idle session is reduced after the gra
   });
   await upgraded.api("POST", `automations/${automation}/run`);
   const run = async () => (await upgraded.api("GET", `automations/${automation}/runs`)).items[0];
-  await expect.poll(async () => existsSync(upgraded.layout.reduction((await run()).sessionId ?? id)), { timeout: 20_000 }).toBe(true);
+  await expect.poll(async () => existsSync(upgraded.layout.reduction((await run()).sessionId ?? id))).toBe(true);
   expect(upgraded.has(id)).toEqual(["src"]);
   await upgraded.gateway.close();
 

@@ -69,6 +69,32 @@ test.each(["this", "an earlier"])("repeating a set-up of %s release overwrites n
   }
 });
 
+test("what is saved during a repeated run stays, and what an editor writes meanwhile is set aside", async () => {
+  const { sh, files, removed } = await setUp();
+  await removed();
+  const command = async () => {
+    sh(SETUP);
+    for (const path of [".env", "keys/key"]) await files.saving(async () => ({ path, output: sh(`echo saved > ${path}`) }));
+    sh("echo editor > .env");
+  };
+  await files.during(command, () => true);
+  expect(sh("cat .env keys/key .git/diminuendo-replaced/.env")).toBe("saved\nsaved\neditor\n");
+});
+
+test("a file whose folder a repeated run has replaced is set aside", async () => {
+  const { sh, files, removed } = await setUp();
+  const run = (command: string) =>
+    files.during(
+      async () => sh(command),
+      () => true,
+    );
+  await run("mkdir a b; echo one > a/file; echo two > b/file");
+  sh("touch node_modules/.package-lock.json");
+  await removed();
+  await run("rm -r a b; ln -s keys a; touch b");
+  expect(sh("cd .git/diminuendo-replaced; cat a/file b/file")).toBe("one\ntwo\n");
+});
+
 test("a run that never ended has overwritten nothing after the next one", async () => {
   const { sh, files, run, removed } = await setUp();
   sh("echo mine > .env; echo row >> data/seed");

@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { replaceFile } from "../../core/util/durable-files.ts";
 import { readIfExists, syncPath } from "../../core/util/files.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
 import { PERMISSIONS, removeTreeInside, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, openInside, readInside, withEntry } from "../../files/workspace/workspace-path.ts";
@@ -26,8 +27,12 @@ interface Written {
 /** Folders in the workspace, because that may be on another file system than the rest of the session. */
 const KEPT = ".git/diminuendo-kept";
 const TRASH = ".git/diminuendo-trash";
+/** Has the files that had to give way, under their paths. */
+const REPLACED = ".git/diminuendo-replaced";
 const MAX_SCRIPT_BYTES = 64 * 1024;
 const NEW_ENTRY = { follows: "none", createsFolders: true } as const;
+/** Orders saves against the keeping and the putting back of files, by workspace. */
+const keeping = new SerialQueue();
 
 /** Tracks what the set-up command of a session writes, removes what it can rebuild, and protects the rest from a repeated run. */
 export class SetupFiles {
@@ -61,7 +66,7 @@ export class SetupFiles {
     const workspace = this.#workspace;
     const [isDue, stored] = [await this.isDue(), await this.#read()];
     const none = async () => (isDue ? { ...(await this.#guess(0)), workspace: "" } : { workspace, folders: [], files: [] });
-    const written = stored === null ? await none() : await this.#finish(stored, false);
+    const written = stored === null ? await none() : await keeping.run(workspace, () => this.#finish(stored, false));
     const own = written.folders.map(([path]) => path);
     if (isDue) {
       await this.#write({ ...written, isDue });
@@ -74,13 +79,27 @@ export class SetupFiles {
     for (const path of isDue ? [...written.files, ...own] : []) if ((await statWorkspaceEntry(workspace, path)) !== null) kept.push(path);
     const others = (await listWorkspace(workspace)).folders.filter((path) => !own.includes(path));
     const running = { ...written, workspace, isDue, run: { startedAt: await this.#clock(), others, kept } };
-    await this.#write(running);
     try {
-      for (const [index, path] of kept.entries()) await this.#keep(path, `${KEPT}/${index}`);
+      await keeping.run(workspace, async () => {
+        await this.#write(running);
+        for (const [index, path] of kept.entries()) await this.#keep(path, `${KEPT}/${index}`);
+      });
       return await command();
     } finally {
-      await this.#finish(running, isAlone() && (isDue || own.length === 0));
+      await keeping.run(workspace, () => this.#finish(running, isAlone() && (isDue || own.length === 0)));
     }
+  }
+
+  /** Saves a user's file so that it outlasts a repeated run which has begun. */
+  saving<Saved extends { readonly path: string }>(save: () => Promise<Saved>): Promise<Saved> {
+    return keeping.run(this.#workspace, async () => {
+      const saved = await save();
+      for (const [index, path] of (await this.#read())?.run?.kept.entries() ?? []) {
+        const isKept = `${saved.path}/`.startsWith(`${path}/`) && (await statWorkspaceEntry(this.#workspace, `${KEPT}/${index}`)) !== null;
+        if (isKept) await this.#keep(saved.path, `${KEPT}/${index}${saved.path.slice(path.length)}`);
+      }
+      return saved;
+    });
   }
 
   /** Records that the command need not run again. */
@@ -141,8 +160,10 @@ export class SetupFiles {
     }
     for (const [index, path] of kept.entries()) {
       if ((await statWorkspaceEntry(this.#workspace, `${KEPT}/${index}`)) === null) continue;
+      // Only the user knows whether the command or their editor has written it.
+      if (found.files.includes(path)) await this.#setAside(path, path);
       await this.#remove(path);
-      if (!(await this.#move(`${KEPT}/${index}`, path))) throw new Error("The set-up command has replaced the folder of a kept file.");
+      if (!(await this.#move(`${KEPT}/${index}`, path).catch(nullIfUnreadable))) await this.#setAside(`${KEPT}/${index}`, path);
     }
     const finished = { ...written, folders: [...folders], files: [...new Set([...written.files, ...found.files])], run: undefined };
     if (kept.length > 0) await removeTreeInside(this.#workspace, KEPT);
@@ -155,14 +176,20 @@ export class SetupFiles {
     const facts = await statWorkspaceEntry(this.#workspace, path);
     const file = await openInside(this.#workspace, path, { follows: "none" }).catch(nullIfUnreadable);
     if (facts === null || file === null) return void (await this.#move(path, place));
-    await withEntry(this.#workspace, `${place}.new`, NEW_ENTRY, async ({ location }) => {
+    await removeTreeInside(this.#workspace, TRASH);
+    await withEntry(this.#workspace, TRASH, NEW_ENTRY, async ({ location }) => {
       await using copy = await open(location, "wx", 0o600);
       await writeFile(copy, file.pieces());
       await copy.chmod(facts.mode & PERMISSIONS);
       await copy.utimes(facts.atime, facts.mtime);
       await copy.sync();
     }).finally(() => file.close());
-    await this.#move(`${place}.new`, place);
+    await this.#move(TRASH, place);
+  }
+
+  async #setAside(from: string, path: string): Promise<void> {
+    await this.#remove(`${REPLACED}/${path}`);
+    await this.#move(from, `${REPLACED}/${path}`).catch(nullIfUnreadable);
   }
 
   /** Leaves no part of a folder in its place, also if the gateway is killed. */

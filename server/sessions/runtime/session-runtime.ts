@@ -10,7 +10,7 @@ import { uncoveredAgents } from "../../billing/budget.ts";
 import { TurnCharges, type TurnCredits } from "../../billing/turn-charges.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { OpenTurns } from "../../core/storage/projections/session-database.ts";
-import { FileEditor } from "../../files/workspace/versions/file-editor.ts";
+import { FileEditor, type SaveReport } from "../../files/workspace/versions/file-editor.ts";
 import { FileVersions } from "../../files/workspace/versions/file-versions.ts";
 import type { FileSave, SaveResult } from "../../files/workspace/versions/save-file.ts";
 import { AgentDriver } from "../agent/agent-driver.ts";
@@ -25,6 +25,7 @@ import type { FormerAgent } from "../hosting/agent-hosts.ts";
 import { type ContinuedTurn, continuedState, passOn } from "../hosting/continue-session.ts";
 import type { Subscriber } from "../log/broadcaster.ts";
 import type { SessionLog } from "../log/session-log.ts";
+import { SetupFiles } from "../reduction/setup-files.ts";
 import { SessionNaming } from "../session-naming.ts";
 import { type SessionRecord, toSession } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
@@ -442,11 +443,12 @@ export class SessionRuntime {
   /** Saves a user's content as a file of the workspace, and appends the events. See `FileEditor`. */
   saveFile(save: FileSave, userId: string): Promise<SaveResult> {
     const turnId = () => this.#loop.state.active?.turn.turnId;
-    return this.#editor.save(save, {
+    const report: SaveReport = {
       isInTurn: () => turnId() !== undefined,
       changed: (change) => this.append([{ type: "file_changed", turnId: turnId() ?? "", ...change }]),
       saved: (file) => this.append([{ type: "file_saved", ...file, userId }]),
-    });
+    };
+    return new SetupFiles(this.#services.storage.layout, this.record.id).saving(() => this.#editor.save(save, report));
   }
 
   /** Returns the files of the workspace that differ from their newest version. @param present a checkpoint of its present state */

@@ -5,7 +5,7 @@ import type { AgentTurn, AgentTurns } from "../turns/agent-turns.ts";
 import type { AgentTurnResult } from "../turns/turn-outcome.ts";
 
 export interface RunAgentsOptions extends Pick<ModuleContext, "logger"> {
-  readonly agents: Pick<AgentTurns, "run">;
+  readonly agents: Pick<AgentTurns, "run" | "open">;
   readonly steps: Pick<StepStore, "list">;
   readonly background: Pick<BackgroundSessions, "closeUnusedAgent">;
 }
@@ -33,6 +33,14 @@ export class RunAgents {
       return turn.onCreated(session);
     };
     return this.#options.agents.run({ ...turn, onCreated });
+  }
+
+  /** See `AgentTurns.open`. */
+  async open(turn: AgentTurn): Promise<string> {
+    const sessionId = await this.#options.agents.open(turn);
+    this.#sessionIds.add(sessionId);
+    this.#created.add(sessionId);
+    return sessionId;
   }
 
   /** Ends the agents that nobody else uses. One that cannot be reached ends when it is idle. */

@@ -285,6 +285,7 @@ export class SessionConventions {
     const { tenantId, session, runsHooks } = this.#situation;
     if (!runsHooks) return undefined;
     this.checkHooks();
+    await this.#options.git.rebuild(session);
     return this.#options.git.sandboxes.use(tenantId, session.record, {}, (place) =>
       work(hookGit(place, true), new HookOutput(place.reports), place),
     );
