@@ -131,6 +131,10 @@ export const LIMITS = {
   cloneBytes: 2147483648,
   /** Time for the set-up command of a repository. In ms. */
   setupTimeout: 1800000,
+  /** Size to which each cache of packages is reduced once a day. In bytes. */
+  packageCacheBytes: 10737418240,
+  /** Replaces `packageCacheBytes` while the disk is low. In bytes. */
+  packageCacheBytesOnLowDisk: 1073741824,
   /** Time without use after which a workspace is reduced to what cannot be rebuilt. In ms. */
   workspaceIdle: 604800000,
   /** Replaces `workspaceIdle` while the disk is low, and for an archived session whose files were restored. In ms. */

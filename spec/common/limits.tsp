@@ -197,6 +197,12 @@ enum Limit {
   /** Time for the set-up command of a repository. */
   @unit("ms") setupTimeout: 1800000,
 
+  /** Size to which each cache of packages is reduced once a day. */
+  @unit("bytes") packageCacheBytes: 10737418240,
+
+  /** Replaces `packageCacheBytes` while the disk is low. */
+  @unit("bytes") packageCacheBytesOnLowDisk: 1073741824,
+
   /** Time without use after which a workspace is reduced to what cannot be rebuilt. */
   @unit("ms") workspaceIdle: 604800000,
 

@@ -64,3 +64,13 @@ model ContextRestored {
   /** True if `how` is `lost` because a user has asked for that: see `conversation.started`. Absent otherwise. */
   isIntended?: boolean;
 }
+
+/** The limit on running agents. */
+@requirements("gateway-v3")
+enum AgentLimitRules {
+  /**
+   * While the maximum number of agents work, a further turn is accepted and reports `agent.starting` with `isWaiting`. It runs when
+   * another agent has become idle.
+   */
+  `WS-WAITING-1`,
+}

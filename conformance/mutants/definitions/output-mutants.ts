@@ -56,6 +56,9 @@ export const OUTPUT_MUTANTS: readonly Mutant[] = [
     (frame) =>
       frame["type"] === "conversation.started" ? changed(frame, { agentType: frame["previousAgentType"] ?? frame["agentType"] }) : frame,
   ),
+  onServerFrame({ name: "wait-concealed", rule: "WS-WAITING-1", about: "A turn does not report that it waits for an agent." }, (frame) =>
+    frame["type"] === "agent.starting" ? changed(frame, { isWaiting: undefined }) : frame,
+  ),
   onServerFrame({ name: "plan-forgotten", rule: "WS-PLAN-1", about: "A snapshot lacks the plan." }, (frame) =>
     frame["type"] === "state_snapshot" ? changed(frame, { plan: undefined }) : frame,
   ),

@@ -194,6 +194,12 @@ CLONE_BYTES: Final = 2147483648
 SETUP_TIMEOUT: Final = 1800000
 """Time for the set-up command of a repository. In ms."""
 
+PACKAGE_CACHE_BYTES: Final = 10737418240
+"""Size to which each cache of packages is reduced once a day. In bytes."""
+
+PACKAGE_CACHE_BYTES_ON_LOW_DISK: Final = 1073741824
+"""Replaces `packageCacheBytes` while the disk is low. In bytes."""
+
 WORKSPACE_IDLE: Final = 604800000
 """Time without use after which a workspace is reduced to what cannot be rebuilt. In ms."""
 
