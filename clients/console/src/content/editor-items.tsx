@@ -1,21 +1,18 @@
 import "../styles/editor-items.css";
-import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
-import { useEffect } from "preact/hooks";
+import { useContext, useEffect, useState } from "preact/hooks";
 import { remembered } from "../gateway/remembered.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { showProblem } from "../page/problems.ts";
 import { SIGN_IN } from "../page/root.ts";
 import { Icon } from "../ui/icon.tsx";
-import { MenuItem } from "../ui/menu.tsx";
+import { IsMenuOpen, MenuItem } from "../ui/menu.tsx";
 import { writeToClipboard } from "./code-block.tsx";
 import { EDITORS, type Editor, editorLink } from "./editor-links.ts";
 
 /** Kept in the browser, because each machine has its own editors. */
 const chosen = remembered("editor", (value): value is Editor => typeof value === "string" && Object.hasOwn(EDITORS, value));
-/** The path of each session's workspace, which the menus of all its files share. */
-const folders = new Map<string, { readonly path: Signal<string | null>; isLoading: boolean }>();
 /** Whether the browser may be on the machine of a gateway in development mode. */
 const IS_LOCAL = SIGN_IN === null && /(^|\.)localhost$|^127\.|^\[::1]$/.test(location.hostname);
 
@@ -24,20 +21,18 @@ interface EditorItemsProps {
   /** A file of the workspace; by default the workspace itself. */
   readonly path?: string;
   readonly line?: number | undefined;
-  /** Changes when the workspace may have been created. */
-  readonly revision?: unknown;
 }
 
 /** Items of a menu that open a file or the workspace in the person's editor, and copy its path. Elsewhere, only the relative path. */
-export function EditorItems({ sessionId, path, line = 1, revision }: EditorItemsProps): JSX.Element {
-  const folder = useFolder(sessionId, revision);
-  const whole = folder === null || path === undefined ? folder : `${folder}/${path}`;
+export function EditorItems({ sessionId, path, line = 1 }: EditorItemsProps): JSX.Element {
+  const folder = useFolder(sessionId);
+  const whole = !folder || path === undefined ? folder : `${folder}/${path}`;
   const editor = chosen.all.value.get("") ?? "vscode";
   return (
     <>
       {whole !== null && (
         <div class="editor-item">
-          <a href={editorLink(editor, whole, path === undefined ? undefined : line)}>Open in {EDITORS[editor]}</a>
+          <a href={whole && editorLink(editor, whole, path === undefined ? undefined : line)}>Open in {EDITORS[editor]}</a>
           <label title="Choose the editor">
             <Icon name="open" size={14} />
             <select
@@ -54,28 +49,31 @@ export function EditorItems({ sessionId, path, line = 1, revision }: EditorItems
           </label>
         </div>
       )}
-      {whole !== null && <MenuItem onClick={() => void copy(whole)}>Copy path</MenuItem>}
+      {whole !== null && (
+        <MenuItem disabled={!whole} onClick={() => whole && void copy(whole)}>
+          Copy path
+        </MenuItem>
+      )}
       {path !== undefined && <MenuItem onClick={() => void copy(path)}>Copy relative path</MenuItem>}
     </>
   );
 }
 
-function useFolder(sessionId: string, revision: unknown): string | null {
-  const folder = folders.get(sessionId) ?? { path: signal(null), isLoading: false };
-  folders.set(sessionId, folder);
+/** Returns undefined while it loads. Asking restores a reduced workspace, so that waits until the menu opens. */
+function useFolder(sessionId: string): string | null | undefined {
+  const isOpen = useContext(IsMenuOpen);
+  const [folder, setFolder] = useState<string | null>();
   useEffect(() => {
-    if (!IS_LOCAL || folder.isLoading || folder.path.peek() !== null) return;
-    folder.isLoading = true;
-    const show = (path: string | null) => {
-      folder.isLoading = false;
-      folder.path.value = path;
+    if (!IS_LOCAL || !isOpen) return;
+    let isCurrent = true;
+    const reading = rest.sessionFolders.read({ sessionId }).catch(() => null);
+    void reading.then((answer) => isCurrent && setFolder(answer?.body.path ?? null));
+    return () => {
+      isCurrent = false;
+      setFolder(undefined);
     };
-    rest.sessionFolders.read({ sessionId }).then(
-      ({ body }) => show(body.path),
-      () => show(null),
-    );
-  }, [sessionId, revision]);
-  return folder.path.value;
+  }, [sessionId, isOpen]);
+  return IS_LOCAL ? folder : null;
 }
 
 async function copy(path: string): Promise<void> {

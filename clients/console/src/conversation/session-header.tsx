@@ -79,7 +79,7 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
         </nav>
       )}
       <Menu label="More actions" icon="more">
-        {hasRepository(session) && <EditorItems sessionId={sessionId} revision={session.source?.state} />}
+        {hasRepository(session) && <EditorItems sessionId={sessionId} />}
         {mayChange(session) && (
           <MenuItem
             onClick={() => {

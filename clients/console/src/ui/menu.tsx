@@ -1,5 +1,5 @@
-import type { ComponentChildren, JSX } from "preact";
-import { useId, useRef } from "preact/hooks";
+import { type ComponentChildren, createContext, type JSX } from "preact";
+import { useId, useRef, useState } from "preact/hooks";
 import { Button } from "./button.tsx";
 import { Icon, type IconName } from "./icon.tsx";
 
@@ -7,6 +7,9 @@ import { Icon, type IconName } from "./icon.tsx";
 const MARGIN = 8;
 /** Distance between a menu and its button, in pixels. */
 const GAP = 4;
+
+/** Whether the surrounding menu is open. */
+export const IsMenuOpen = createContext(false);
 
 interface MenuProps {
   readonly label: string;
@@ -24,7 +27,9 @@ interface MenuProps {
 export function Menu({ label, icon, isForm = false, isLabelled = false, class: className, children }: MenuProps): JSX.Element {
   const id = useId();
   const button = useRef<HTMLButtonElement>(null);
+  const [isOpen, setOpen] = useState(false);
   const place = ({ currentTarget, newState }: ToggleEvent & { currentTarget: HTMLElement }) => {
+    setOpen(newState === "open");
     if (newState === "open" && button.current !== null) placeMenu(currentTarget, button.current);
   };
   const click = ({ currentTarget }: { currentTarget: HTMLElement }) => {
@@ -39,7 +44,7 @@ export function Menu({ label, icon, isForm = false, isLabelled = false, class: c
       {/* biome-ignore lint/a11y/noStaticElementInteractions: only the click on an action is handled, which closes the menu */}
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: keys that press a button send a click, too */}
       <div id={id} class="menu" popover="auto" onToggle={place} onClick={click}>
-        {children}
+        <IsMenuOpen.Provider value={isOpen}>{children}</IsMenuOpen.Provider>
       </div>
     </>
   );
