@@ -56,10 +56,11 @@ test("a text or list that a client sends has a limit, or a form that leaves no c
   expect(unbounded.map(nameOf)).toEqual([]);
 });
 
-test("the table of limits agrees with the schemas of comparisons", () => {
+test("the table of limits agrees with the schemas of comparisons and retention", () => {
   const attempts = FIELDS.find((field) => nameOf(field) === "gateway NewComparison/attempts");
   expect(attempts?.schema).toMatchObject({ minItems: LIMITS.minComparisonAttempts, maxItems: LIMITS.comparisonAttempts });
   expect(FIELDS.find(({ pointer }) => pointer === "/testTimeLimitMs")?.schema.maximum).toBe(LIMITS.testTimeLimit);
+  expect(FIELDS.find(({ pointer }) => pointer === "/policy/deleteAfterDays")?.schema.maximum).toBe(LIMITS.retentionDays);
 });
 
 testAll("a text takes its maximum of characters, and not one more", MAX_LENGTH_OF_LETTERS, ([, limit, place]) => {

@@ -84,6 +84,7 @@ import "./rest/members.tsp";
 import "./rest/notifications.tsp";
 import "./rest/inbox.tsp";
 import "./rest/settings.tsp";
+import "./rest/retention.tsp";
 import "./rest/projects.tsp";
 import "./rest/rooms.tsp";
 import "./rest/api-keys.tsp";

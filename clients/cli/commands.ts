@@ -48,6 +48,7 @@ const FILES = await Promise.all([
   import("./commands/billing/billing.ts"),
   import("./commands/billing/budget.ts"),
   import("./commands/operations/audit.ts"),
+  import("./commands/operations/retention.ts"),
   import("./commands/operations/tenants.ts"),
   import("./commands/operations/flags.ts"),
   import("./commands/operations/gateways.ts"),

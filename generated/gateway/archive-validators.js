@@ -10481,10 +10481,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.review !== undefined){
+if(data.retention !== undefined){
 const _errs45 = errors;
-if(!(validate_type_AutomationReview(data.review, {instancePath:instancePath+"/review",parentData:data,parentDataProperty:"review",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationReview.errors : vErrors.concat(validate_type_AutomationReview.errors);
+if(!(validate_type_RetentionPolicy(data.retention, {instancePath:instancePath+"/retention",parentData:data,parentDataProperty:"retention",rootData}))){
+vErrors = vErrors === null ? validate_type_RetentionPolicy.errors : vErrors.concat(validate_type_RetentionPolicy.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs45 === errors;
@@ -10493,13 +10493,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.maxCost !== undefined){
-let data19 = data.maxCost;
+if(data.review !== undefined){
 const _errs46 = errors;
+if(!(validate_type_AutomationReview(data.review, {instancePath:instancePath+"/review",parentData:data,parentDataProperty:"review",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationReview.errors : vErrors.concat(validate_type_AutomationReview.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs46 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.maxCost !== undefined){
+let data20 = data.maxCost;
 const _errs47 = errors;
-if(errors === _errs47){
-if(typeof data19 === "string"){
-if(!pattern_ff2eb8677a2e.test(data19)){
+const _errs48 = errors;
+if(errors === _errs48){
+if(typeof data20 === "string"){
+if(!pattern_ff2eb8677a2e.test(data20)){
 validate_type_NewAutomation.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$\""}];
 return false;
 }
@@ -10509,10 +10521,11 @@ validate_type_NewAutomation.errors = [{instancePath:instancePath+"/maxCost",sche
 return false;
 }
 }
-var valid0 = _errs46 === errors;
+var valid0 = _errs47 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -13155,6 +13168,77 @@ return false;
 }
 }
 validate_type_RepositoryReference.errors = vErrors;
+return errors === 0;
+}
+
+function validate_type_RetentionPolicy(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.archiveAfterDays !== undefined){
+let data0 = data.archiveAfterDays;
+const _errs1 = errors;
+const _errs2 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+validate_type_RetentionPolicy.errors = [{instancePath:instancePath+"/archiveAfterDays",schemaPath:"spec://protocol/#/$defs/RetentionDays/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs2){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 > 3650 || isNaN(data0)){
+validate_type_RetentionPolicy.errors = [{instancePath:instancePath+"/archiveAfterDays",schemaPath:"spec://protocol/#/$defs/RetentionDays/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3650},message:"must be <= 3650"}];
+return false;
+}
+else {
+if(data0 < 1 || isNaN(data0)){
+validate_type_RetentionPolicy.errors = [{instancePath:instancePath+"/archiveAfterDays",schemaPath:"spec://protocol/#/$defs/RetentionDays/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.deleteAfterDays !== undefined){
+let data1 = data.deleteAfterDays;
+const _errs4 = errors;
+const _errs5 = errors;
+if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
+validate_type_RetentionPolicy.errors = [{instancePath:instancePath+"/deleteAfterDays",schemaPath:"spec://protocol/#/$defs/RetentionDays/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs5){
+if((typeof data1 == "number") && (isFinite(data1))){
+if(data1 > 3650 || isNaN(data1)){
+validate_type_RetentionPolicy.errors = [{instancePath:instancePath+"/deleteAfterDays",schemaPath:"spec://protocol/#/$defs/RetentionDays/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3650},message:"must be <= 3650"}];
+return false;
+}
+else {
+if(data1 < 1 || isNaN(data1)){
+validate_type_RetentionPolicy.errors = [{instancePath:instancePath+"/deleteAfterDays",schemaPath:"spec://protocol/#/$defs/RetentionDays/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+else {
+validate_type_RetentionPolicy.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_RetentionPolicy.errors = vErrors;
 return errors === 0;
 }
 

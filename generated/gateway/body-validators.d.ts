@@ -56,6 +56,8 @@ export declare const MembersUpdate_body: Validator;
 export declare const NotificationsReplace_body: Validator;
 export declare const NotificationsTest_body: Validator;
 export declare const TenantSettingsUpdate_body: Validator;
+export declare const RetentionPreview_body: Validator;
+export declare const RetentionPreviewAutomation_body: Validator;
 export declare const ProjectsCreate_body: Validator;
 export declare const ProjectsUpdate_body: Validator;
 export declare const RoomsCreate_body: Validator;

@@ -55,6 +55,8 @@ export const MembersUpdate_body = validate_whole_MemberPatch;
 export const NotificationsReplace_body = validate_whole_NotificationSettings;
 export const NotificationsTest_body = validate_whole_NotificationTest;
 export const TenantSettingsUpdate_body = validate_whole_SettingsPatch;
+export const RetentionPreview_body = validate_whole_RetentionPreviewRequest;
+export const RetentionPreviewAutomation_body = validate_whole_RetentionPreviewRequest;
 export const ProjectsCreate_body = validate_whole_NewProject;
 export const ProjectsUpdate_body = validate_whole_ProjectPatch;
 export const RoomsCreate_body = validate_whole_NewRoom;
@@ -4317,6 +4319,77 @@ validate_type_RepositoryReference.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_RetentionPolicy(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.archiveAfterDays !== undefined){
+let data0 = data.archiveAfterDays;
+const _errs1 = errors;
+const _errs2 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+validate_type_RetentionPolicy.errors = [{instancePath:instancePath+"/archiveAfterDays",schemaPath:"spec://protocol/#/$defs/RetentionDays/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs2){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 > 3650 || isNaN(data0)){
+validate_type_RetentionPolicy.errors = [{instancePath:instancePath+"/archiveAfterDays",schemaPath:"spec://protocol/#/$defs/RetentionDays/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3650},message:"must be <= 3650"}];
+return false;
+}
+else {
+if(data0 < 1 || isNaN(data0)){
+validate_type_RetentionPolicy.errors = [{instancePath:instancePath+"/archiveAfterDays",schemaPath:"spec://protocol/#/$defs/RetentionDays/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.deleteAfterDays !== undefined){
+let data1 = data.deleteAfterDays;
+const _errs4 = errors;
+const _errs5 = errors;
+if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
+validate_type_RetentionPolicy.errors = [{instancePath:instancePath+"/deleteAfterDays",schemaPath:"spec://protocol/#/$defs/RetentionDays/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs5){
+if((typeof data1 == "number") && (isFinite(data1))){
+if(data1 > 3650 || isNaN(data1)){
+validate_type_RetentionPolicy.errors = [{instancePath:instancePath+"/deleteAfterDays",schemaPath:"spec://protocol/#/$defs/RetentionDays/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3650},message:"must be <= 3650"}];
+return false;
+}
+else {
+if(data1 < 1 || isNaN(data1)){
+validate_type_RetentionPolicy.errors = [{instancePath:instancePath+"/deleteAfterDays",schemaPath:"spec://protocol/#/$defs/RetentionDays/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+else {
+validate_type_RetentionPolicy.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_RetentionPolicy.errors = vErrors;
+return errors === 0;
+}
+
 function validate_type_RoomAgent(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -7546,14 +7619,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.review !== undefined){
-let data18 = data.review;
+if(data.retention !== undefined){
+let data18 = data.retention;
 const _errs73 = errors;
 const _errs74 = errors;
 let valid21 = false;
 const _errs75 = errors;
-if(!(validate_type_AutomationReview(data18, {instancePath:instancePath+"/review",parentData:data,parentDataProperty:"review",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationReview.errors : vErrors.concat(validate_type_AutomationReview.errors);
+if(!(validate_type_RetentionPolicy(data18, {instancePath:instancePath+"/retention",parentData:data,parentDataProperty:"retention",rootData}))){
+vErrors = vErrors === null ? validate_type_RetentionPolicy.errors : vErrors.concat(validate_type_RetentionPolicy.errors);
 errors = vErrors.length;
 }
 var _valid7 = _errs75 === errors;
@@ -7561,7 +7634,7 @@ valid21 = valid21 || _valid7;
 if(!valid21){
 const _errs76 = errors;
 if(data18 !== null){
-const err28 = {instancePath:instancePath+"/review",schemaPath:"#/properties/review/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+const err28 = {instancePath:instancePath+"/retention",schemaPath:"#/properties/retention/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err28];
 }
@@ -7574,7 +7647,7 @@ var _valid7 = _errs76 === errors;
 valid21 = valid21 || _valid7;
 }
 if(!valid21){
-const err29 = {instancePath:instancePath+"/review",schemaPath:"#/properties/review/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+const err29 = {instancePath:instancePath+"/retention",schemaPath:"#/properties/retention/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err29];
 }
@@ -7602,17 +7675,22 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.maxCost !== undefined){
-let data19 = data.maxCost;
+if(data.review !== undefined){
+let data19 = data.review;
 const _errs78 = errors;
 const _errs79 = errors;
 let valid22 = false;
 const _errs80 = errors;
+if(!(validate_type_AutomationReview(data19, {instancePath:instancePath+"/review",parentData:data,parentDataProperty:"review",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationReview.errors : vErrors.concat(validate_type_AutomationReview.errors);
+errors = vErrors.length;
+}
+var _valid8 = _errs80 === errors;
+valid22 = valid22 || _valid8;
+if(!valid22){
 const _errs81 = errors;
-if(errors === _errs81){
-if(typeof data19 === "string"){
-if(!pattern_104c4714be7b.test(data19)){
-const err30 = {instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""};
+if(data19 !== null){
+const err30 = {instancePath:instancePath+"/review",schemaPath:"#/properties/review/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err30];
 }
@@ -7621,42 +7699,16 @@ vErrors.push(err30);
 }
 errors++;
 }
+var _valid8 = _errs81 === errors;
+valid22 = valid22 || _valid8;
 }
-else {
-const err31 = {instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(!valid22){
+const err31 = {instancePath:instancePath+"/review",schemaPath:"#/properties/review/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err31];
 }
 else {
 vErrors.push(err31);
-}
-errors++;
-}
-}
-var _valid8 = _errs80 === errors;
-valid22 = valid22 || _valid8;
-if(!valid22){
-const _errs83 = errors;
-if(data19 !== null){
-const err32 = {instancePath:instancePath+"/maxCost",schemaPath:"#/properties/maxCost/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
-if(vErrors === null){
-vErrors = [err32];
-}
-else {
-vErrors.push(err32);
-}
-errors++;
-}
-var _valid8 = _errs83 === errors;
-valid22 = valid22 || _valid8;
-}
-if(!valid22){
-const err33 = {instancePath:instancePath+"/maxCost",schemaPath:"#/properties/maxCost/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
-if(vErrors === null){
-vErrors = [err33];
-}
-else {
-vErrors.push(err33);
 }
 errors++;
 validate_whole_AutomationPatch.errors = vErrors;
@@ -7677,6 +7729,84 @@ var valid0 = _errs78 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.maxCost !== undefined){
+let data20 = data.maxCost;
+const _errs83 = errors;
+const _errs84 = errors;
+let valid23 = false;
+const _errs85 = errors;
+const _errs86 = errors;
+if(errors === _errs86){
+if(typeof data20 === "string"){
+if(!pattern_104c4714be7b.test(data20)){
+const err32 = {instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""};
+if(vErrors === null){
+vErrors = [err32];
+}
+else {
+vErrors.push(err32);
+}
+errors++;
+}
+}
+else {
+const err33 = {instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err33];
+}
+else {
+vErrors.push(err33);
+}
+errors++;
+}
+}
+var _valid9 = _errs85 === errors;
+valid23 = valid23 || _valid9;
+if(!valid23){
+const _errs88 = errors;
+if(data20 !== null){
+const err34 = {instancePath:instancePath+"/maxCost",schemaPath:"#/properties/maxCost/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err34];
+}
+else {
+vErrors.push(err34);
+}
+errors++;
+}
+var _valid9 = _errs88 === errors;
+valid23 = valid23 || _valid9;
+}
+if(!valid23){
+const err35 = {instancePath:instancePath+"/maxCost",schemaPath:"#/properties/maxCost/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err35];
+}
+else {
+vErrors.push(err35);
+}
+errors++;
+validate_whole_AutomationPatch.errors = vErrors;
+return false;
+}
+else {
+errors = _errs84;
+if(vErrors !== null){
+if(_errs84){
+vErrors.length = _errs84;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs83 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -10778,10 +10908,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.review !== undefined){
+if(data.retention !== undefined){
 const _errs45 = errors;
-if(!(validate_type_AutomationReview(data.review, {instancePath:instancePath+"/review",parentData:data,parentDataProperty:"review",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationReview.errors : vErrors.concat(validate_type_AutomationReview.errors);
+if(!(validate_type_RetentionPolicy(data.retention, {instancePath:instancePath+"/retention",parentData:data,parentDataProperty:"retention",rootData}))){
+vErrors = vErrors === null ? validate_type_RetentionPolicy.errors : vErrors.concat(validate_type_RetentionPolicy.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs45 === errors;
@@ -10790,13 +10920,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.maxCost !== undefined){
-let data19 = data.maxCost;
+if(data.review !== undefined){
 const _errs46 = errors;
+if(!(validate_type_AutomationReview(data.review, {instancePath:instancePath+"/review",parentData:data,parentDataProperty:"review",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationReview.errors : vErrors.concat(validate_type_AutomationReview.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs46 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.maxCost !== undefined){
+let data20 = data.maxCost;
 const _errs47 = errors;
-if(errors === _errs47){
-if(typeof data19 === "string"){
-if(!pattern_104c4714be7b.test(data19)){
+const _errs48 = errors;
+if(errors === _errs48){
+if(typeof data20 === "string"){
+if(!pattern_104c4714be7b.test(data20)){
 validate_whole_NewAutomation.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
 return false;
 }
@@ -10806,10 +10948,11 @@ validate_whole_NewAutomation.errors = [{instancePath:instancePath+"/maxCost",sch
 return false;
 }
 }
-var valid0 = _errs46 === errors;
+var valid0 = _errs47 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -16994,6 +17137,27 @@ return false;
 }
 }
 validate_whole_RepositoryPatch.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_RetentionPreviewRequest(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.policy !== undefined){
+if(!(validate_type_RetentionPolicy(data.policy, {instancePath:instancePath+"/policy",parentData:data,parentDataProperty:"policy",rootData}))){
+vErrors = vErrors === null ? validate_type_RetentionPolicy.errors : vErrors.concat(validate_type_RetentionPolicy.errors);
+errors = vErrors.length;
+}
+}
+}
+else {
+validate_whole_RetentionPreviewRequest.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_RetentionPreviewRequest.errors = vErrors;
 return errors === 0;
 }
 

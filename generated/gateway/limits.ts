@@ -218,6 +218,8 @@ export const LIMITS = {
   agentHostWait: 900000,
   /** Maximum number of API keys of a member. In keys. */
   apiKeys: 100,
+  /** Longest period of a retention policy. In days. */
+  retentionDays: 3650,
   /** Maximum number of automations of a tenant. In automations. */
   automations: 1000,
   /** Number of failed runs in a row that pause an automation without `maxFailures`. In runs. */

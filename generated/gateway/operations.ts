@@ -221,6 +221,8 @@ import type {
   RepositoryPatch,
   ResumableUpload,
   ResumableUploadPage,
+  RetentionPreview,
+  RetentionPreviewRequest,
   RetriedJobs,
   Review,
   ReviewEstimate,
@@ -2070,6 +2072,19 @@ export interface TenantSettingsUpdateInput {
 }
 
 export type TenantSettingsUpdateResult = { status: 200; body: Settings; headers: { etag: string } };
+
+export interface RetentionPreviewInput {
+  body: RetentionPreviewRequest;
+}
+
+export type RetentionPreviewResult = { status: 200; body: RetentionPreview };
+
+export interface RetentionPreviewAutomationInput {
+  automationId: AutomationId;
+  body: RetentionPreviewRequest;
+}
+
+export type RetentionPreviewAutomationResult = { status: 200; body: RetentionPreview };
 
 export interface ProjectsListInput {
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
@@ -4426,6 +4441,14 @@ export interface TenantSettingsOperations<Call> {
   readonly update: (input: TenantSettingsUpdateInput, call: Call) => Promise<TenantSettingsUpdateResult>;
 }
 
+export interface RetentionOperations<Call> {
+  /** Returns the sessions that a retention policy of the tenant would archive or delete now. Changes nothing. */
+  readonly preview: (input: RetentionPreviewInput, call: Call) => Promise<RetentionPreviewResult>;
+
+  /** Returns the sessions that a retention policy of an automation would archive or delete now. Changes nothing. */
+  readonly previewAutomation: (input: RetentionPreviewAutomationInput, call: Call) => Promise<RetentionPreviewAutomationResult>;
+}
+
 export interface ProjectsOperations<Call> {
   /** Lists the tenant's projects, sorted by ID. */
   readonly list: (input: ProjectsListInput, call: Call) => Promise<ProjectsListResult>;
@@ -5139,6 +5162,7 @@ export interface Operations<Call> {
   readonly notifications: NotificationsOperations<Call>;
   readonly inbox: InboxOperations<Call>;
   readonly tenantSettings: TenantSettingsOperations<Call>;
+  readonly retention: RetentionOperations<Call>;
   readonly projects: ProjectsOperations<Call>;
   readonly rooms: RoomsOperations<Call>;
   readonly apiKeys: ApiKeysOperations<Call>;

@@ -238,6 +238,7 @@ export declare const InboxArchive_path: Validator;
 export declare const InboxArchive_header: Validator;
 export declare const InboxReadAll_header: Validator;
 export declare const TenantSettingsUpdate_header: Validator;
+export declare const RetentionPreviewAutomation_path: Validator;
 export declare const ProjectsList_query: Validator;
 export declare const ProjectsCreate_header: Validator;
 export declare const ProjectsRead_path: Validator;

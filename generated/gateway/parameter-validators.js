@@ -237,6 +237,7 @@ export const InboxArchive_path = validate_663d99e78f13;
 export const InboxArchive_header = validate_8308e4d4dcc9;
 export const InboxReadAll_header = validate_8308e4d4dcc9;
 export const TenantSettingsUpdate_header = validate_157a5d516afe;
+export const RetentionPreviewAutomation_path = validate_120bbeb4eaa7;
 export const ProjectsList_query = validate_5e24f24b2cd1;
 export const ProjectsCreate_header = validate_8308e4d4dcc9;
 export const ProjectsRead_path = validate_6ea5107fea2f;

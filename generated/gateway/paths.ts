@@ -166,6 +166,8 @@ export const PATHS = {
   "Inbox.readAll": "/api/v1/inbox/read-all",
   "TenantSettings.read": "/api/v1/settings",
   "TenantSettings.update": "/api/v1/settings",
+  "Retention.preview": "/api/v1/retention/preview",
+  "Retention.previewAutomation": "/api/v1/automations/{automationId}/retention/preview",
   "Projects.list": "/api/v1/projects",
   "Projects.create": "/api/v1/projects",
   "Projects.read": "/api/v1/projects/{projectId}",

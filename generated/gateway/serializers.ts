@@ -113,6 +113,7 @@ import type {
   EventPage,
   EventTrigger,
   Events,
+  ExpiredSession,
   Export,
   ExportPage,
   FacetCount,
@@ -269,6 +270,8 @@ import type {
   RequestProgress,
   ResumableUpload,
   ResumableUploadPage,
+  RetentionPolicy,
+  RetentionPreview,
   RetriedJobs,
   Review,
   ReviewEstimate,
@@ -1208,6 +1211,10 @@ export function serializeSettings(value: Settings): string {
   return "{\"settings\":" + (JSON.stringify(value.settings) ?? "null") + "}";
 }
 
+export function serializeRetentionPreview(value: RetentionPreview): string {
+  return "{\"policy\":" + serializeRetentionPolicy(value.policy) + ",\"tenantPolicy\":" + serializeRetentionPolicy(value.tenantPolicy) + ",\"archiveCount\":" + jsonNumber(value.archiveCount) + ",\"deleteCount\":" + jsonNumber(value.deleteCount) + ",\"keptCount\":" + jsonNumber(value.keptCount) + ",\"sessions\":" + `[${value.sessions.map(serializeExpiredSession).join(",")}]` + "}";
+}
+
 export function serializeProjectPage(value: ProjectPage): string {
   return "{\"items\":" + `[${value.items.map(serializeProject).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
 }
@@ -1527,6 +1534,7 @@ export function serializeAutomation(value: Automation): string {
   if (value.maxRunsPerDay !== undefined) json += ",\"maxRunsPerDay\":" + jsonNumber(value.maxRunsPerDay);
   if (value.maxCostPerDay !== undefined) json += ",\"maxCostPerDay\":" + JSON.stringify(value.maxCostPerDay);
   if (value.github !== undefined) json += ",\"github\":" + serializeGithubResults(value.github);
+  if (value.retention !== undefined) json += ",\"retention\":" + serializeRetentionPolicy(value.retention);
   if (value.review !== undefined) json += ",\"review\":" + serializeAutomationReview(value.review);
   if (value.maxCost !== undefined) json += ",\"maxCost\":" + JSON.stringify(value.maxCost);
   if (value.problem !== undefined) json += ",\"problem\":" + JSON.stringify(value.problem);
@@ -2193,6 +2201,17 @@ export function serializeQuietHours(value: QuietHours): string {
   let json = "{\"from\":" + JSON.stringify(value.from) + ",\"to\":" + JSON.stringify(value.to);
   if (value.exceptRequests !== undefined) json += ",\"exceptRequests\":" + value.exceptRequests;
   return json + "}";
+}
+
+export function serializeRetentionPolicy(value: RetentionPolicy): string {
+  let json = "";
+  if (value.archiveAfterDays !== undefined) json += ",\"archiveAfterDays\":" + jsonNumber(value.archiveAfterDays);
+  if (value.deleteAfterDays !== undefined) json += ",\"deleteAfterDays\":" + jsonNumber(value.deleteAfterDays);
+  return `{${json.slice(1)}}`;
+}
+
+export function serializeExpiredSession(value: ExpiredSession): string {
+  return "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"action\":\"" + value.action + "\",\"lastUsedAt\":\"" + value.lastUsedAt + "\"}";
 }
 
 export function serializeRepositoryReference(value: RepositoryReference): string {

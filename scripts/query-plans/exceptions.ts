@@ -53,6 +53,10 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     statements: ["server/sessions/history/history.ts: ORDER BY seq DESC LIMIT 3"],
   },
   {
+    reason: "Stops after the turns of one run.",
+    statements: ["server/sessions/history/history.ts: WHERE instr(coalesce(client_turn_id"],
+  },
+  {
     reason: "Runs once for a deleted repository, and each member has at most `permissionRules` rows.",
     statements: ["server/features/repositories/permission-rules/permission-rules.ts: WHERE repository_id = ?"],
   },

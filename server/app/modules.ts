@@ -22,6 +22,7 @@ import { integrationsModule } from "../features/integrations/integrations-module
 import { notificationsModule } from "../features/notifications/notifications-module.ts";
 import type { DraftHooks } from "../features/repositories/drafts/drafts-operations.ts";
 import { repositoriesModule } from "../features/repositories/repositories-module.ts";
+import { retentionModule } from "../features/retention/retention-module.ts";
 import { reviewsModule } from "../features/reviews/reviews-module.ts";
 import { roomsModule } from "../features/rooms/rooms-module.ts";
 import { searchModule } from "../features/search/search-module.ts";
@@ -176,6 +177,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     webhooks: webhooksModule(contextOf("webhooks")),
     reviews,
     rooms,
+    retention: retentionModule(contextOf("retention"), { sessions, people, settings }),
     // The last one that sweeps, because moving files to a bucket can take long.
     files,
     imports: transfersModule(contextOf("imports"), {

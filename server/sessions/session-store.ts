@@ -187,6 +187,16 @@ export async function privateSessions(storage: Reader, tenantId: string, after: 
   return fromRows(RECORD, await query(storage, tenantId, sql, [after, limit]));
 }
 
+/** Lists all sessions, by ID. @param after ID of the last one of the previous page */
+export async function sessionsAfter(storage: Reader, tenantId: string, after: string, limit: number): Promise<StoredSession[]> {
+  return fromRows(COLUMNS, await query(storage, tenantId, "SELECT * FROM sessions WHERE id > ? ORDER BY id LIMIT ?", [after, limit]));
+}
+
+/** @param time Unix milliseconds */
+export async function hasSessionUnusedSince(storage: Reader, tenantId: string, time: number): Promise<boolean> {
+  return (await query(storage, tenantId, "SELECT 1 FROM sessions WHERE updated_at <= ? ORDER BY updated_at LIMIT 1", [time])).length > 0;
+}
+
 /** Lists the IDs of the sessions that a user cannot see. */
 export async function hiddenSessionIds(storage: Reader, tenantId: string, userId: string): Promise<string[]> {
   const sql = `SELECT id FROM sessions WHERE visibility = 'private' AND NOT ${IS_VISIBLE}`;

@@ -29,7 +29,14 @@ import { readRows } from "./fixtures/disk-state.ts";
 const UNRECORDED: Readonly<Record<string, readonly string[]>> = {
   "Stores nothing: its link opens what the caller can already use.": ["SessionPreviews.create"],
   "A prepared session is recorded when it is created.": ["PreparedSession.prepare", "PreparedSession.discard"],
-  "Changes nothing.": ["Agents.check", "Automations.preview", "Comparisons.estimate", "ModelLists.create"],
+  "Changes nothing.": [
+    "Agents.check",
+    "Automations.preview",
+    "Comparisons.estimate",
+    "ModelLists.create",
+    "Retention.preview",
+    "Retention.previewAutomation",
+  ],
   "Changes no resource. What the agent uses is recorded as usage.": ["SessionDrafts.create", "SessionConversations.summarize"],
   "Is an event in the log of a session, from which the journal gets its entries later.": [
     ...["runTurn", "stop", "steer", "answer", "rewind", "restoreFile"].map((name) => `Sessions.${name}`),

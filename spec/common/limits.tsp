@@ -317,6 +317,9 @@ enum Limit {
   /** Maximum number of API keys of a member. */
   @unit("keys") apiKeys: 100,
 
+  /** Longest period of a retention policy. */
+  @unit("days") retentionDays: 3650,
+
   /** Maximum number of automations of a tenant. */
   @unit("automations") automations: 1000,
 

@@ -223,7 +223,7 @@ model Session {
   /**
    * Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
    * `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
-   * restarts or somebody reads their changes.
+   * restarts or somebody reads their changes. Archiving by a retention policy does not count either.
    */
   updatedAt: Instant;
 

@@ -247,6 +247,9 @@ model Automation {
   /** Results that the gateway posts at GitHub. Absent if there are none. */
   github?: GithubResults;
 
+  /** Retention of the sessions of its runs. Absent if only that of the tenant applies. */
+  retention?: RetentionPolicy;
+
   /** Present if the runs review pull requests. */
   review?: AutomationReview;
 
@@ -325,6 +328,12 @@ model NewAutomation {
   /** Results that the gateway posts at GitHub. By default none. */
   github?: GithubResults;
 
+  /**
+   * Retention of the sessions of its runs, unless a person has continued or changed them. That of the tenant applies in any case.
+   * Requires new sessions for each run, and the permissions to archive or delete them.
+   */
+  retention?: RetentionPolicy;
+
   /** Makes the runs review pull requests. */
   review?: AutomationReview;
 
@@ -374,6 +383,9 @@ model AutomationPatch {
 
   /** Results that the gateway posts at GitHub, with all fields; null for none. */
   github?: GithubResults | null;
+
+  /** The whole retention policy, checked as in `NewAutomation`; null for none. It also applies to earlier runs. */
+  retention?: RetentionPolicy | null;
 
   /** Makes the runs review pull requests; null for ordinary turns. */
   review?: AutomationReview | null;

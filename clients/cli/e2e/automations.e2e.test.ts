@@ -63,3 +63,15 @@ test("the list of runs shows why a result is not at GitHub", async () => {
     .poll(async () => (await run("runs", id)).output, { interval: 100 })
     .toMatch(/succeeded .*GitHub: failed\. GitHub is not connected/);
 });
+
+test("a retention policy is previewed, saved only when confirmed, and removed", async () => {
+  const env = { DIMINUENDO_URL: (await gatewayOfTest()).url, DIMINUENDO_TOKEN: "ada" };
+  const retention = (...args: string[]) => new CommandProcess(["retention", ...args], { env }).result;
+  const automation = ["--automation", (await run("create", "Report", "Hello", "--agent", "echo")).output.trim()];
+  await retention("set", "--delete-after", "30", "--yes");
+  expect((await retention("set", "--delete-after", "1")).errors).toMatch(/permanently delete 0.*Confirm with --yes/s);
+  await retention("set", "--archive-after", "1", "--yes", ...automation);
+  expect((await retention("preview", ...automation)).output).toMatch(/archived after 1 day .*\n.*tenant.*deleted after 30 days/);
+  await retention("off");
+  expect((await retention("preview")).output).toBe("No retention policy is set.\n");
+});

@@ -128,3 +128,28 @@ test("a cancelled run is run again, and a daily limit holds it", async () => {
   await inspect(page);
   expect(complaints).toEqual([]);
 });
+
+test("the retention of the tenant and of an automation is saved after its preview", async () => {
+  let ahead = 0;
+  const gateway = await startTestGateway({ now: () => Date.now() + ahead });
+  await gateway.request("POST", "/api/v1/sessions", { body: { agentType: "echo", name: "Old work" } });
+  const created = await gateway.request("POST", "/api/v1/automations", { body: { name: "Nightly", agentType: "echo", prompt: "Go" } });
+  ahead = 40 * 86_400_000;
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/retention`);
+  const dialog = page.getByRole("dialog");
+  await page.getByLabel("Delete after").fill("30");
+  await page.getByRole("button", { name: "Preview and save" }).click();
+  await dialog.getByText("Old work").waitFor();
+  await dialog.getByRole("button", { name: "Save" }).click();
+  await page.getByRole("status").getByText("deleted after 30 days").waitFor();
+
+  await page.goto(`${gateway.url}/automations/${((await created.json()) as { id: string }).id}/edit`);
+  await page.getByText("applies in any case: Sessions are deleted after 30 days").waitFor();
+  await page.getByLabel("Archive after").fill("1");
+  await page.getByRole("button", { name: "Save" }).click();
+  await dialog.getByText("would archive 0 sessions").waitFor();
+  await dialog.getByRole("button", { name: "Save" }).click();
+  await page.getByRole("button", { name: "Run now: Nightly" }).waitFor();
+  await page.getByText("Sessions are archived after 1 day without use.").waitFor();
+  expect(complaints).toEqual([]);
+});

@@ -33,6 +33,7 @@ export const PAGE_COMPONENTS = {
   setup: async () => (await import("./setup/setup-page.tsx")).SetupPage,
   editAgent: async () => (await import("./setup/setup-page.tsx")).EditAgentPage,
   permissionRules: async () => (await import("./repositories/permission-rules-page.tsx")).PermissionRulesPage,
+  retention: async () => (await import("./retention/retention-page.tsx")).RetentionPage,
   privateSessions: async () => (await import("./sharing/private-sessions-page.tsx")).PrivateSessionsPage,
   singleSignOn: async () => (await import("./single-sign-on/single-sign-on-page.tsx")).SingleSignOnPage,
   skills: async () => (await import("./skills/skills-page.tsx")).SkillsPage,

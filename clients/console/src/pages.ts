@@ -199,6 +199,14 @@ export const privateSessions = page({
   position: 325,
 });
 
+export const retention = page({
+  paths: ["settings/retention"],
+  title: "Retention",
+  permission: "config:manage",
+  group: "Team",
+  position: 327,
+});
+
 export const singleSignOn = page({
   paths: ["settings/single-sign-on"],
   title: "Single sign-on",

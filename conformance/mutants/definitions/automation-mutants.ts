@@ -14,6 +14,13 @@ function changedBodies(concerns: (request: PassedRequest) => boolean, change: (b
 
 /** Servers that violate the requirements for automations. */
 export const AUTOMATION_MUTANTS: readonly Mutant[] = [
+  onHttp(
+    { name: "retention-by-default", rule: "REST-RETENTION-1", about: "Has a retention policy that nobody has saved." },
+    changedBodies(
+      ({ path }) => path === "/api/v1/retention/preview",
+      (body) => changed(body, { policy: { deleteAfterDays: 3650 } }),
+    ),
+  ),
   onHttp({ name: "retry-forgets-its-run", rule: "REST-AUTOMATION-RETRY-1", about: "Does not name the run that it repeats." }, () => ({
     answer(request, answer) {
       if (!/^\/api\/v1\/automation-runs\/[^/]+\/retry$/.test(request.path) || answer.status !== 202) return answer;

@@ -1,7 +1,8 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { Automation, RecordedRun, RecordedRunPage } from "../../../generated/gateway/types.ts";
 import { ScriptedAgents, scriptedSettings } from "../../agents/testing/scripted-agents.ts";
 import { assignSession } from "../../features/automations/steps/step-store.ts";
+import { RetentionSweep } from "../../features/retention/retention-sweep.ts";
 import { TestClient } from "../../test/fixtures/test-client.ts";
 import { type ClusterGateway, startTestCluster } from "../testing/test-cluster.ts";
 import { ADA, ask, PATIENT, startTwoGateways } from "./testing/two-gateways.ts";
@@ -210,4 +211,19 @@ test("the owner of a session applies the mode and the policy of a run that anoth
   expect([modes, answer.optionId]).toEqual([["plan"], "yes"]);
   complete();
   expect(await until(worker, "succeeded", run.id)).toMatchObject({ sessionId });
+});
+
+test("the gateway that applies retention also deletes the sessions of another one", async () => {
+  let ahead = 0;
+  const sweeps = vi.spyOn(RetentionSweep.prototype, "run");
+  const cluster = await startTestCluster();
+  const start = () => cluster.start({ withTokens: true, now: () => Date.now() + ahead });
+  const [owner, worker] = await Promise.all([start(), start()]);
+  for (const gateway of [owner, worker]) await ask(gateway, "POST", "/sessions", { agentType: "echo" });
+  await ask(owner, "PATCH", "/settings", { settings: { "retention.deleteAfterDays": 1 } });
+  await Promise.all([owner, worker].flatMap(({ app, cluster: { membership } }) => [app.opened, membership.refresh()]));
+  ahead = 2 * 86_400_000;
+  expect(await ask(worker, "POST", "/retention/preview", {})).toMatchObject({ deleteCount: 2 });
+  await (sweeps.mock.contexts[0] as RetentionSweep).run(["acme"]);
+  expect(await ask(worker, "GET", "/sessions")).toMatchObject({ items: [] });
 });

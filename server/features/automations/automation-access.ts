@@ -1,5 +1,5 @@
-import type { RecordedRun } from "../../../generated/gateway/types.ts";
-import { requirePermission } from "../../core/request/authorize.ts";
+import type { RecordedRun, RetentionPolicy } from "../../../generated/gateway/types.ts";
+import { requirePermission, requirePermissionOrOwn } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership, Person } from "../../core/request/membership.ts";
 import { found } from "../../core/request/resource.ts";
@@ -29,6 +29,12 @@ export function requireOwn({ createdBy }: StoredAutomation, { userId }: Membersh
 /** Checks that a caller may stop an automation. @throws GatewayError FORBIDDEN */
 export function requireControl({ createdBy }: StoredAutomation, membership: Membership): void {
   if (createdBy !== membership.userId) requirePermission(membership, "automation:manage", "The automation belongs to another user. ");
+}
+
+/** Checks that somebody could do by hand what a retention policy does to their sessions. @throws GatewayError FORBIDDEN */
+export function requireRetention(policy: RetentionPolicy | null | undefined, membership: Membership): void {
+  if (policy?.archiveAfterDays !== undefined) requirePermission(membership, "session:archive");
+  if (policy?.deleteAfterDays !== undefined) requirePermissionOrOwn(membership, "session:delete");
 }
 
 const SESSIONS_OF_RUNS = `

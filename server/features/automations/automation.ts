@@ -11,6 +11,7 @@ import type {
   ErrorCode,
   GithubResults,
   OverlapPolicy,
+  RetentionPolicy,
   RunCause,
   RunHold,
   RunStatus,
@@ -40,6 +41,7 @@ export interface Definition {
   readonly timeoutMinutes: number;
   readonly report: AutomationReport;
   readonly github?: GithubResults;
+  readonly retention?: RetentionPolicy;
   readonly review?: AutomationReview;
   /** In credits. */
   readonly maxCost?: string;

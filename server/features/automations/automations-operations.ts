@@ -22,7 +22,7 @@ import type { Statement } from "../../core/storage/requests.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { transactAsMember } from "../../identity/people/members/holdings.ts";
 import type { Definition, StoredAutomation } from "./automation.ts";
-import { findAutomation, requireControl, requireOwn, runsSeenBy } from "./automation-access.ts";
+import { findAutomation, requireControl, requireOwn, requireRetention, runsSeenBy } from "./automation-access.ts";
 import {
   type AutomationChange,
   type AutomationStore,
@@ -66,6 +66,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     const { now } = this.#options;
     const { tenantId, userId } = call.membership;
     const { name, webhookSecret, overlap = defaultOverlap(body.triggers), ...settings } = body;
+    requireRetention(body.retention, call.membership);
     const definition = { policy: {}, ...settings, overlap };
     await checkDefinition(definition, definition, tenantId, this.#options);
     await checkCostLimit(definition, null, tenantId, this.#options);
@@ -106,6 +107,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
       const { now } = this.#options;
       const { tenantId } = call.membership;
       requireOwn(automation, call.membership);
+      requireRetention(body.retention, call.membership);
       checkPreconditions(preconditions, automation.version, "automation");
       rejectFixedFields(body, automation, { state: "Use the automation's endpoint /pause or /resume." });
       const { name = automation.name, webhookSecret, ...given } = body;

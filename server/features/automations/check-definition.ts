@@ -7,6 +7,7 @@ import { found } from "../../core/request/resource.ts";
 import { HostRules } from "../../core/security/host-rules.ts";
 import { checkEntryTypes } from "../audit/entry-types.ts";
 import type { RepositoryStore } from "../repositories/remotes/repository-store.ts";
+import { SESSION_RETENTION } from "../settings/values/known-settings.ts";
 import type { Definition } from "./automation.ts";
 import { automationAgents, type CostLimitChecks } from "./check-cost-limit.ts";
 import { checkGithubResults } from "./github/check-github.ts";
@@ -45,12 +46,19 @@ export async function checkDefinition(definition: Definition, given: object, ten
   checkGithubResults(definition);
   checkPolicy(definition);
   checkReviewFields(definition);
+  checkRetention(definition);
   if ("triggers" in given) checkTriggers(triggers, now());
   if ("agentType" in given && agentType !== undefined) await checkAgent(agentType, tenantId);
   if ("projectId" in given && projectId !== undefined && !(await hasProject(tenantId, projectId)))
     throw new GatewayError("NOT_FOUND", "The project does not exist.", {
       details: [{ path: "/projectId", message: "names no project" }],
     });
+}
+
+function checkRetention({ retention = {}, session, steps }: Definition): void {
+  checkFields(retention, SESSION_RETENTION, "/retention");
+  if (session === "own" && steps === undefined && Object.keys(retention).length > 0)
+    throw invalidField("/retention", "requires a new session for each run");
 }
 
 /**

@@ -36,7 +36,7 @@ async function importItem(name: string, item: object, membership: Member): Promi
 }
 
 test.each<[string, object, Permission[]]>([
-  ["automations", { id: ID }, ["automation:write", ...ACTING]],
+  ["automations", { id: ID, definition: { retention: { archiveAfterDays: 1 } } }, ["automation:write", "session:archive", ...ACTING]],
   ["files", { id: ID }, ["file:write"]],
   ["repositories", { id: ID }, ["integration:manage"]],
   ["rooms", ROOM, ["room:create", "room:write", ...ACTING]],
@@ -44,6 +44,14 @@ test.each<[string, object, Permission[]]>([
   ["skills", { id: ID }, ["skill:write"]],
 ])("importing %s needs the permissions that creating them needs", async (name, item, permissions) => {
   await expectNeeds(permissions, (member) => importItem(name, item, member));
+});
+
+test("an import sets no retention policy for the tenant", async () => {
+  const context = { membership: memberWithout(), tenantId: "acme", configStore: { tenant: async () => ({ readNow: async () => [] }) } };
+  const plan = await PARTS.find(({ name }) => name === "settings")?.importer(stub(context));
+  const warn = vi.fn();
+  expect(await plan?.(stub({ scope: "tenant", key: "retention.deleteAfterDays", value: 1 }), { warn, wasBegun: false })).toBeNull();
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining("is not imported"));
 });
 
 test("a room is imported only if its caller may still create rooms", async () => {

@@ -24,6 +24,7 @@ import { hasProject, noProject, type Write, type WrittenProject, writeBesideProj
 import { type Access, type ConfigTarget, locate, mustBeWritable, type ResolvedScope } from "./scopes.ts";
 import { SubscriptionRegister } from "./subscriptions/subscription-register.ts";
 import type { TenantConfiguration } from "./tenant-configuration.ts";
+import { requireSetting } from "./values/known-settings.ts";
 
 export interface ConfigurationServiceOptions extends Pick<ModuleContext, "logger"> {
   readonly store: ConfigStore;
@@ -55,6 +56,7 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
     const { key, value, cas, expiresAt } = params;
     mustBeWritable(params, key);
     const { namespace, target } = await this.#find(params, membership, "write");
+    requireSetting(membership, namespace, key);
     const tenant = await this.#options.store.tenant(membership.tenantId);
     if (target.projectId !== undefined) {
       const write = { op: "set", namespace, key, value, ...casOption(cas), ...expiryOption(expiresAt) } as const;
@@ -98,6 +100,7 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
       const id = target.projectId;
       if (id !== undefined && !projects.has(id)) projects.set(id, { id, at });
       const { op, key, cas } = operation;
+      if (op !== "delete") requireSetting(membership, namespace, key);
       if (op === "delete") steps.push({ op, namespace, key, ...casOption(cas) });
       else steps.push({ op, namespace, key, value: operation.value, ...casOption(cas), ...expiryOption(operation.expiresAt) });
     }

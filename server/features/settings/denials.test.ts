@@ -120,3 +120,11 @@ test("erasing a user clears their devices, then the index of these, and their pr
   await eraseUser(stub({ mayHaveEntries: async () => true, tenant: async () => tenant }), "acme", "ada");
   expect(cleared).toEqual(["devices/a", "devices/b", "devices", "preferences"].map((place) => `tenant:acme/user:ada/${place}`));
 });
+
+test.each(["set", "batch"] as const)("config/%s of a retention period needs the permissions for its effect", async (method) => {
+  const service = new ConfigurationService({ store: stub({ tenant: pass }), sessions: stub({}), logger: testLog() });
+  const write = { op: "set", scope: "tenant", key: "retention.deleteAfterDays", value: 1 };
+  await expectNeeds(["config:read", "config:manage", "session:delete", "session:manage"], (membership) =>
+    service[method](stub({ ...write, operations: [write] }), stub({ membership })),
+  );
+});

@@ -266,14 +266,25 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   }
 
   /** @param also see `createSession` */
-  async archiveSession(_message: ArchiveSessionReceived, call: SessionCall, also?: AlsoStore) {
+  archiveSession(_message: ArchiveSessionReceived, call: SessionCall, also?: AlsoStore) {
+    return this.#archive(call, () => this.#change(call, { archived: true }, {}, also));
+  }
+
+  /** Archives a session and keeps its `updatedAt`, from which retention counts. */
+  archiveUnused(call: SessionCall): Promise<{ session: Session }> {
+    const { record } = call.session;
+    const change = () => this.#changeNow(call, { archived: true }, () => [], { now: record.updatedAt });
+    return this.#archive(call, () => this.#changes.run(record.id, change));
+  }
+
+  async #archive(call: SessionCall, change: () => Promise<VersionedSession>): Promise<{ session: Session }> {
     const { session } = call;
     if (session.record.archived) return { session: toSession(session.record) };
     session.assertNotBusy();
     await session.close("archived");
     await this.#options.repositories.end(session.record.id);
     try {
-      const changed = await this.#change(call, { archived: true }, {}, also);
+      const changed = await change();
       this.#options.onArchived({ tenantId: call.membership.tenantId, sessionId: session.record.id });
       return await this.#announced(call, serializeSessionArchived, changed.session);
     } catch (error) {
@@ -355,7 +366,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     return this.#changeAccess(call, async () => {
       const members = decide(record);
       if (members === record.members) return { session: toSession(record), version: record.version };
-      const changed = await this.#changeNow(call, { members }, () => [], isOpening);
+      const changed = await this.#changeNow(call, { members }, () => [], { isOpening });
       await this.#announced(call, serializeSessionUpdated, changed.session);
       return changed;
     });
@@ -383,11 +394,15 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     return this.#changes.run(record.id, () => this.#options.attemptAccess.exclusively(membership.tenantId, record, run));
   }
 
-  async #changeNow(call: SessionCall, change: SessionChange, also: AlsoStore, isOpening = false): Promise<VersionedSession> {
+  async #changeNow(
+    call: SessionCall,
+    change: SessionChange,
+    also: AlsoStore,
+    { isOpening = false, now = this.#options.now() } = {},
+  ): Promise<VersionedSession> {
     const { record } = call.session;
     const { tenantId } = call.membership;
     const { storage, accessChanges, attemptAccess } = this.#options;
-    const now = this.#options.now();
     const changed = { ...record };
     applyChange(changed, change, now);
     const isAboutAccess = changesAccess(record, changed);

@@ -269,3 +269,8 @@ export async function upToDateQuery(storage: Pick<Storage, "applyWal" | "query">
   await storage.applyWal({ sessionId });
   return (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
 }
+
+/** Whether a turn was sent whose `clientTurnId` lacks a prefix. */
+export async function hasOtherTurns(query: Query, prefix: string): Promise<boolean> {
+  return (await query("SELECT 1 FROM turns WHERE instr(coalesce(client_turn_id, ''), ?) <> 1 LIMIT 1", [prefix])).length > 0;
+}

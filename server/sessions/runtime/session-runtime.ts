@@ -469,6 +469,8 @@ export class SessionRuntime {
   /** Closes the session: ends its turn and shuts down its agent. Resolves when the agent has exited. */
   async close(reason: ClosingReason): Promise<void> {
     while (this.#change !== null && reason !== "rewound") await this.#change;
+    // Reject turns at once. One that arrived during the flush would be accepted and then lost.
+    if (this.isSettled && (reason === "archived" || reason === "deleted")) this.#loop.dispatch({ kind: "close", reason });
     // Only a shutdown lets the turn continue.
     const flushing = this.#driver.flush(reason !== "shutdown");
     if (flushing !== undefined) await flushing;

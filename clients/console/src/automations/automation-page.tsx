@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Automation } from "#sdk";
+import { policyText } from "../../../shared/retention.ts";
 import { agentChoicesOf } from "../../../shared/sandbox-notes.ts";
 import { SandboxNote } from "../composer/sandbox-note.tsx";
 import { CopyButton } from "../content/code-block.tsx";
@@ -70,6 +71,7 @@ function Details({ automation, changes, onChanged }: DetailsProps): JSX.Element 
       {reason !== undefined && <p class="banner bad">{reason}</p>}
       {createdBy !== identity.value?.userId && <p class="soft">Acts for {nameInSentence(createdBy)}</p>}
       {automation.review !== undefined && <p class="soft">Each run reviews the pull request of its webhook, and tests the findings.</p>}
+      {automation.retention !== undefined && <p class="soft">{policyText(automation.retention)}</p>}
       <SandboxNote choices={agentChoicesOf(automation, project)} approves={automation.policy?.permissions === "allow"} />
       {webhookUrl !== undefined && <WebhookAddress automationId={automationId} url={webhookUrl} onChanged={onChanged} />}
       {!isPaused && triggers.some(({ type }) => type === "schedule" || type === "interval") && <NextRuns automation={automation} />}

@@ -238,6 +238,8 @@ import type {
   RepositoryPatch,
   ResumableUpload,
   ResumableUploadPage,
+  RetentionPreview,
+  RetentionPreviewRequest,
   RetriedJobs,
   Review,
   ReviewEstimate,
@@ -1683,6 +1685,15 @@ export interface TenantSettingsUpdateParams {
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
   readonly body: SettingsPatch;
+}
+
+export interface RetentionPreviewParams {
+  readonly body: RetentionPreviewRequest;
+}
+
+export interface RetentionPreviewAutomationParams {
+  readonly automationId: AutomationId;
+  readonly body: RetentionPreviewRequest;
 }
 
 export interface ProjectsListParams {
@@ -4855,6 +4866,32 @@ export class TenantSettingsRest {
   }
 }
 
+export class RetentionRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Returns the sessions that a retention policy of the tenant would archive or delete now. Changes nothing.
+   *
+   * Requires `config:manage` and `session:read`. `POST /api/v1/retention/preview`.
+   */
+  preview(input: RetentionPreviewParams, options?: RequestOptions): Promise<Answer<RetentionPreview>> {
+    return this.#rest.request<RetentionPreview>({"method":"POST","path":"/api/v1/retention/preview","body":"json"}, input, options);
+  }
+
+  /**
+   * Returns the sessions that a retention policy of an automation would archive or delete now. Changes nothing.
+   *
+   * Requires `automation:read` and `session:read`. `POST /api/v1/automations/{automationId}/retention/preview`.
+   */
+  previewAutomation(input: RetentionPreviewAutomationParams, options?: RequestOptions): Promise<Answer<RetentionPreview>> {
+    return this.#rest.request<RetentionPreview>({"method":"POST","path":"/api/v1/automations/{automationId}/retention/preview","body":"json"}, input, options);
+  }
+}
+
 export class ProjectsRest {
   readonly #rest: RestCaller;
 
@@ -6555,6 +6592,7 @@ export class RestResources {
   readonly notifications: NotificationsRest;
   readonly inbox: InboxRest;
   readonly tenantSettings: TenantSettingsRest;
+  readonly retention: RetentionRest;
   readonly projects: ProjectsRest;
   readonly rooms: RoomsRest;
   readonly apiKeys: ApiKeysRest;
@@ -6634,6 +6672,7 @@ export class RestResources {
     this.notifications = new NotificationsRest(rest);
     this.inbox = new InboxRest(rest);
     this.tenantSettings = new TenantSettingsRest(rest);
+    this.retention = new RetentionRest(rest);
     this.projects = new ProjectsRest(rest);
     this.rooms = new RoomsRest(rest);
     this.apiKeys = new ApiKeysRest(rest);

@@ -910,6 +910,8 @@ export interface Automation {
   report: AutomationReport;
   /** Results that the gateway posts at GitHub. Absent if there are none. */
   github?: GithubResults;
+  /** Retention of the sessions of its runs. Absent if only that of the tenant applies. */
+  retention?: RetentionPolicy;
   /** Present if the runs review pull requests. */
   review?: AutomationReview;
   /** Maximum cost of a run in credits. A run that exceeds it is stopped and fails. Absent if there is no limit. */
@@ -980,6 +982,8 @@ export interface AutomationPatch {
   report?: AutomationReport;
   /** Results that the gateway posts at GitHub, with all fields; null for none. */
   github?: GithubResults | null;
+  /** The whole retention policy, checked as in `NewAutomation`; null for none. It also applies to earlier runs. */
+  retention?: RetentionPolicy | null;
   /** Makes the runs review pull requests; null for ordinary turns. */
   review?: AutomationReview | null;
   /** Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`. */
@@ -2366,6 +2370,16 @@ export interface Events {
   lastSeq: Count;
   /** True if the log has events after the last one of this page. */
   hasMore: boolean;
+}
+
+/** A session that a retention policy would archive or delete. */
+export interface ExpiredSession {
+  id: SessionId;
+  name: SessionName;
+  /** Effect of the policy on the session. */
+  action: "archive" | "delete";
+  /** Time from which its days are counted. */
+  lastUsedAt: Instant;
 }
 
 /** An export into a ZIP archive. */
@@ -4893,6 +4907,11 @@ export interface NewAutomation {
   report?: AutomationReport;
   /** Results that the gateway posts at GitHub. By default none. */
   github?: GithubResults;
+  /**
+   * Retention of the sessions of its runs, unless a person has continued or changed them. That of the tenant applies in any case.
+   * Requires new sessions for each run, and the permissions to archive or delete them.
+   */
+  retention?: RetentionPolicy;
   /** Makes the runs review pull requests. */
   review?: AutomationReview;
   /**
@@ -5650,7 +5669,7 @@ export interface PrivateSession {
   /**
    * Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
    * `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
-   * restarts or somebody reads their changes.
+   * restarts or somebody reads their changes. Archiving by a retention policy does not count either.
    */
   updatedAt: Instant;
   /** User who created the session. */
@@ -6480,6 +6499,45 @@ export interface ResumableUploadPage {
   nextCursor: Cursor | null;
 }
 
+/** Number of days since the last use of a session, which is the latest `updatedAt` of it, its attempts and its reviewers. */
+export type RetentionDays = number;
+
+/**
+ * Times after which the gateway archives and deletes unused sessions, once a day. Those of a tenant are its settings
+ * `retention.archiveAfterDays` and `retention.deleteAfterDays`. Unknown fields fail with `INVALID_MESSAGE`.
+ */
+export interface RetentionPolicy {
+  /** Days without use after which a session is archived. By default never. */
+  archiveAfterDays?: RetentionDays;
+  /** Days without use after which a session is deleted permanently, whether or not it is archived. By default never. */
+  deleteAfterDays?: RetentionDays;
+}
+
+/**
+ * Effects that a retention policy would have now. The counts include private sessions. For an automation with more sessions than are
+ * listed, they may include some that stay because a person has continued them.
+ */
+export interface RetentionPreview {
+  /** Policy that was previewed. */
+  policy: RetentionPolicy;
+  /** Saved policy of the tenant. It also applies to the sessions of automations. */
+  tenantPolicy: RetentionPolicy;
+  /** Number of sessions that would be archived. */
+  archiveCount: Count;
+  /** Number of sessions that would be deleted. */
+  deleteCount: Count;
+  /** Number of sessions that are old enough, but stay because an agent, a queued turn or an automation needs them. */
+  keptCount: Count;
+  /** Up to 20 of the sessions that would be archived or deleted and that the caller can see, the longest unused first. */
+  sessions: ExpiredSession[];
+}
+
+/** Request body for previewing a retention policy. */
+export interface RetentionPreviewRequest {
+  /** Policy to preview. By default the saved one. */
+  policy?: RetentionPolicy;
+}
+
 /** Jobs that run again. */
 export interface RetriedJobs {
   /** Number of jobs. */
@@ -7276,7 +7334,7 @@ export interface Session {
   /**
    * Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
    * `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
-   * restarts or somebody reads their changes.
+   * restarts or somebody reads their changes. Archiving by a retention policy does not count either.
    */
   updatedAt: Instant;
   /** `seq` of the newest event of the log; 0 if the log is empty. */

@@ -5,6 +5,7 @@ import { newToken } from "../../../core/security/tokens.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { transactAsMember } from "../../../identity/people/members/holdings.ts";
 import type { Definition, StoredAutomation } from "../../automations/automation.ts";
+import { requireRetention } from "../../automations/automation-access.ts";
 import { insertAutomation } from "../../automations/automation-store.ts";
 import { unlimitedAgents } from "../../automations/check-cost-limit.ts";
 import { checkDefinition } from "../../automations/check-definition.ts";
@@ -37,6 +38,7 @@ export const automations: ArchivePart<"automations"> = {
       requirePermission(membership, "automation:write");
       for (const needed of ["session:create", "session:write"] as const)
         requirePermission(membership, needed, "An automation acts for its creator. ");
+      requireRetention(item.definition.retention, membership);
       const id = canonicalId(item.id);
       if ((await store.read(tenantId, id)) !== null) return null;
       // The validator has filled in the defaults.

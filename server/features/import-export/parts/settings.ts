@@ -6,7 +6,7 @@ import { storeActor } from "../../settings/config-caller.ts";
 import { projectsNamespace } from "../../settings/namespaces.ts";
 import { hasProject, writeBesideProjects } from "../../settings/projects/project-checks.ts";
 import { type ConfigTarget, locate, mustBeWritable } from "../../settings/scopes.ts";
-import { checkSetting } from "../../settings/values/known-settings.ts";
+import { checkSetting, retentionSetting } from "../../settings/values/known-settings.ts";
 import { TransferError } from "../transfer-error.ts";
 import { type ArchivePart, type ImportContext, readEntries } from "./archive-part.ts";
 
@@ -56,6 +56,12 @@ export const settings: ArchivePart<"settings"> = {
       const [present = null] = await tenant.readNow([{ namespace, key }]);
       if (present !== null && !isDeepStrictEqual(present.value, value)) warn(`The setting "${key}" has another value here, which stays.`);
       if (present !== null) return null;
+      if (retentionSetting(tenantId, namespace, key) !== undefined) {
+        warn(
+          `The setting "${key}" is not imported, because it would also affect the sessions that are here. Preview it, and set it again.`,
+        );
+        return null;
+      }
       if (expiresAt !== undefined && expiresAt <= now()) return async () => undefined;
       const write = { op: "set", namespace, key, value, cas: 0, ...omitUndefined({ expiresAt }) } as const;
       const projects = target.projectId === undefined ? [] : [{ id: target.projectId, at: "" }];

@@ -1,5 +1,8 @@
-import type { SessionVisibility } from "../../../../generated/gateway/types.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { Permission, RetentionPolicy, SessionVisibility } from "../../../../generated/gateway/types.ts";
+import { requirePermission } from "../../../core/request/authorize.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import type { Membership } from "../../../core/request/membership.ts";
 import { APPROVERS_FORM, type ApproverList, isApproverList } from "../../../sessions/approvers.ts";
 import type { KnownEntry } from "../entry-cache.ts";
 import { settingsNamespace } from "../namespaces.ts";
@@ -47,7 +50,25 @@ export const APPROVERS: KnownSetting<ApproverList | null> = {
   byDefault: null,
 };
 
-const KNOWN: readonly KnownSetting<unknown>[] = [RETENTION_DAYS, FILE_QUOTA, DEFAULT_VISIBILITY, APPROVERS, ...Object.values(RATE_LIMITS)];
+/** A period of the retention of sessions, with the permission for the same action by hand. */
+type RetentionSetting = KnownSetting<number | null> & { readonly permission: Permission };
+
+const NO_PERIOD = { ...wholeNumber(1, LIMITS.retentionDays), byDefault: null };
+
+/** Days after which unused sessions are archived and deleted. Never by default. */
+export const SESSION_RETENTION: Record<keyof RetentionPolicy, RetentionSetting> = {
+  archiveAfterDays: { key: "retention.archiveAfterDays", permission: "session:archive", ...NO_PERIOD },
+  deleteAfterDays: { key: "retention.deleteAfterDays", permission: "session:delete", ...NO_PERIOD },
+};
+
+const KNOWN: readonly KnownSetting<unknown>[] = [
+  RETENTION_DAYS,
+  FILE_QUOTA,
+  DEFAULT_VISIBILITY,
+  APPROVERS,
+  ...Object.values(RATE_LIMITS),
+  ...Object.values(SESSION_RETENTION),
+];
 
 /**
  * Checks the new value of an entry, if it is a setting that the gateway uses. All other entries can have any value.
@@ -58,6 +79,20 @@ export function checkSetting(tenantId: string, namespace: string, key: string, v
   const setting = KNOWN.find((known) => known.key === key);
   if (setting === undefined || namespace !== settingsNamespace(tenantId) || setting.isValid(value)) return;
   throw new GatewayError("INVALID_MESSAGE", `The setting ${key} must be ${setting.form}.`);
+}
+
+/** Returns the period of retention that an entry holds; undefined for all other entries. */
+export function retentionSetting(tenantId: string, namespace: string, key: string): RetentionSetting | undefined {
+  return Object.values(SESSION_RETENTION).find((setting) => setting.key === key && namespace === settingsNamespace(tenantId));
+}
+
+/** Checks that a caller who sets an entry could do by hand what it makes the gateway do. @throws GatewayError FORBIDDEN */
+export function requireSetting(membership: Membership, namespace: string, key: string): void {
+  const setting = retentionSetting(membership.tenantId, namespace, key);
+  if (setting === undefined) return;
+  const reason = "Retention affects the sessions of all members, also private ones. ";
+  requirePermission(membership, setting.permission, reason);
+  requirePermission(membership.member, "session:manage", reason);
 }
 
 /** Reads a setting. @throws GatewayError CONFIG_UNAVAILABLE */

@@ -6,6 +6,7 @@ import { storeActor } from "../config-caller.ts";
 import type { ConfigStore } from "../config-store.ts";
 import { patchDocument, patchOperations, readDocument } from "../entry-documents.ts";
 import { locate } from "../scopes.ts";
+import { requireSetting } from "./known-settings.ts";
 
 /** `/api/v1/settings`: settings of the tenant. */
 export class TenantSettingsOperations implements rest.TenantSettingsOperations<Call> {
@@ -24,6 +25,7 @@ export class TenantSettingsOperations implements rest.TenantSettingsOperations<C
   async update({ body, ...preconditions }: rest.TenantSettingsUpdateInput, { membership }: Call) {
     const { namespace } = locate({ scope: "tenant" }, membership, "write");
     const operations = patchOperations(namespace, body.settings, "/settings", LIMITS.configPatchKeys);
+    for (const { op, key } of operations) if (op === "set") requireSetting(membership, namespace, key);
     const { values, version } = await patchDocument(
       await this.#store.tenant(membership.tenantId),
       namespace,

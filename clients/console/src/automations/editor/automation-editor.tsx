@@ -2,10 +2,13 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Automation, AutomationReport, AutomationTrigger, CatchUpPolicy, GithubPostKind, OverlapPolicy } from "#sdk";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
+import { policyText, retentionOf, tenantPolicyText } from "../../../../shared/retention.ts";
 import { agentChoicesOf } from "../../../../shared/sandbox-notes.ts";
 import { SandboxNote } from "../../composer/sandbox-note.tsx";
 import { rest } from "../../gateway/rest.ts";
 import { open, route } from "../../page/router.ts";
+import { RetentionDialog } from "../../retention/retention-dialog.tsx";
+import { RetentionFields } from "../../retention/retention-fields.tsx";
 import { PageFrame } from "../../shell/page-frame.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ExampleCards } from "../../ui/example-cards.tsx";
@@ -24,6 +27,7 @@ import {
   EMPTY,
   enteredGithubField,
   type GithubDraft,
+  hasNewSessions,
   newAutomation,
   type PolicyDraft,
   type RunLimitsDraft,
@@ -90,6 +94,7 @@ function Editor({ automation }: { automation: Automation | null }): JSX.Element 
     return begun === undefined ? EMPTY : automationDraft(begun);
   });
   const { run, isBusy, problem } = useAction();
+  const [isPreviewing, setPreviewing] = useState(false);
   const agents = useAgents().value ?? [];
   const projects = useProjects().value ?? [];
   const change = (changes: Partial<Draft>) => setDraft((before) => ({ ...before, ...changes }));
@@ -106,7 +111,9 @@ function Editor({ automation }: { automation: Automation | null }): JSX.Element 
   };
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
-    run(save);
+    const retention = policyText(newAutomation(draft).retention ?? {});
+    if (automation !== null && retention !== "" && retention !== policyText(automation.retention ?? {})) setPreviewing(true);
+    else run(save);
   };
   return (
     <PageFrame title={automation === null ? "New automation" : `Edit ${automation.name}`} back={back}>
@@ -154,6 +161,7 @@ function Editor({ automation }: { automation: Automation | null }): JSX.Element 
           choices={entriesOf(REPORT_CHOICES)}
           onChange={(report) => change({ report })}
         />
+        {hasNewSessions(draft) && <Retention draft={draft} onChange={change} />}
         <Limits draft={draft} isNew={automation === null} onChange={change} />
         <Problem message={problem} />
         <footer>
@@ -163,7 +171,21 @@ function Editor({ automation }: { automation: Automation | null }): JSX.Element 
           <Button onClick={() => open(back)}>Cancel</Button>
         </footer>
       </form>
+      {isPreviewing && automation !== null && (
+        <RetentionDialog policy={draft.retention} automationId={automation.id} onSave={save} onClose={() => setPreviewing(false)} />
+      )}
     </PageFrame>
+  );
+}
+
+function Retention({ draft, onChange }: Omit<LimitsProps, "isNew">): JSX.Element {
+  const ofTenant = useLoaded(async () => retentionOf((await rest.tenantSettings.read()).body.settings), []).value;
+  return (
+    <section>
+      <h2>How long should its sessions stay?</h2>
+      <p class="soft">This skips sessions that a person has continued or renamed. {tenantPolicyText(ofTenant ?? {})}</p>
+      <RetentionFields policy={draft.retention} onChange={(retention) => onChange({ retention })} />
+    </section>
   );
 }
 

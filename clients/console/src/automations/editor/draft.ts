@@ -12,6 +12,7 @@ import type {
   GithubResults,
   NewAutomation,
   OverlapPolicy,
+  RetentionPolicy,
   SettingValues,
 } from "#sdk";
 
@@ -58,13 +59,14 @@ export interface Draft {
   /** Empty for the default of the gateway, which depends on the triggers. */
   readonly overlap: OverlapPolicy | "";
   readonly catchUp: CatchUpPolicy;
+  readonly retention: RetentionPolicy;
   readonly limits: RunLimitsDraft;
   readonly timeoutMinutes: number;
   readonly maxCost: string;
 }
 
 export const EMPTY: Draft = {
-  ...{ settings: null, review: null, policy: policyDraft() },
+  ...{ settings: null, retention: {}, review: null, policy: policyDraft() },
   limits: runLimitsDraft({}),
   github: githubDraft(),
   ...{ name: "", isWorkflow: false, prompt: "", steps: [], agentType: "", projectId: "", session: "new", triggers: [], webhookSecret: "" },
@@ -80,12 +82,18 @@ export function automationDraft(automation: NewAutomation | Automation): Draft {
     limits: runLimitsDraft(automation),
     settings: automation.settings ?? null,
     policy: policyDraft(automation.policy),
+    retention: automation.retention ?? {},
     review: automation.review ?? null,
     isWorkflow: steps !== undefined,
     steps: stepDrafts(steps ?? []),
     github: githubDraft(automation.github),
     webhookSecret: "",
   };
+}
+
+/** Whether each run has its own sessions. Pure. */
+export function hasNewSessions({ isWorkflow, session }: Draft): boolean {
+  return isWorkflow || session === "new";
 }
 
 /** Returns the request that creates an automation. Pure. */
@@ -100,6 +108,7 @@ export function newAutomation(draft: Draft): NewAutomation {
     ...(isWorkflow ? { steps: stepsOf(draft.steps) } : { prompt }),
     ...(draft.settings === null ? {} : { settings: draft.settings }),
     ...(draft.review === null ? {} : { review: draft.review }),
+    ...(hasNewSessions(draft) && Object.keys(draft.retention).length > 0 && { retention: draft.retention }),
     policy: enteredPolicy(draft.policy),
     ...(agentType === "" ? {} : { agentType }),
     ...(projectId === "" ? {} : { projectId }),
@@ -119,6 +128,7 @@ export function automationPatch(draft: Draft, before: Automation): AutomationPat
     maxCost: null,
     ...NO_RUN_LIMITS,
     github: null,
+    retention: null,
     review: null,
     ...changes,
     ...(areSameTriggers ? {} : { triggers: triggers ?? [] }),

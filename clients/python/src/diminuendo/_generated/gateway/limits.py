@@ -307,6 +307,9 @@ AGENT_HOST_WAIT: Final = 900000
 API_KEYS: Final = 100
 """Maximum number of API keys of a member. In keys."""
 
+RETENTION_DAYS: Final = 3650
+"""Longest period of a retention policy. In days."""
+
 AUTOMATIONS: Final = 1000
 """Maximum number of automations of a tenant. In automations."""
 

@@ -264,6 +264,8 @@ from .types import (
     RequestId,
     ResumableUpload,
     ResumableUploadPage,
+    RetentionPolicy,
+    RetentionPreview,
     RetriedJobs,
     Review,
     ReviewEstimate,
@@ -7500,6 +7502,69 @@ class TenantSettingsOperations:
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
 
+class RetentionOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def preview(
+        self,
+        *,
+        policy: Optional[RetentionPolicy] = None,
+    ) -> RetentionPreview:
+        """Returns the sessions that a retention policy of the tenant would archive or delete now. Changes nothing.
+
+        `POST /api/v1/retention/preview`. Requires `config:manage` and `session:read`.
+
+        Arguments:
+
+        - policy: Policy to preview. By default the saved one.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/retention/preview",
+            body=gathered(
+                {},
+                {
+                    "policy": policy,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: RetentionPreview = answer.body
+        return body
+
+    async def preview_automation(
+        self,
+        *,
+        automation_id: AutomationId,
+        policy: Optional[RetentionPolicy] = None,
+    ) -> RetentionPreview:
+        """Returns the sessions that a retention policy of an automation would archive or delete now. Changes nothing.
+
+        `POST /api/v1/automations/{automationId}/retention/preview`. Requires `automation:read` and `session:read`.
+
+        Arguments:
+
+        - policy: Policy to preview. By default the saved one.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/automations/{automationId}/retention/preview",
+            path_parameters={
+                "automationId": automation_id,
+            },
+            body=gathered(
+                {},
+                {
+                    "policy": policy,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: RetentionPreview = answer.body
+        return body
+
+
 class ProjectsOperations:
     def __init__(self, requester: StreamingRequester) -> None:
         self._requester = requester
@@ -11935,6 +12000,7 @@ class AutomationsOperations:
         timeout_minutes: Optional[TimeoutMinutes] = None,
         report: Optional[AutomationReport] = None,
         github: Optional[GithubResults] = None,
+        retention: Optional[RetentionPolicy] = None,
         review: Optional[AutomationReview] = None,
         max_cost: Optional[CreditAmount] = None,
     ) -> Versioned[Automation]:
@@ -11961,6 +12027,8 @@ class AutomationsOperations:
         - max_cost_per_day: Maximum cost of the runs of a day in UTC, in credits. The run that exceeds it is stopped and fails; further runs stay `queued` until the
           next day. Like `maxCost`, it requires agents with a price. By default there is no limit.
         - github: Results that the gateway posts at GitHub. By default none.
+        - retention: Retention of the sessions of its runs, unless a person has continued or changed them. That of the tenant applies in any case.
+          Requires new sessions for each run, and the permissions to archive or delete them.
         - review: Makes the runs review pull requests.
         - max_cost: Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if
           an agent of the automation has no price.
@@ -11998,6 +12066,7 @@ class AutomationsOperations:
                     "timeoutMinutes": timeout_minutes,
                     "report": report,
                     "github": github,
+                    "retention": retention,
                     "review": review,
                     "maxCost": max_cost,
                 },
@@ -12079,6 +12148,7 @@ class AutomationsOperations:
         timeout_minutes: Optional[TimeoutMinutes] = None,
         report: Optional[AutomationReport] = None,
         github: Union[Optional[GithubResults], Unset] = UNSET,
+        retention: Union[Optional[RetentionPolicy], Unset] = UNSET,
         review: Union[Optional[AutomationReview], Unset] = UNSET,
         max_cost: Union[Optional[CreditAmount], Unset] = UNSET,
     ) -> Versioned[Automation]:
@@ -12102,6 +12172,7 @@ class AutomationsOperations:
         - max_runs_per_day: Maximum number of runs that start on a day in UTC; null for no limit.
         - max_cost_per_day: Maximum cost of the runs of a day in UTC, in credits; null for no limit. A new amount is checked like `maxCost`.
         - github: Results that the gateway posts at GitHub, with all fields; null for none.
+        - retention: The whole retention policy, checked as in `NewAutomation`; null for none. It also applies to earlier runs.
         - review: Makes the runs review pull requests; null for ordinary turns.
         - max_cost: Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`.
         """
@@ -12141,6 +12212,7 @@ class AutomationsOperations:
                     "maxRunsPerDay": max_runs_per_day,
                     "maxCostPerDay": max_cost_per_day,
                     "github": github,
+                    "retention": retention,
                     "review": review,
                     "maxCost": max_cost,
                 },
@@ -13575,6 +13647,7 @@ class GatewayOperations:
         self.notifications = NotificationsOperations(requester)
         self.inbox = InboxOperations(requester)
         self.tenant_settings = TenantSettingsOperations(requester)
+        self.retention = RetentionOperations(requester)
         self.projects = ProjectsOperations(requester)
         self.rooms = RoomsOperations(requester)
         self.api_keys = ApiKeysOperations(requester)

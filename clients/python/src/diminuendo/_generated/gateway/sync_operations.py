@@ -263,6 +263,8 @@ from .types import (
     RequestId,
     ResumableUpload,
     ResumableUploadPage,
+    RetentionPolicy,
+    RetentionPreview,
     RetriedJobs,
     Review,
     ReviewEstimate,
@@ -7499,6 +7501,69 @@ class SyncTenantSettingsOperations:
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
 
+class SyncRetentionOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def preview(
+        self,
+        *,
+        policy: Optional[RetentionPolicy] = None,
+    ) -> RetentionPreview:
+        """Returns the sessions that a retention policy of the tenant would archive or delete now. Changes nothing.
+
+        `POST /api/v1/retention/preview`. Requires `config:manage` and `session:read`.
+
+        Arguments:
+
+        - policy: Policy to preview. By default the saved one.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/retention/preview",
+            body=gathered(
+                {},
+                {
+                    "policy": policy,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: RetentionPreview = answer.body
+        return body
+
+    def preview_automation(
+        self,
+        *,
+        automation_id: AutomationId,
+        policy: Optional[RetentionPolicy] = None,
+    ) -> RetentionPreview:
+        """Returns the sessions that a retention policy of an automation would archive or delete now. Changes nothing.
+
+        `POST /api/v1/automations/{automationId}/retention/preview`. Requires `automation:read` and `session:read`.
+
+        Arguments:
+
+        - policy: Policy to preview. By default the saved one.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/automations/{automationId}/retention/preview",
+            path_parameters={
+                "automationId": automation_id,
+            },
+            body=gathered(
+                {},
+                {
+                    "policy": policy,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: RetentionPreview = answer.body
+        return body
+
+
 class SyncProjectsOperations:
     def __init__(self, requester: SyncRequester) -> None:
         self._requester = requester
@@ -11934,6 +11999,7 @@ class SyncAutomationsOperations:
         timeout_minutes: Optional[TimeoutMinutes] = None,
         report: Optional[AutomationReport] = None,
         github: Optional[GithubResults] = None,
+        retention: Optional[RetentionPolicy] = None,
         review: Optional[AutomationReview] = None,
         max_cost: Optional[CreditAmount] = None,
     ) -> Versioned[Automation]:
@@ -11960,6 +12026,8 @@ class SyncAutomationsOperations:
         - max_cost_per_day: Maximum cost of the runs of a day in UTC, in credits. The run that exceeds it is stopped and fails; further runs stay `queued` until the
           next day. Like `maxCost`, it requires agents with a price. By default there is no limit.
         - github: Results that the gateway posts at GitHub. By default none.
+        - retention: Retention of the sessions of its runs, unless a person has continued or changed them. That of the tenant applies in any case.
+          Requires new sessions for each run, and the permissions to archive or delete them.
         - review: Makes the runs review pull requests.
         - max_cost: Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if
           an agent of the automation has no price.
@@ -11997,6 +12065,7 @@ class SyncAutomationsOperations:
                     "timeoutMinutes": timeout_minutes,
                     "report": report,
                     "github": github,
+                    "retention": retention,
                     "review": review,
                     "maxCost": max_cost,
                 },
@@ -12078,6 +12147,7 @@ class SyncAutomationsOperations:
         timeout_minutes: Optional[TimeoutMinutes] = None,
         report: Optional[AutomationReport] = None,
         github: Union[Optional[GithubResults], Unset] = UNSET,
+        retention: Union[Optional[RetentionPolicy], Unset] = UNSET,
         review: Union[Optional[AutomationReview], Unset] = UNSET,
         max_cost: Union[Optional[CreditAmount], Unset] = UNSET,
     ) -> Versioned[Automation]:
@@ -12101,6 +12171,7 @@ class SyncAutomationsOperations:
         - max_runs_per_day: Maximum number of runs that start on a day in UTC; null for no limit.
         - max_cost_per_day: Maximum cost of the runs of a day in UTC, in credits; null for no limit. A new amount is checked like `maxCost`.
         - github: Results that the gateway posts at GitHub, with all fields; null for none.
+        - retention: The whole retention policy, checked as in `NewAutomation`; null for none. It also applies to earlier runs.
         - review: Makes the runs review pull requests; null for ordinary turns.
         - max_cost: Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`.
         """
@@ -12140,6 +12211,7 @@ class SyncAutomationsOperations:
                     "maxRunsPerDay": max_runs_per_day,
                     "maxCostPerDay": max_cost_per_day,
                     "github": github,
+                    "retention": retention,
                     "review": review,
                     "maxCost": max_cost,
                 },
@@ -13574,6 +13646,7 @@ class SyncGatewayOperations:
         self.notifications = SyncNotificationsOperations(requester)
         self.inbox = SyncInboxOperations(requester)
         self.tenant_settings = SyncTenantSettingsOperations(requester)
+        self.retention = SyncRetentionOperations(requester)
         self.projects = SyncProjectsOperations(requester)
         self.rooms = SyncRoomsOperations(requester)
         self.api_keys = SyncApiKeysOperations(requester)

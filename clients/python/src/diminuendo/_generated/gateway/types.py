@@ -540,7 +540,7 @@ class Session(TypedDict):
     updatedAt: Instant
     """Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
     `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
-    restarts or somebody reads their changes.
+    restarts or somebody reads their changes. Archiving by a retention policy does not count either.
     """
     lastSeq: Count
     """`seq` of the newest event of the log; 0 if the log is empty."""
@@ -2258,6 +2258,21 @@ class GithubResults(TypedDict):
     """Issue or pull request that gets the results of all runs. Requires `repository`."""
 
 
+RetentionDays: TypeAlias = int
+"""Number of days since the last use of a session, which is the latest `updatedAt` of it, its attempts and its reviewers."""
+
+
+class RetentionPolicy(TypedDict):
+    """Times after which the gateway archives and deletes unused sessions, once a day. Those of a tenant are its settings
+    `retention.archiveAfterDays` and `retention.deleteAfterDays`. Unknown fields fail with `INVALID_MESSAGE`.
+    """
+
+    archiveAfterDays: NotRequired[RetentionDays]
+    """Days without use after which a session is archived. By default never."""
+    deleteAfterDays: NotRequired[RetentionDays]
+    """Days without use after which a session is deleted permanently, whether or not it is archived. By default never."""
+
+
 class AutomationReview(TypedDict):
     """Makes each run review the pull request of its webhook from GitHub, GitLab or Gitea. The prompt describes the task of the pull request,
     the automation's agent reviews it in a sandbox, and the findings are the result. Excludes `steps`, the session `own`, labels and the post
@@ -2482,6 +2497,8 @@ class Automation(TypedDict):
     report: AutomationReport
     github: NotRequired[GithubResults]
     """Results that the gateway posts at GitHub. Absent if there are none."""
+    retention: NotRequired[RetentionPolicy]
+    """Retention of the sessions of its runs. Absent if only that of the tenant applies."""
     review: NotRequired[AutomationReview]
     """Present if the runs review pull requests."""
     maxCost: NotRequired[CreditAmount]
@@ -2551,6 +2568,8 @@ class AutomationPatch(TypedDict):
     report: NotRequired[AutomationReport]
     github: NotRequired[Optional[GithubResults]]
     """Results that the gateway posts at GitHub, with all fields; null for none."""
+    retention: NotRequired[Optional[RetentionPolicy]]
+    """The whole retention policy, checked as in `NewAutomation`; null for none. It also applies to earlier runs."""
     review: NotRequired[Optional[AutomationReview]]
     """Makes the runs review pull requests; null for ordinary turns."""
     maxCost: NotRequired[Optional[CreditAmount]]
@@ -4850,6 +4869,17 @@ class Events(TypedDict):
     """True if the log has events after the last one of this page."""
 
 
+class ExpiredSession(TypedDict):
+    """A session that a retention policy would archive or delete."""
+
+    id: SessionId
+    name: SessionName
+    action: Literal["archive", "delete"]
+    """Effect of the policy on the session."""
+    lastUsedAt: Instant
+    """Time from which its days are counted."""
+
+
 JobId: TypeAlias = str
 """ID of a job, assigned by the gateway."""
 
@@ -6566,6 +6596,10 @@ class NewAutomation(TypedDict):
     report: NotRequired[AutomationReport]
     github: NotRequired[GithubResults]
     """Results that the gateway posts at GitHub. By default none."""
+    retention: NotRequired[RetentionPolicy]
+    """Retention of the sessions of its runs, unless a person has continued or changed them. That of the tenant applies in any case.
+    Requires new sessions for each run, and the permissions to archive or delete them.
+    """
     review: NotRequired[AutomationReview]
     """Makes the runs review pull requests."""
     maxCost: NotRequired[CreditAmount]
@@ -7383,7 +7417,7 @@ class PrivateSession(TypedDict):
     updatedAt: Instant
     """Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
     `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
-    restarts or somebody reads their changes.
+    restarts or somebody reads their changes. Archiving by a retention policy does not count either.
     """
     createdBy: UserId
     """User who created the session."""
@@ -7985,6 +8019,32 @@ class ResumableUploadPage(TypedDict):
     """Items of this page."""
     nextCursor: Optional[Cursor]
     """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class RetentionPreview(TypedDict):
+    """Effects that a retention policy would have now. The counts include private sessions. For an automation with more sessions than are
+    listed, they may include some that stay because a person has continued them.
+    """
+
+    policy: RetentionPolicy
+    """Policy that was previewed."""
+    tenantPolicy: RetentionPolicy
+    """Saved policy of the tenant. It also applies to the sessions of automations."""
+    archiveCount: Count
+    """Number of sessions that would be archived."""
+    deleteCount: Count
+    """Number of sessions that would be deleted."""
+    keptCount: Count
+    """Number of sessions that are old enough, but stay because an agent, a queued turn or an automation needs them."""
+    sessions: list[ExpiredSession]
+    """Up to 20 of the sessions that would be archived or deleted and that the caller can see, the longest unused first."""
+
+
+class RetentionPreviewRequest(TypedDict):
+    """Request body for previewing a retention policy."""
+
+    policy: NotRequired[RetentionPolicy]
+    """Policy to preview. By default the saved one."""
 
 
 class RetriedJobs(TypedDict):
