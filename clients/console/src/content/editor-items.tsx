@@ -32,7 +32,7 @@ export function EditorItems({ sessionId, path, line = 1 }: EditorItemsProps): JS
     <>
       {whole !== null && (
         <div class="editor-item">
-          <a href={whole && editorLink(editor, whole, path === undefined ? undefined : line)}>Open in {EDITORS[editor]}</a>
+          <a {...(whole && { href: editorLink(editor, whole, path === undefined ? undefined : line) })}>Open in {EDITORS[editor]}</a>
           <label title="Choose the editor">
             <Icon name="open" size={14} />
             <select
