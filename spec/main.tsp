@@ -103,6 +103,7 @@ import "./rest/outgoing-requests.tsp";
 import "./rest/tenants.tsp";
 import "./rest/flags.tsp";
 import "./rest/gateways.tsp";
+import "./rest/storage.tsp";
 import "./rest/billing.tsp";
 import "./rest/automations.tsp";
 import "./rest/automation-brakes.tsp";

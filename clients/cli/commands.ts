@@ -47,6 +47,7 @@ const FILES = await Promise.all([
   import("./commands/billing/usage.ts"),
   import("./commands/billing/billing.ts"),
   import("./commands/billing/budget.ts"),
+  import("./commands/operations/storage.ts"),
   import("./commands/operations/audit.ts"),
   import("./commands/operations/retention.ts"),
   import("./commands/operations/tenants.ts"),

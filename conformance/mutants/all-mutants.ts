@@ -31,6 +31,7 @@ import {
   FILE_VERSION_MUTANTS,
   PROCESS_MUTANTS,
   REGISTRATION_MUTANTS,
+  STORAGE_MUTANTS,
 } from "./definitions/workspace-mutants.ts";
 import type { Mutant } from "./mutant.ts";
 
@@ -48,6 +49,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...CHANGE_MUTANTS,
   ...COMPARISON_MUTANTS,
   ...FILE_VERSION_MUTANTS,
+  ...STORAGE_MUTANTS,
   ...CHECKPOINT_MUTANTS,
   ...ACTIVITY_MUTANTS,
   ...FRONT_END_MUTANTS,

@@ -87,6 +87,7 @@ export declare const TenantsCreate_body: Validator;
 export declare const TenantsUpdate_body: Validator;
 export declare const TenantsPurge_body: Validator;
 export declare const FlagsWrite_body: Validator;
+export declare const StorageFree_body: Validator;
 export declare const BillingGrant_body: Validator;
 export declare const BillingWriteBudget_body: Validator;
 export declare const AutomationsCreate_body: Validator;

@@ -86,6 +86,7 @@ export const TenantsCreate_body = validate_whole_NewTenant;
 export const TenantsUpdate_body = validate_whole_TenantPatch;
 export const TenantsPurge_body = validate_whole_TenantPurge;
 export const FlagsWrite_body = validate_whole_FlagSet;
+export const StorageFree_body = validate_whole_StorageToFree;
 export const BillingGrant_body = validate_whole_NewGrant;
 export const BillingWriteBudget_body = validate_whole_Budget;
 export const AutomationsCreate_body = validate_whole_NewAutomation;
@@ -17839,6 +17840,40 @@ return false;
 }
 }
 validate_whole_StepDecision.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_StorageToFree(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.sessionId !== undefined){
+let data0 = data.sessionId;
+const _errs2 = errors;
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "sessionId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_64183f370c71.test(data0)){
+validate_whole_StorageToFree.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate_whole_StorageToFree.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_StorageToFree.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_StorageToFree.errors = vErrors;
 return errors === 0;
 }
 

@@ -141,6 +141,7 @@ export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "webhook.disabled",
   "webhook.tested",
   "webhook.deleted",
+  "storage.freed",
   "credits.granted",
   "budget.changed",
   "budget.exceeded",
@@ -212,4 +213,5 @@ export const WITHOUT_CONTENT: readonly (keyof JournalData)[] = [
   "review.sent",
   "review.retested",
   "review.stopped",
+  "storage.freed",
 ];

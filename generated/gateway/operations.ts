@@ -87,6 +87,7 @@ import type {
   FlagSet,
   FolderPage,
   Fork,
+  FreedStorage,
   GatewayClaimPage,
   GatewayId,
   GatewayPage,
@@ -272,6 +273,9 @@ import type {
   SkillScope,
   StepDecision,
   StepName,
+  StorageOverview,
+  StorageToFree,
+  StorageUsage,
   SummaryDraft,
   TakeoverMovePage,
   TakeoverPage,
@@ -3065,6 +3069,37 @@ export interface GatewaysListMovesInput {
 
 export type GatewaysListMovesResult = { status: 200; body: TakeoverMovePage };
 
+export interface StorageReadInput {
+  /** Maximum number of items to list. */
+  limit: number;
+}
+
+export type StorageReadResult = { status: 200; body: StorageUsage };
+
+export interface StorageFreeInput {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
+  body: StorageToFree;
+}
+
+export type StorageFreeResult = { status: 200; body: FreedStorage };
+
+export interface StorageOverviewInput {
+  /** Maximum number of items to list. */
+  limit: number;
+}
+
+export type StorageOverviewResult = { status: 200; body: StorageOverview };
+
 export type BillingBalanceInput = Record<string, never>;
 
 export type BillingBalanceResult = { status: 200; body: CreditBalance };
@@ -4907,6 +4942,20 @@ export interface GatewaysOperations<Call> {
   readonly listMoves: (input: GatewaysListMovesInput, call: Call) => Promise<GatewaysListMovesResult>;
 }
 
+export interface StorageOperations<Call> {
+  /** Returns the disk space in use. Sizes are measured in the background and reused, so they can lag behind. No workspace is restored. */
+  readonly read: (input: StorageReadInput, call: Call) => Promise<StorageReadResult>;
+
+  /**
+   * Frees the space of resting sessions. Stops their idle agents, and reduces their workspaces to what cannot be rebuilt. A workspace is
+   * restored when it is needed. Turns, terminals and the background work of agents are never interrupted.
+   */
+  readonly free: (input: StorageFreeInput, call: Call) => Promise<StorageFreeResult>;
+
+  /** Returns the disk space of all tenants. */
+  readonly overview: (input: StorageOverviewInput, call: Call) => Promise<StorageOverviewResult>;
+}
+
 export interface BillingOperations<Call> {
   /** Returns the credits of the tenant. */
   readonly balance: (input: BillingBalanceInput, call: Call) => Promise<BillingBalanceResult>;
@@ -5183,6 +5232,7 @@ export interface Operations<Call> {
   readonly tenants: TenantsOperations<Call>;
   readonly flags: FlagsOperations<Call>;
   readonly gateways: GatewaysOperations<Call>;
+  readonly storage: StorageOperations<Call>;
   readonly billing: BillingOperations<Call>;
   readonly automations: AutomationsOperations<Call>;
   readonly automationRuns: AutomationRunsOperations<Call>;

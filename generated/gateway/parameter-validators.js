@@ -373,6 +373,9 @@ export const GatewaysListClaims_query = validate_2bd728f5fa9f;
 export const GatewaysListTakeovers_query = validate_5e24f24b2cd1;
 export const GatewaysListMoves_path = validate_5cd349166079;
 export const GatewaysListMoves_query = validate_5e24f24b2cd1;
+export const StorageRead_query = validate_cc2c166926ba;
+export const StorageFree_header = validate_2764cfe11555;
+export const StorageOverview_query = validate_cc2c166926ba;
 export const BillingLedger_query = validate_5a6219372a97;
 export const BillingExport_query = validate_e691c2ba2e24;
 export const BillingUsage_query = validate_2528b1f7cba5;
@@ -11254,6 +11257,69 @@ return false;
 }
 }
 validate_cb6f119925d4.errors = vErrors;
+return errors === 0;
+}
+
+function validate_cc2c166926ba(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.limit === undefined){
+data.limit = 20;
+}
+let data0 = data.limit;
+const _errs2 = errors;
+if(typeof data0 === "string" && !func_7fc25ab3cedf(data0, "integer")){
+validate_cc2c166926ba.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+return false;
+}
+var valid1 = _errs2 === errors;
+if(valid1){
+const _errs3 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 === "boolean" || data0 === null
+              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
+coerced0 = +data0;
+}
+else {
+validate_cc2c166926ba.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["limit"] = coerced0;
+}
+}
+}
+if(errors === _errs3){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 > 200 || isNaN(data0)){
+validate_cc2c166926ba.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+return false;
+}
+else {
+if(data0 < 1 || isNaN(data0)){
+validate_cc2c166926ba.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid1 = _errs3 === errors;
+}
+}
+else {
+validate_cc2c166926ba.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_cc2c166926ba.errors = vErrors;
 return errors === 0;
 }
 

@@ -103,6 +103,7 @@ import type {
   DiffBlock,
   DiffHunk,
   DiscardReceipt,
+  DiskSpace,
   Draft,
   DraftProblem,
   DurableEvent,
@@ -145,6 +146,7 @@ import type {
   FlagsChanged,
   Folder,
   FolderPage,
+  FreedStorage,
   GatewayClaim,
   GatewayClaimPage,
   GatewayPage,
@@ -332,6 +334,7 @@ import type {
   SessionRepository,
   SessionRestrictions,
   SessionRewound,
+  SessionSize,
   SessionSource,
   SessionState,
   SessionSynced,
@@ -358,6 +361,9 @@ import type {
   SpendingLimits,
   StateSnapshot,
   Steered,
+  StorageKinds,
+  StorageOverview,
+  StorageUsage,
   SubagentText,
   SummaryDraft,
   Takeover,
@@ -370,6 +376,7 @@ import type {
   TenantMcpServer,
   TenantMcpServerPage,
   TenantPage,
+  TenantSize,
   TenantTotals,
   TerminalBlock,
   TerminalComplete,
@@ -425,6 +432,7 @@ import type {
   WebhookTrigger,
   WebhookWithSecret,
   Welcome,
+  WorkspaceCount,
 } from "./types.ts";
 
 export function serializeWelcome(value: Untyped<Welcome>): string {
@@ -1490,6 +1498,18 @@ export function serializeTakeoverMovePage(value: TakeoverMovePage): string {
   return "{\"items\":" + `[${value.items.map(serializeTakeoverMove).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
 }
 
+export function serializeStorageUsage(value: StorageUsage): string {
+  return "{\"scope\":\"" + value.scope + "\",\"measuring\":" + value.measuring + ",\"totalBytes\":" + jsonNumber(value.totalBytes) + ",\"bytes\":" + serializeStorageKinds(value.bytes) + ",\"sessions\":" + `[${value.sessions.map(serializeSessionSize).join(",")}]` + "}";
+}
+
+export function serializeFreedStorage(value: FreedStorage): string {
+  return "{\"freedBytes\":" + jsonNumber(value.freedBytes) + ",\"workspaces\":" + `[${value.workspaces.map(serializeWorkspaceCount).join(",")}]` + "}";
+}
+
+export function serializeStorageOverview(value: StorageOverview): string {
+  return "{\"measuring\":" + value.measuring + ",\"disk\":" + (value.disk === null ? "null" : serializeDiskSpace(value.disk)) + ",\"tenants\":" + `[${value.tenants.map(serializeTenantSize).join(",")}]` + "}";
+}
+
 export function serializeCreditBalance(value: CreditBalance): string {
   return "{\"available\":" + JSON.stringify(value.available) + ",\"reserved\":" + JSON.stringify(value.reserved) + ",\"charged\":" + value.charged + ",\"mayGrant\":" + value.mayGrant + "}";
 }
@@ -2332,6 +2352,30 @@ export function serializeTakeover(value: Takeover): string {
 
 export function serializeTakeoverMove(value: TakeoverMove): string {
   return "{\"kind\":" + JSON.stringify(value.kind) + ",\"id\":" + JSON.stringify(value.id) + ",\"tenantId\":" + (value.tenantId === null ? "null" : JSON.stringify(value.tenantId)) + ",\"to\":" + serializeGatewayReference(value.to) + ",\"movedAt\":\"" + value.movedAt + "\"}";
+}
+
+export function serializeStorageKinds(value: StorageKinds): string {
+  let json = "{\"workspaces\":" + jsonNumber(value.workspaces) + ",\"history\":" + jsonNumber(value.history);
+  if (value.mirrors !== undefined) json += ",\"mirrors\":" + jsonNumber(value.mirrors);
+  if (value.caches !== undefined) json += ",\"caches\":" + jsonNumber(value.caches);
+  if (value.other !== undefined) json += ",\"other\":" + jsonNumber(value.other);
+  return json + "}";
+}
+
+export function serializeSessionSize(value: SessionSize): string {
+  return "{\"id\":\"" + value.id + "\",\"archived\":" + value.archived + ",\"updatedAt\":\"" + value.updatedAt + "\",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"name\":" + (value.name === null ? "null" : JSON.stringify(value.name)) + ",\"totalBytes\":" + jsonNumber(value.totalBytes) + ",\"state\":\"" + value.state + "\"}";
+}
+
+export function serializeWorkspaceCount(value: WorkspaceCount): string {
+  return "{\"state\":\"" + value.state + "\",\"count\":" + jsonNumber(value.count) + "}";
+}
+
+export function serializeDiskSpace(value: DiskSpace): string {
+  return "{\"sizeBytes\":" + jsonNumber(value.sizeBytes) + ",\"freeBytes\":" + jsonNumber(value.freeBytes) + "}";
+}
+
+export function serializeTenantSize(value: TenantSize): string {
+  return "{\"id\":" + JSON.stringify(value.id) + ",\"totalBytes\":" + jsonNumber(value.totalBytes) + "}";
 }
 
 export function serializeLedgerEntry(value: LedgerEntry): string {

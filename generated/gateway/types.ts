@@ -2768,6 +2768,14 @@ export interface DiscardReceipt {
   discardId: DiscardId;
 }
 
+/** The file system that holds the workspaces. */
+export interface DiskSpace {
+  /** Capacity. */
+  sizeBytes: Count;
+  /** Space that the gateway can still use. */
+  freeBytes: Count;
+}
+
 /** Texts for the work of a session, to be edited and then sent with a commit or a pull request. */
 export interface Draft {
   /** Message for a commit of the uncommitted changes. */
@@ -3549,6 +3557,14 @@ export interface Fork {
   source?: SourceReference;
   /** Names of the tenant's MCP servers that the new session has, as in `NewSession`. By default those of the original session. */
   mcpServerNames?: McpServerName[];
+}
+
+/** Result of freeing space. */
+export interface FreedStorage {
+  /** Bytes by which the workspaces have shrunk. */
+  freedBytes: Count;
+  /** States of the selected workspaces afterwards. */
+  workspaces: WorkspaceCount[];
 }
 
 /** Messages of an agent host to its gateway. */
@@ -5118,6 +5134,11 @@ export interface JournalData {
   };
   /** A webhook was deleted. */
   "webhook.deleted": {
+  };
+  /** Somebody asked to free space. The subject is the session, or `storage` for all. */
+  "storage.freed": {
+    /** Bytes by which the workspaces have shrunk. */
+    freedBytes: Count;
   };
   /** Credits were granted. The subject is `billing/balance`. */
   "credits.granted": {
@@ -8670,6 +8691,26 @@ export interface SessionRewound {
   userId: UserId;
 }
 
+/** The disk space of a session. */
+export interface SessionSize {
+  id: SessionId;
+  /** True if the session is archived. It then accepts no turns. */
+  archived: boolean;
+  /**
+   * Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
+   * `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
+   * restarts or somebody reads their changes. Archiving by a retention policy does not count either.
+   */
+  updatedAt: Instant;
+  /** User who created the session. */
+  createdBy: UserId;
+  /** Null for a private session that the caller cannot see. */
+  name: string | null;
+  /** Size of its workspace and its history. */
+  totalBytes: Count;
+  state: WorkspaceState;
+}
+
 /** The registered repository that a session began with. */
 export interface SessionSource {
   repositoryId: RepositoryId;
@@ -9227,6 +9268,52 @@ export interface StopTurn {
   sessionId: SessionId;
 }
 
+/** Bytes on the disk, by kind. A file with several hard links is divided among them. Data in PostgreSQL and S3 is not counted. */
+export interface StorageKinds {
+  /** Working files of sessions, with their dependencies and repositories. */
+  workspaces: Count;
+  /** Conversations, checkpoints, file versions and the home folders of agents. */
+  history: Count;
+  /** Mirrors of repositories. Only for a whole tenant. */
+  mirrors?: Count;
+  /** Caches of package managers. Only for a whole tenant. */
+  caches?: Count;
+  /** Uploaded files, skills, rooms, the search index and other data. Only for a whole tenant. */
+  other?: Count;
+}
+
+/** The disk space of all tenants. */
+export interface StorageOverview {
+  /** Whether sizes are still being measured, and may be missing or old. Repeat the request until it is false. */
+  measuring: boolean;
+  /** Null if the file system has not answered yet. */
+  disk: DiskSpace | null;
+  /** The tenants that take the most space, largest first. */
+  tenants: TenantSize[];
+}
+
+/** The sessions whose space is to be freed. */
+export interface StorageToFree {
+  /**
+   * A session that the caller can see; with `session:manage`, any of the tenant. By default, all sessions in the caller's `scope`, except
+   * those that a client has open.
+   */
+  sessionId?: SessionId;
+}
+
+/** The disk space of a tenant, or of the sessions of one member. */
+export interface StorageUsage {
+  /** `tenant` for a caller with `session:manage`. Others get only the sessions that they have created. */
+  scope: "tenant" | "own";
+  /** Whether sizes are still being measured, and may be missing or old. Repeat the request until it is false. */
+  measuring: boolean;
+  /** Sum of `bytes`. */
+  totalBytes: Count;
+  bytes: StorageKinds;
+  /** The sessions that take the most space, largest first. */
+  sessions: SessionSize[];
+}
+
 /** A chunk of text written by a sub-agent. It is not part of the turn's answer: `finalText` and the history omit it. */
 export interface SubagentText {
   type: "subagent.text";
@@ -9436,6 +9523,13 @@ export interface TenantPatch {
 export interface TenantPurge {
   /** The current name of the tenant, as a confirmation. */
   name: TenantName;
+}
+
+/** The disk space of a tenant. */
+export interface TenantSize {
+  id: TenantId;
+  /** Size of its sessions and its other data. */
+  totalBytes: Count;
 }
 
 /** State of a tenant. */
@@ -10548,11 +10642,21 @@ export interface WithdrawTurn {
   turnId: TurnId;
 }
 
+/** Number of the workspaces in one state. */
+export interface WorkspaceCount {
+  state: WorkspaceState;
+  /** At least 1. */
+  count: Count;
+}
+
 /**
  * Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
  * path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
  */
 export type WorkspacePath = string;
+
+/** Whether the space of a workspace can be freed, or why not. */
+export type WorkspaceState = "full" | "reduced" | "noSetup" | "noGit" | "inPlace" | "busy" | "failed";
 
 /**
  * Sends keys or pasted text to the terminal of a process. The input is not stored. Fails with `INVALID_STATE` if the process has exited,

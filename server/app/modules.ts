@@ -29,6 +29,7 @@ import { searchModule } from "../features/search/search-module.ts";
 import { settingsModule } from "../features/settings/settings-module.ts";
 import { setupModule } from "../features/setup/setup-module.ts";
 import { skillsModule } from "../features/skills/skills-module.ts";
+import { storageModule } from "../features/storage/storage-module.ts";
 import { tenantsModule } from "../features/tenants/tenants-module.ts";
 import { turnCallsModule } from "../features/turn-calls/turn-calls-module.ts";
 import { webhooksModule } from "../features/webhooks/webhooks-module.ts";
@@ -148,6 +149,7 @@ export async function createModules(core: Core, port: number, connections: () =>
   const lastStep = shared?.lastPurgeStep ?? null;
   const tenants = tenantsModule(contextOf("tenants"), { parts, people, jobs, identity, cluster, lastStep });
   const gateways = gatewaysModule(contextOf("gateways"), { parts, jobs, port, inCluster: shared?.gateway ?? null });
+  const diskMonitor = diskMonitorModule(contextOf("diskMonitor"), { sessions, people });
   const previews = previewsModule(contextOf("previews"), { parts, people });
 
   // All modules by name, in the order in which they start, sweep and stop. Add a new one after `webhooks`.
@@ -173,6 +175,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     processes: processesModule(contextOf("processes"), { parts, people, previews }),
     search: searchModule(contextOf("search"), { files, settings, sharedIndexes: shared?.searchIndexes ?? null }),
     setup,
+    storage: storageModule(contextOf("storage"), { sessions, diskMonitor }),
     turnCalls,
     webhooks: webhooksModule(contextOf("webhooks")),
     reviews,
@@ -194,7 +197,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     settings,
     tenants,
     gateways,
-    diskMonitor: diskMonitorModule(contextOf("diskMonitor"), { parts, people }),
+    diskMonitor,
     health: healthModule(contextOf("health"), { parts, settings, verifier, cluster, identity }),
   };
   for (const [name, module] of Object.entries(modules)) all.push({ ...module, name });

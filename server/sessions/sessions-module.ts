@@ -51,6 +51,7 @@ export interface Sessions extends SessionParts {
   readonly accessChanges: AccessChanges;
   readonly attemptAccess: AttemptAccess;
   readonly rewinds: RewindService;
+  readonly reducer: WorkspaceReducer;
   readonly conversations: ConversationsService;
 }
 
@@ -199,6 +200,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     forker,
     accessChanges,
     attemptAccess,
+    reducer,
     rewinds,
     conversations,
     background: backgroundSessions({ owners, turns, broadcaster, members: people.members, reducer, logger }),
@@ -247,7 +249,6 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
       conversations,
     },
     jobs: [copies.job],
-    start: async () => reducer.start(),
     sweep(tenantIds) {
       // It can take hours, and other sweeps follow.
       void reducer.sweep();

@@ -37,6 +37,7 @@ export const PAGE_COMPONENTS = {
   privateSessions: async () => (await import("./sharing/private-sessions-page.tsx")).PrivateSessionsPage,
   singleSignOn: async () => (await import("./single-sign-on/single-sign-on-page.tsx")).SingleSignOnPage,
   skills: async () => (await import("./skills/skills-page.tsx")).SkillsPage,
+  storage: async () => (await import("./storage/storage-page.tsx")).StoragePage,
   tenants: async () => (await import("./tenants/tenants-page.tsx")).TenantsPage,
   uploads: async () => (await import("./uploads/uploads-page.tsx")).UploadsPage,
   usage: async () => (await import("./usage/usage-page.tsx")).UsagePage,

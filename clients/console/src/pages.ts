@@ -223,6 +223,14 @@ export const skills = page({
   position: 210,
 });
 
+export const storage = page({
+  paths: ["settings/storage"],
+  title: "Storage",
+  permission: "session:read",
+  group: "Operations",
+  position: 525,
+});
+
 export const tenants = page({
   paths: ["settings/tenants"],
   title: "Tenants",

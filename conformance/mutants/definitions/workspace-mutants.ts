@@ -116,3 +116,26 @@ export const PROCESS_MUTANTS: readonly Mutant[] = [
     request: (request) => (request.path.endsWith("/previews") ? replacedInBody(request, "{}", '{"port":5173}') : request),
   })),
 ];
+
+/** Servers that violate the requirements for disk space. */
+export const STORAGE_MUTANTS: readonly Mutant[] = [
+  onHttp({ name: "sizes-name-private-sessions", rule: "REST-STORAGE-1", about: "Names private sessions beside their sizes." }, () => ({
+    answer: ({ path }, answer) =>
+      path.endsWith("/storage")
+        ? { ...answer, body: JSON.parse(JSON.stringify(answer.body).replace('"name":null', '"name":"Secret"')) }
+        : answer,
+  })),
+  onHttp({ name: "freed-files-are-lost", rule: "REST-STORAGE-2", about: "Does not restore a workspace whose space was freed." }, () => {
+    let isFreed = false;
+    return {
+      answer({ path }, answer) {
+        isFreed ||= path.endsWith("/storage/free");
+        return isFreed && path.endsWith("/files") ? { ...answer, body: { ...(answer.body as object), items: [] } } : answer;
+      },
+    };
+  }),
+  onHttp({ name: "frees-during-a-turn", rule: "REST-STORAGE-3", about: "Reports a workspace as reduced while a turn runs in it." }, () => ({
+    answer: ({ path }, answer) =>
+      path.endsWith("/storage/free") ? { ...answer, body: { freedBytes: 1, workspaces: [{ state: "noSetup", count: 1 }] } } : answer,
+  })),
+];

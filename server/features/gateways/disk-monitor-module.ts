@@ -1,28 +1,32 @@
 import { statfs } from "node:fs/promises";
 import { hostname } from "node:os";
+import type { DiskSpace } from "../../../generated/gateway/types.ts";
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import { tenantsOfOperator } from "../../core/platform/operator-store.ts";
+import { diskLevel } from "../../core/util/disk-level.ts";
 import { CoalescedTask } from "../../core/util/queues.ts";
 import type { People } from "../../identity/people/people-module.ts";
-import type { SessionParts } from "../../sessions/session-parts.ts";
+import type { Sessions } from "../../sessions/sessions-module.ts";
 import { type Notice, notify } from "../notifications/notice.ts";
 import { diskWarning } from "./disk-warning.ts";
 
 interface Needs {
-  readonly parts: SessionParts;
+  readonly sessions: Sessions;
   readonly people: People;
 }
 
 /** Interval at which disks are measured, in ms. */
 const MEASURE_MS = 30_000;
 
-/** Measures the disks of the gateway for its metrics, and notifies the operators before one is full. */
-export function diskMonitorModule({ config, storage, platform, metrics, logger, now }: ModuleContext, { parts, people }: Needs) {
+/** Measures the disks of the gateway for its metrics and the reduction of workspaces, and notifies the operators before one is full. */
+export function diskMonitorModule({ config, storage, platform, metrics, logger, now }: ModuleContext, { sessions, people }: Needs) {
+  let workspaceDisk: DiskSpace | null = null;
+
   /** Notifies an operator in only one of their tenants, so that they get one email. */
   async function notifyOperator(notice: Notice): Promise<void> {
     const { userId } = notice;
     for (const tenantId of [...(await tenantsOfOperator(platform, userId)), ...(await people.memberships.storedTenantsOf(userId))]) {
-      if (!parts.directory.isActive(tenantId) || (await people.members.read(tenantId, userId))?.removed !== 0) continue;
+      if (!sessions.directory.isActive(tenantId) || (await people.members.read(tenantId, userId))?.removed !== 0) continue;
       await storage.transact({ kind: "registry", tenantId }, notify(notice));
       return;
     }
@@ -36,6 +40,10 @@ export function diskMonitorModule({ config, storage, platform, metrics, logger, 
       const space = { size: blocks * bsize, free: bavail * bsize };
       metrics.diskSize.set({ folder }, space.size);
       metrics.diskFree.set({ folder }, space.free);
+      if (folder === "files" || config.cluster === null) {
+        workspaceDisk = { sizeBytes: space.size, freeBytes: space.free };
+        sessions.reducer.diskMeasured(diskLevel(space.size, space.free) !== null);
+      }
       const warning = config.devMode ? null : diskWarning(name, space, now());
       if (warning === null || warning.key === sentKey) return;
       const userIds = await people.operators.list();
@@ -51,10 +59,11 @@ export function diskMonitorModule({ config, storage, platform, metrics, logger, 
   };
   let timer: NodeJS.Timeout | undefined;
   return {
+    workspaceDisk: () => workspaceDisk,
     async start() {
       measure();
       timer = setInterval(measure, MEASURE_MS).unref();
     },
     stop: async () => clearInterval(timer),
-  } satisfies Module;
+  } satisfies Module & { workspaceDisk(): DiskSpace | null };
 }

@@ -1,10 +1,13 @@
+import { existsSync } from "node:fs";
 import files from "node:fs/promises";
 import { syncBuiltinESMExports } from "node:module";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { InboxPage } from "../../../generated/gateway/types.ts";
 import { Metrics } from "../../core/observability/metrics.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { fillWorkspace } from "../storage/testing/filled-workspace.ts";
 import { diskWarning } from "./disk-warning.ts";
 import { monitoredMetrics } from "./testing/monitored-metrics.ts";
 
@@ -22,7 +25,7 @@ test.each([
   expect(diskWarning("FILES_DIR", { size: size * GIB, free: free * GIB }, 0)?.key).toBe(level && `FILES_DIR ${level} 1970-01-01`);
 });
 
-test("a disk that fills shows in the metrics, and in one inbox of each operator", async () => {
+test("a disk that fills shows in the metrics and in one inbox of each operator, and has idle workspaces reduced", async () => {
   const space = { ...(await files.statfs(".")), bsize: GIB, blocks: 100, bavail: 50 };
   const statfs = vi.spyOn(files, "statfs").mockResolvedValue(space);
   syncBuiltinESMExports();
@@ -31,14 +34,22 @@ test("a disk that fills shows in the metrics, and in one inbox of each operator"
     syncBuiltinESMExports();
   });
   vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
-  const gateway = await startTestGateway({ withTokens: true, config: { operators: ["ada"] } });
+  let idleMs = 0;
+  const gateway = await startTestGateway({ withTokens: true, now: () => Date.now() + idleMs, config: { operators: ["ada"] } });
   const inbox = async (token: string) => ((await (await gateway.request("GET", "/api/v1/inbox", { token })).json()) as InboxPage).items;
   for (const token of ["acme~bob", "acme~ada", "globex~ada"]) await inbox(token);
+  const client = await gateway.connect("acme~ada");
+  const [idle, used] = [await client.createSession(), await client.createSession()];
+  const hasData = (id: string) => existsSync(`${gateway.workspaceOf(id)}/data`);
+  for (const id of [idle, used]) await fillWorkspace(gateway.workspaceOf(id));
+  await client.join(used);
+  idleMs = LIMITS.workspaceIdleOnLowDisk;
   space.bavail = 10;
   vi.advanceTimersByTime(60_000);
   await expect.poll(() => inbox("acme~ada")).toMatchObject([{ kind: "diskLow", text: expect.stringContaining("10 GiB of 100 GiB") }]);
   expect([await inbox("acme~bob"), await inbox("globex~ada")]).toEqual([[], []]);
   expect(await (await gateway.request("GET", "/metrics")).text()).toContain(`diminuendo_disk_free_bytes{folder="data"} ${10 * GIB}\n`);
+  await expect.poll(() => [idle, used].map(hasData), { timeout: 20_000 }).toEqual([false, true]);
 });
 
 test("each token is counted once, and an agent cannot invent currencies", async () => {

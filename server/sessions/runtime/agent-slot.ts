@@ -133,14 +133,26 @@ export class AgentSlot implements Claimant {
   }
 
   async stop(): Promise<void> {
-    const { services, driver } = this.#options;
+    const { services } = this.#options;
     const seen = this.#seen;
     this.#isStopping = true;
-    const hasWork = (await waitAtMost(driver().hasBackgroundWork(), KEEP_MS).catch(() => true)) ?? true;
+    const hasWork = await this.#hasWork();
     this.#isStopping = false;
     if (this.#seen === seen) this.#stopUnless(hasWork);
     this.setYielding(false);
     services.agentLimit.changed();
+  }
+
+  /** Stops an agent that has neither a turn nor background work. Returns whether it is down. */
+  async stopIfIdle(): Promise<boolean> {
+    const { loop } = this.#options;
+    if (loop.state.status === "ready" && !(await this.#hasWork())) loop.dispatch({ kind: "idle" });
+    while (loop.state.status === "deactivating") await loop.nextStatusChange();
+    return isDown(loop.state);
+  }
+
+  async #hasWork(): Promise<boolean> {
+    return (await waitAtMost(this.#options.driver().hasBackgroundWork(), KEEP_MS).catch(() => true)) ?? true;
   }
 
   #stopUnless(hasWork: boolean): void {

@@ -93,6 +93,7 @@ import type {
   Folder,
   FolderPage,
   Fork,
+  FreedStorage,
   GatewayClaim,
   GatewayClaimPage,
   GatewayId,
@@ -295,6 +296,9 @@ import type {
   SkillScope,
   StepDecision,
   StepName,
+  StorageOverview,
+  StorageToFree,
+  StorageUsage,
   SummaryDraft,
   Takeover,
   TakeoverMove,
@@ -2469,6 +2473,26 @@ export interface GatewaysListMovesParams {
   readonly limit?: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
   readonly cursor?: Cursor;
+}
+
+export interface StorageReadParams {
+  /** Maximum number of items to list. */
+  readonly limit?: number;
+}
+
+export interface StorageFreeParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: StorageToFree;
+}
+
+export interface StorageOverviewParams {
+  /** Maximum number of items to list. */
+  readonly limit?: number;
 }
 
 export type BillingBalanceParams = Record<never, never>;
@@ -6018,6 +6042,42 @@ export class GatewaysRest {
   }
 }
 
+export class StorageRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Returns the disk space in use. Sizes are measured in the background and reused, so they can lag behind. No workspace is restored.
+   *
+   * Requires `session:read`. `GET /api/v1/storage`.
+   */
+  read(input: StorageReadParams = {}, options?: RequestOptions): Promise<Answer<StorageUsage>> {
+    return this.#rest.request<StorageUsage>({"method":"GET","path":"/api/v1/storage","body":"json","query":["limit"]}, input, options);
+  }
+
+  /**
+   * Frees the space of resting sessions. Stops their idle agents, and reduces their workspaces to what cannot be rebuilt. A workspace is
+   * restored when it is needed. Turns, terminals and the background work of agents are never interrupted.
+   *
+   * Requires `session:archive`. `POST /api/v1/storage/free`.
+   */
+  free(input: StorageFreeParams, options?: RequestOptions): Promise<Answer<FreedStorage>> {
+    return this.#rest.request<FreedStorage>({"method":"POST","path":"/api/v1/storage/free","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
+  }
+
+  /**
+   * Returns the disk space of all tenants.
+   *
+   * `GET /api/v1/storage/tenants`.
+   */
+  overview(input: StorageOverviewParams = {}, options?: RequestOptions): Promise<Answer<StorageOverview>> {
+    return this.#rest.request<StorageOverview>({"method":"GET","path":"/api/v1/storage/tenants","body":"json","query":["limit"]}, input, options);
+  }
+}
+
 export class BillingRest {
   readonly #rest: RestCaller;
 
@@ -6613,6 +6673,7 @@ export class RestResources {
   readonly tenants: TenantsRest;
   readonly flags: FlagsRest;
   readonly gateways: GatewaysRest;
+  readonly storage: StorageRest;
   readonly billing: BillingRest;
   readonly automations: AutomationsRest;
   readonly automationRuns: AutomationRunsRest;
@@ -6693,6 +6754,7 @@ export class RestResources {
     this.tenants = new TenantsRest(rest);
     this.flags = new FlagsRest(rest);
     this.gateways = new GatewaysRest(rest);
+    this.storage = new StorageRest(rest);
     this.billing = new BillingRest(rest);
     this.automations = new AutomationsRest(rest);
     this.automationRuns = new AutomationRunsRest(rest);

@@ -68,6 +68,7 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "question.answered": "answered a question in the session",
   "permission.asked": "asked for a permission in the session",
   "permission.answered": "answered a permission request in the session",
+  "storage.freed": "freed disk space.",
   "member.joined": "joined.",
   "member.added": "added the member",
   "member.role_changed": "changed the role of",

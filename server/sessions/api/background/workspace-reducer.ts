@@ -1,46 +1,53 @@
 import { existsSync } from "node:fs";
-import { statfs } from "node:fs/promises";
 import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { WorkspaceState } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { addFact } from "../../../core/platform/gateway-facts.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { diskLevel } from "../../../core/util/disk-level.ts";
 import { CoalescedTask, SerialQueue } from "../../../core/util/queues.ts";
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import type { SessionKey, SessionOperation } from "../../directory/owner-calls.ts";
+import { readSetup } from "../../reduction/setup-record.ts";
 import type { SessionRuntime } from "../../runtime/session-runtime.ts";
 import type { SessionParts } from "../../session-parts.ts";
+import type { SessionRecord } from "../../session-record.ts";
 
 export interface WorkspaceReducerOptions
   extends Pick<ModuleContext, "storage" | "platform" | "logger" | "now">,
     Pick<SessionParts, "directory" | "owners" | "git" | "broadcaster"> {}
 
-/** Reason for a reduction. A number is the time since which the session must not have been used, in Unix milliseconds. */
-type Reason = "archived" | "ended" | number;
+/**
+ * Reason for a reduction. A number is the time since which the session must not have been used, in Unix milliseconds. A session that a person
+ * has `chosen` is reduced even if a client has it open.
+ */
+type Reason = "archived" | "ended" | "chosen" | number;
 
 /** Waits before the attempts at a session that has just been archived or has ended, in ms. A sweep finds it later. */
 const DELAYS_MS = [0, 250, 1000, 2000, 5000, 15_000, 60_000, 600_000, 3_600_000];
-/** Interval of checks of the free space, in ms. */
-const SPACE_CHECK_MS = 60_000;
+/** Waits before the attempts for which a person waits, in ms. Brief work follows the end of a turn or an agent. */
+const BRIEF_DELAYS_MS = [0, 50, 250, 1000, 2000];
 const RESTING = "SELECT id, archived, updated_at FROM sessions WHERE updated_at <= ? ORDER BY updated_at";
 
 /** Decides when workspaces are reduced, one at a time. */
 export class WorkspaceReducer {
   readonly #options: WorkspaceReducerOptions;
   readonly #onOwner: SessionOperation<{ readonly reason: Reason }, boolean>;
+  readonly #settleOnOwner: SessionOperation<{ readonly reason: Reason }, boolean>;
   readonly #queue = new SerialQueue();
   readonly #closed = new AbortController();
   readonly #sweeps = new CoalescedTask(() => this.#sweep().catch((error: unknown) => this.#warn({ error })));
   /** Sessions that a sweep could not reduce. They are left out until the next daily one. */
   readonly #failed = new Set<string>();
   readonly #startedAt: number;
-  #timer: NodeJS.Timeout | undefined;
+  #isLow = false;
   #current = "";
 
   constructor(options: WorkspaceReducerOptions) {
     this.#options = options;
     this.#startedAt = options.now();
+    this.#settleOnOwner = options.owners.define("session.settle", (session, { reason }) => this.#settle(session, reason));
     this.#onOwner = options.owners.define("session.reduce", (session, { reason }) =>
       this.#queue.run("", () => this.#reduce(session, reason)),
     );
@@ -53,10 +60,39 @@ export class WorkspaceReducer {
     setTimeout(run, DELAYS_MS[attempt]).unref();
   }
 
-  /** Sweeps whenever the disk is low. */
-  start(): void {
-    const check = async () => this.#sweeps.elapsedMs === 0 && (await this.#isLow()) && this.#sweeps.run();
-    this.#timer = setInterval(check, SPACE_CHECK_MS).unref();
+  /**
+   * Stops the idle agent of a session, and reduces its workspace. Returns what has prevented that; null if nothing has.
+   *
+   * @param before runs between the two, and only if the session rests
+   * @throws GatewayError SESSION_NOT_FOUND
+   */
+  async now(key: SessionKey, reason: Reason, before: () => Promise<void>): Promise<"busy" | "failed" | null> {
+    const [request, { signal }] = [{ ...key, reason }, this.#closed];
+    try {
+      if (!(await this.#settleOnOwner(request, signal))) return "busy";
+      await before();
+      await retryBriefly(() => this.#onOwner(request, signal));
+      return this.#hasFiles(key.sessionId) ? "busy" : null;
+    } catch (error) {
+      if (error instanceof GatewayError && error.code === "SESSION_NOT_FOUND") throw error;
+      this.#warn({ ...key, error });
+      return "failed";
+    }
+  }
+
+  /** Returns the state of a workspace, without loading or using its session. */
+  async stateOf({ id, inPlaceFolder }: Pick<SessionRecord, "id" | "inPlaceFolder">): Promise<WorkspaceState> {
+    const { storage, git } = this.#options;
+    if (inPlaceFolder !== null) return "inPlace";
+    if (this.#hasFiles(id)) return "full";
+    if (!git.sandboxes.workspaces.isReduced(id)) return "noGit";
+    return (await readSetup(storage.layout, id))?.report === "" ? "reduced" : "noSetup";
+  }
+
+  /** Receives each measurement of the disk monitor, and sweeps while the disk is low. */
+  diskMeasured(isLow: boolean): void {
+    this.#isLow = isLow;
+    if (isLow && this.#sweeps.elapsedMs === 0) void this.#sweeps.run();
   }
 
   /** Reduces the archived and idle sessions. Never rejects. */
@@ -67,7 +103,6 @@ export class WorkspaceReducer {
 
   async stop(): Promise<void> {
     this.#closed.abort();
-    clearInterval(this.#timer);
     await this.#options.git.sandboxes.workspaces.stop(this.#current);
     await Promise.all([this.#queue.run("", async () => undefined), this.#sweeps.settled()]);
   }
@@ -83,7 +118,7 @@ export class WorkspaceReducer {
       for (const { id, archived, updated_at } of (await reading.catch((error: unknown) => this.#warn({ tenantId, error }))) ?? []) {
         await yieldIfBusy();
         if (isInGrace(updated_at) || this.#failed.has(id) || !this.#hasFiles(id)) continue;
-        const unusedSince = now() - (archived || (await this.#isLow()) ? LIMITS.workspaceIdleOnLowDisk : LIMITS.workspaceIdle);
+        const unusedSince = now() - (archived || this.#isLow ? LIMITS.workspaceIdleOnLowDisk : LIMITS.workspaceIdle);
         if (archived || updated_at < unusedSince) await this.#attempt({ tenantId, sessionId: id }, unusedSince);
       }
     }
@@ -101,7 +136,7 @@ export class WorkspaceReducer {
   }
 
   async #reduce(queued: SessionRuntime, reason: Reason): Promise<boolean> {
-    const { directory, git, broadcaster } = this.#options;
+    const { directory, git } = this.#options;
     const { workspaces } = git.sandboxes;
     const { signal } = this.#closed;
     const { tenantId, id } = queued.log;
@@ -112,18 +147,35 @@ export class WorkspaceReducer {
     const isCloned = ((record.source ?? record.repository)?.state ?? "ready") === "ready";
     if (record.inPlaceFolder !== null || !isCloned || !this.#hasFiles(id)) return true;
     if (typeof reason === "number" && Math.max(workspaces.usedAt(id), record.archived ? 0 : record.updatedAt) > reason) return true;
-    const isWanted = () => record.archived || (reason !== "archived" && broadcaster.participants(id).size === 0);
-    const rests = () => isWanted() && session.deletion === null && directory.isUnused(session) && !git.sandboxes.isInUse(id);
-    if (!rests()) return false;
+    if (!this.#rests(session, reason)) return false;
     const checkpoint = await git.checkpoints.take(tenantId, session, signal);
     if (checkpoint === null) return true;
     const { lastSeq } = session.log;
     await session.log.whenCommitted(lastSeq);
-    if (session.log.lastSeq !== lastSeq || !rests() || signal.aborted) return false;
+    if (session.log.lastSeq !== lastSeq || !this.#rests(session, reason) || signal.aborted) return false;
     this.#current = id;
     session.runningRequests++;
     const reducing = workspaces.reduce(tenantId, record, checkpoint.id).finally(() => session.runningRequests--);
     return (await Promise.all([reducing, git.sandboxes.release(id)]))[0];
+  }
+
+  /** Stops an idle agent. Returns whether the session rests then. */
+  async #settle(session: SessionRuntime, reason: Reason): Promise<boolean> {
+    if (!this.#isWanted(session, reason) || session.isBusy || !(await session.slot.stopIfIdle())) return false;
+    return retryBriefly(async () => this.#rests(session, reason));
+  }
+
+  #isWanted({ record }: SessionRuntime, reason: Reason): boolean {
+    return (
+      record.archived || reason === "chosen" || (reason !== "archived" && this.#options.broadcaster.participants(record.id).size === 0)
+    );
+  }
+
+  #rests(session: SessionRuntime, reason: Reason): boolean {
+    const { directory, git } = this.#options;
+    return (
+      this.#isWanted(session, reason) && session.deletion === null && directory.isUnused(session) && !git.sandboxes.isInUse(session.log.id)
+    );
   }
 
   #hasFiles(sessionId: string): boolean {
@@ -131,13 +183,12 @@ export class WorkspaceReducer {
     return existsSync(join(storage.layout.workspace(sessionId), ".git/HEAD")) && !git.sandboxes.workspaces.isReduced(sessionId);
   }
 
-  async #isLow(): Promise<boolean> {
-    const { layout } = this.#options.storage;
-    const disk = await statfs(layout.separateWorkspace("") ?? layout.sessions).catch(() => null);
-    return disk !== null && diskLevel(disk.blocks * disk.bsize, disk.bavail * disk.bsize) !== null;
-  }
-
   #warn(fields: object): undefined {
     if (!this.#closed.signal.aborted) this.#options.logger.warn({ ...fields }, "reducing a workspace failed");
   }
+}
+
+async function retryBriefly(attempt: () => Promise<boolean>): Promise<boolean> {
+  for (const ms of BRIEF_DELAYS_MS) if (await delay(ms).then(attempt)) return true;
+  return false;
 }

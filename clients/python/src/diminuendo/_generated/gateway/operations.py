@@ -143,6 +143,7 @@ from .types import (
     FlagSet,
     Folder,
     FolderPage,
+    FreedStorage,
     GatewayClaim,
     GatewayClaimPage,
     GatewayId,
@@ -333,6 +334,8 @@ from .types import (
     SourceReference,
     SpendingLimits,
     StepName,
+    StorageOverview,
+    StorageUsage,
     SummaryDraft,
     Takeover,
     TakeoverMove,
@@ -11562,6 +11565,106 @@ class GatewaysOperations:
         return pages(self._requester, request)
 
 
+class StorageOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def read(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> StorageUsage:
+        """Returns the disk space in use. Sizes are measured in the background and reused, so they can lag behind. No workspace is restored.
+
+        `GET /api/v1/storage`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to list.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/storage",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: StorageUsage = answer.body
+        return body
+
+    async def free(
+        self,
+        *,
+        idempotency_key: Optional[str] = None,
+        session_id: Optional[SessionId] = None,
+    ) -> FreedStorage:
+        """Frees the space of resting sessions. Stops their idle agents, and reduces their workspaces to what cannot be rebuilt. A workspace is
+        restored when it is needed. Turns, terminals and the background work of agents are never interrupted.
+
+        `POST /api/v1/storage/free`. Requires `session:archive`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - session_id: A session that the caller can see; with `session:manage`, any of the tenant. By default, all sessions in the caller's `scope`, except
+          those that a client has open.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/storage/free",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            is_slow=True,
+            body=gathered(
+                {},
+                {
+                    "sessionId": session_id,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: FreedStorage = answer.body
+        return body
+
+    async def overview(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> StorageOverview:
+        """Returns the disk space of all tenants.
+
+        `GET /api/v1/storage/tenants`.
+
+        Arguments:
+
+        - limit: Maximum number of items to list.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/storage/tenants",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: StorageOverview = answer.body
+        return body
+
+
 class BillingOperations:
     def __init__(self, requester: StreamingRequester) -> None:
         self._requester = requester
@@ -13668,6 +13771,7 @@ class GatewayOperations:
         self.tenants = TenantsOperations(requester)
         self.flags = FlagsOperations(requester)
         self.gateways = GatewaysOperations(requester)
+        self.storage = StorageOperations(requester)
         self.billing = BillingOperations(requester)
         self.automations = AutomationsOperations(requester)
         self.automation_runs = AutomationRunsOperations(requester)

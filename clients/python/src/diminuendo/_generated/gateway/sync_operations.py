@@ -142,6 +142,7 @@ from .types import (
     FlagSet,
     Folder,
     FolderPage,
+    FreedStorage,
     GatewayClaim,
     GatewayClaimPage,
     GatewayId,
@@ -332,6 +333,8 @@ from .types import (
     SourceReference,
     SpendingLimits,
     StepName,
+    StorageOverview,
+    StorageUsage,
     SummaryDraft,
     Takeover,
     TakeoverMove,
@@ -11561,6 +11564,106 @@ class SyncGatewaysOperations:
         return self._requester.pages(request)
 
 
+class SyncStorageOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def read(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> StorageUsage:
+        """Returns the disk space in use. Sizes are measured in the background and reused, so they can lag behind. No workspace is restored.
+
+        `GET /api/v1/storage`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to list.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/storage",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: StorageUsage = answer.body
+        return body
+
+    def free(
+        self,
+        *,
+        idempotency_key: Optional[str] = None,
+        session_id: Optional[SessionId] = None,
+    ) -> FreedStorage:
+        """Frees the space of resting sessions. Stops their idle agents, and reduces their workspaces to what cannot be rebuilt. A workspace is
+        restored when it is needed. Turns, terminals and the background work of agents are never interrupted.
+
+        `POST /api/v1/storage/free`. Requires `session:archive`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - session_id: A session that the caller can see; with `session:manage`, any of the tenant. By default, all sessions in the caller's `scope`, except
+          those that a client has open.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/storage/free",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            is_slow=True,
+            body=gathered(
+                {},
+                {
+                    "sessionId": session_id,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: FreedStorage = answer.body
+        return body
+
+    def overview(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> StorageOverview:
+        """Returns the disk space of all tenants.
+
+        `GET /api/v1/storage/tenants`.
+
+        Arguments:
+
+        - limit: Maximum number of items to list.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/storage/tenants",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: StorageOverview = answer.body
+        return body
+
+
 class SyncBillingOperations:
     def __init__(self, requester: SyncRequester) -> None:
         self._requester = requester
@@ -13667,6 +13770,7 @@ class SyncGatewayOperations:
         self.tenants = SyncTenantsOperations(requester)
         self.flags = SyncFlagsOperations(requester)
         self.gateways = SyncGatewaysOperations(requester)
+        self.storage = SyncStorageOperations(requester)
         self.billing = SyncBillingOperations(requester)
         self.automations = SyncAutomationsOperations(requester)
         self.automation_runs = SyncAutomationRunsOperations(requester)

@@ -3875,6 +3875,15 @@ class DiscardReceipt(TypedDict):
     discardId: DiscardId
 
 
+class DiskSpace(TypedDict):
+    """The file system that holds the workspaces."""
+
+    sizeBytes: Count
+    """Capacity."""
+    freeBytes: Count
+    """Space that the gateway can still use."""
+
+
 GithubTitle: TypeAlias = str
 """Title of an issue or pull request."""
 
@@ -5345,6 +5354,35 @@ class Fork(TypedDict):
     """
     mcpServerNames: NotRequired[list[McpServerName]]
     """Names of the tenant's MCP servers that the new session has, as in `NewSession`. By default those of the original session."""
+
+
+WorkspaceState: TypeAlias = Literal[
+    "full",
+    "reduced",
+    "noSetup",
+    "noGit",
+    "inPlace",
+    "busy",
+    "failed",
+]
+"""Whether the space of a workspace can be freed, or why not."""
+
+
+class WorkspaceCount(TypedDict):
+    """Number of the workspaces in one state."""
+
+    state: WorkspaceState
+    count: Count
+    """At least 1."""
+
+
+class FreedStorage(TypedDict):
+    """Result of freeing space."""
+
+    freedBytes: Count
+    """Bytes by which the workspaces have shrunk."""
+    workspaces: list[WorkspaceCount]
+    """States of the selected workspaces afterwards."""
 
 
 GatewayId: TypeAlias = str
@@ -8671,6 +8709,26 @@ class SessionProcessList(TypedDict):
     """Ports on which programs of the session listen, as in `ports.updated`. Absent if there are none."""
 
 
+class SessionSize(TypedDict):
+    """The disk space of a session."""
+
+    id: SessionId
+    archived: bool
+    """True if the session is archived. It then accepts no turns."""
+    updatedAt: Instant
+    """Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
+    `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
+    restarts or somebody reads their changes. Archiving by a retention policy does not count either.
+    """
+    createdBy: UserId
+    """User who created the session."""
+    name: Optional[str]
+    """Null for a private session that the caller cannot see."""
+    totalBytes: Count
+    """Size of its workspace and its history."""
+    state: WorkspaceState
+
+
 class SessionSynced(TypedDict):
     """The replay is complete. Events after `seq` are live."""
 
@@ -9022,6 +9080,63 @@ class StopTurn(TypedDict):
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
     sessionId: SessionId
+
+
+class StorageKinds(TypedDict):
+    """Bytes on the disk, by kind. A file with several hard links is divided among them. Data in PostgreSQL and S3 is not counted."""
+
+    workspaces: Count
+    """Working files of sessions, with their dependencies and repositories."""
+    history: Count
+    """Conversations, checkpoints, file versions and the home folders of agents."""
+    mirrors: NotRequired[Count]
+    """Mirrors of repositories. Only for a whole tenant."""
+    caches: NotRequired[Count]
+    """Caches of package managers. Only for a whole tenant."""
+    other: NotRequired[Count]
+    """Uploaded files, skills, rooms, the search index and other data. Only for a whole tenant."""
+
+
+class TenantSize(TypedDict):
+    """The disk space of a tenant."""
+
+    id: TenantId
+    totalBytes: Count
+    """Size of its sessions and its other data."""
+
+
+class StorageOverview(TypedDict):
+    """The disk space of all tenants."""
+
+    measuring: bool
+    """Whether sizes are still being measured, and may be missing or old. Repeat the request until it is false."""
+    disk: Optional[DiskSpace]
+    """Null if the file system has not answered yet."""
+    tenants: list[TenantSize]
+    """The tenants that take the most space, largest first."""
+
+
+class StorageToFree(TypedDict):
+    """The sessions whose space is to be freed."""
+
+    sessionId: NotRequired[SessionId]
+    """A session that the caller can see; with `session:manage`, any of the tenant. By default, all sessions in the caller's `scope`, except
+    those that a client has open.
+    """
+
+
+class StorageUsage(TypedDict):
+    """The disk space of a tenant, or of the sessions of one member."""
+
+    scope: Literal["tenant", "own"]
+    """`tenant` for a caller with `session:manage`. Others get only the sessions that they have created."""
+    measuring: bool
+    """Whether sizes are still being measured, and may be missing or old. Repeat the request until it is false."""
+    totalBytes: Count
+    """Sum of `bytes`."""
+    bytes: StorageKinds
+    sessions: list[SessionSize]
+    """The sessions that take the most space, largest first."""
 
 
 class SubscribeRoom(TypedDict):

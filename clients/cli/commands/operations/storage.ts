@@ -1,0 +1,67 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { sizeText } from "#sdk/view/size-text";
+import { columns } from "../../../../packages/text-files/columns.ts";
+import { diskText, freedLines, kindRows, WORKSPACE_STATES } from "../../../shared/storage-text.ts";
+import { command } from "../../command.ts";
+import { UsageError } from "../../errors.ts";
+import { EXIT } from "../../exit-codes.ts";
+import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { shortId } from "../../session-reference.ts";
+import { oneLine } from "../../style.ts";
+
+const NAME_LENGTH = 40;
+const POLL_MS = 1000;
+
+export const COMMANDS = [
+  command({
+    name: "storage show",
+    about: "show the disk space in use, and the largest sessions",
+    example: "diminuendo storage show",
+    options: COMMON,
+    async run({ rest }) {
+      const usage = await measured(() => rest.storage.read());
+      const total = [usage.scope === "own" ? "Total of your sessions" : "Total", sizeText(usage.totalBytes)];
+      const rows = usage.sessions.map(({ id, name, totalBytes, state }) => [
+        // A prefix finds only the sessions that the caller sees.
+        name === null ? id : shortId(id),
+        sizeText(totalBytes),
+        oneLine(name ?? "(private)", NAME_LENGTH),
+        WORKSPACE_STATES[state],
+      ]);
+      const sessions = rows.length === 0 ? "" : `\n\n${columns([["ID", "SIZE", "NAME", "WORKSPACE"], ...rows])}`;
+      return { json: usage, text: columns([...kindRows(usage.bytes), total]) + sessions };
+    },
+  }),
+  command({
+    name: "storage free",
+    about: "remove what can be rebuilt from a resting session, or from all",
+    example: "diminuendo storage free --all",
+    arguments: [{ ...SESSION, isOptional: true }],
+    options: { all: { type: "boolean", about: "all your sessions; for administrators, all of the tenant" }, ...COMMON },
+    async run({ args: [sessionId], options: { all = false }, rest }) {
+      if (all === (sessionId !== "")) throw new UsageError("Give either SESSION or --all.");
+      const { body } = await rest.storage.free({ body: all ? {} : { sessionId } });
+      const hasFailed = body.workspaces.some(({ state }) => state === "failed");
+      return { json: body, text: freedLines(body).join("\n"), exitCode: hasFailed ? EXIT.failed : EXIT.done };
+    },
+  }),
+  command({
+    name: "storage tenants",
+    about: "for operators: show the largest tenants, and the free disk space",
+    example: "diminuendo storage tenants",
+    options: COMMON,
+    async run({ rest }) {
+      const overview = await measured(() => rest.storage.overview());
+      const rows = overview.tenants.map(({ id, totalBytes }) => [id, sizeText(totalBytes)]);
+      return { json: overview, text: `${columns([["TENANT", "SIZE"], ...rows])}\n\n${diskText(overview.disk)}` };
+    },
+  }),
+];
+
+/** Repeats a request until the gateway has measured everything. */
+async function measured<Body extends { readonly measuring: boolean }>(read: () => Promise<{ readonly body: Body }>): Promise<Body> {
+  let { body } = await read();
+  if (body.measuring && process.stderr.isTTY) process.stderr.write("Measuring…\n");
+  while (body.measuring) ({ body } = await delay(POLL_MS).then(read));
+  return body;
+}

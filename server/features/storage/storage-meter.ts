@@ -1,0 +1,84 @@
+import type { StorageOverview } from "../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
+import { type SessionBytes, totalOf } from "../../core/storage/data-folder/folder-sizes.ts";
+import { BoundedMap } from "../../core/util/bounded-map.ts";
+import { isResponsible } from "../../core/util/gateways.ts";
+import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import { countedSessions } from "./counted-sessions.ts";
+import { PacedRefresh } from "./paced-refresh.ts";
+import { type SizeReport, TenantSizes, type TenantSizesOptions } from "./tenant-sizes.ts";
+
+interface StorageMeterOptions extends TenantSizesOptions, Pick<ModuleContext, "storage" | "gateways">, Pick<SessionParts, "directory"> {}
+
+/** See `TenantSizes.report`. */
+interface ReportRequest {
+  readonly tenantId: string;
+  readonly userId: string | null;
+  readonly limit: number;
+}
+
+type Overview = Omit<StorageOverview, "disk">;
+
+/** Number of tenants whose sessions' sizes are remembered. */
+const MAX_TENANTS = 1000;
+
+/** The sizes of all tenants. In a cluster, one gateway measures for all, so that they give the same answers. */
+export class StorageMeter {
+  readonly report: (request: ReportRequest) => Promise<SizeReport>;
+  readonly overview: (request: { readonly limit: number }) => Promise<Overview>;
+  /** See `TenantSizes.reduced`. */
+  readonly reduced: (request: SessionKey & { readonly bytes: SessionBytes }) => Promise<void>;
+  readonly #options: StorageMeterOptions;
+  readonly #tenants = new BoundedMap<string, TenantSizes>(MAX_TENANTS);
+  readonly #totals = new Map<string, number>();
+  readonly #refresh: PacedRefresh;
+
+  constructor(options: StorageMeterOptions) {
+    this.#options = options;
+    this.#refresh = new PacedRefresh(options.now);
+    this.report = this.#onOneGateway("storage.report", (request) => this.#report(request));
+    this.overview = this.#onOneGateway("storage.overview", ({ limit }) => this.#overview(limit));
+    this.reduced = this.#onOneGateway("storage.reduced", async ({ tenantId, sessionId, bytes }) =>
+      this.#tenants.get(tenantId)?.reduced(sessionId, bytes),
+    );
+  }
+
+  async #report({ tenantId, userId, limit }: ReportRequest): Promise<SizeReport> {
+    const sizes = await this.#tenants.cached(tenantId, () => new TenantSizes(tenantId, this.#options));
+    const report = await sizes.report(await countedSessions(this.#options.storage, tenantId), userId, limit);
+    if (userId === null) this.#totals.set(tenantId, totalOf(report.bytes));
+    return report;
+  }
+
+  async #overview(limit: number): Promise<Overview> {
+    const { directory, warn } = this.#options;
+    const ids = await directory.storedTenants();
+    const hasEnded = await this.#refresh.request(async (isDue) => {
+      for (const tenantId of ids) {
+        if (isDue || !this.#totals.has(tenantId)) await this.#complete(tenantId).catch((error: unknown) => warn({ tenantId, error }));
+      }
+    });
+    const tenants = ids.map((id) => ({ id, totalBytes: this.#totals.get(id) ?? 0 }));
+    return { measuring: !hasEnded, tenants: tenants.sort((one, other) => other.totalBytes - one.totalBytes).slice(0, limit) };
+  }
+
+  /** Resolves when a tenant is measured. Its total grows meanwhile. */
+  async #complete(tenantId: string): Promise<void> {
+    const { directory, closed } = this.#options;
+    while (!closed.aborted && (await directory.isStored(tenantId))) {
+      if (!(await this.#report({ tenantId, userId: null, limit: 0 })).measuring) return;
+    }
+  }
+
+  #onOneGateway<Request, Result>(name: string, run: (request: Request) => Promise<Result>): (request: Request) => Promise<Result> {
+    const { gateways } = this.#options;
+    gateways.serve(name, run);
+    return (request) => {
+      const others = isResponsible(gateways, "storage") ? [] : gateways.others;
+      const peer = others.find(({ id }) => isResponsible({ id, others: others.filter((other) => other.id !== id) }, "storage"));
+      // It may be gone, or of an earlier version.
+      return peer === undefined ? run(request) : gateways.call<Result>(peer, name, request).catch(() => run(request));
+    };
+  }
+}

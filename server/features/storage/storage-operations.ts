@@ -1,0 +1,115 @@
+import type * as rest from "../../../generated/gateway/operations.ts";
+import type { DiskSpace, SessionSize, WorkspaceState } from "../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
+import type { Call } from "../../core/request/call.ts";
+import type { Membership } from "../../core/request/membership.ts";
+import { reportStep } from "../../core/request/progress.ts";
+import { maySee } from "../../core/request/session-access.ts";
+import { totalOf } from "../../core/storage/data-folder/folder-sizes.ts";
+import { eventEntry } from "../../core/storage/journal-entry.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
+import { yieldIfBusy } from "../../core/util/time-slice.ts";
+import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
+import { toSession } from "../../sessions/session-record.ts";
+import type { Sessions } from "../../sessions/sessions-module.ts";
+import { type CountedSession, countedSessions, createdBy } from "./counted-sessions.ts";
+import type { SizeThreads } from "./size-threads.ts";
+import type { StorageMeter } from "./storage-meter.ts";
+
+interface StorageOptions extends Pick<ModuleContext, "storage" | "gate">, Pick<Sessions, "records" | "reducer"> {
+  readonly meter: StorageMeter;
+  readonly threads: SizeThreads;
+  readonly disk: () => DiskSpace | null;
+  readonly warn: (fields: object) => undefined;
+}
+
+type Selected = Pick<CountedSession, "id" | "inPlaceFolder">;
+
+interface Outcome {
+  readonly state: WorkspaceState;
+  readonly freedBytes?: number;
+}
+
+/** `/api/v1/storage` */
+export class StorageOperations implements rest.StorageOperations<Call> {
+  readonly #options: StorageOptions;
+  /** Frees one session of a tenant at a time, so that concurrent requests do not repeat the work. */
+  readonly #queue = new SerialQueue();
+
+  constructor(options: StorageOptions) {
+    this.#options = options;
+  }
+
+  async read({ limit }: rest.StorageReadInput, { membership }: Call) {
+    const { meter, records, reducer } = this.#options;
+    const [{ tenantId }, userId] = [membership, scopeOf(membership)];
+    const { measuring, bytes, sessions: largest } = await meter.report({ tenantId, userId, limit });
+    const sessions: SessionSize[] = [];
+    for (const size of largest) {
+      const record = (await records.find(tenantId, size.id).catch(nullIfDeleted))?.record;
+      if (record === undefined) continue;
+      const { createdBy, archived, updatedAt } = toSession(record);
+      const name = maySee(membership.userId, record) ? record.name : null;
+      sessions.push({ ...size, name, createdBy, archived, updatedAt, state: await reducer.stateOf(record) });
+    }
+    const scope = userId === null ? "tenant" : "own";
+    return { status: 200, body: { scope, measuring, totalBytes: totalOf(bytes), bytes, sessions } } as const;
+  }
+
+  async overview({ limit }: rest.StorageOverviewInput) {
+    const { meter, disk } = this.#options;
+    return { status: 200, body: { ...(await meter.overview({ limit })), disk: disk() } } as const;
+  }
+
+  async free({ body: { sessionId } }: rest.StorageFreeInput, { membership, actor, http }: Call) {
+    const { storage, gate } = this.#options;
+    const { tenantId } = membership;
+    const selected = await this.#select(membership, sessionId);
+    const counts = new Map<WorkspaceState, number>();
+    let freedBytes = 0;
+    try {
+      for (const [index, session] of selected.entries()) {
+        await yieldIfBusy();
+        http.closed.throwIfAborted();
+        gate.check(tenantId);
+        reportStep(`Freeing session ${index + 1} of ${selected.length}`);
+        const outcome = await this.#queue.run(tenantId, () => this.#free(tenantId, session, sessionId !== undefined)).catch(nullIfDeleted);
+        if (outcome !== null) counts.set(outcome.state, (counts.get(outcome.state) ?? 0) + 1);
+        freedBytes += outcome?.freedBytes ?? 0;
+      }
+    } finally {
+      const [subject, data] = [sessionId === undefined ? "storage" : `sessions/${sessionId}`, { freedBytes }];
+      const entry = eventEntry(actor, { type: "storage.freed", subject, data, before: {}, after: data });
+      await storage.transact({ kind: "registry", tenantId }, [entry]);
+    }
+    return { status: 200 as const, body: { freedBytes, workspaces: [...counts].map(([state, count]) => ({ state, count })) } };
+  }
+
+  async #select(membership: Membership, sessionId: string | undefined): Promise<readonly Selected[]> {
+    const { storage, records } = this.#options;
+    const [{ tenantId }, userId] = [membership, scopeOf(membership)];
+    if (sessionId === undefined) return createdBy(userId, await countedSessions(storage, tenantId));
+    return [(await (userId === null ? records.find(tenantId, sessionId) : records.findFor(membership, sessionId))).record];
+  }
+
+  async #free(tenantId: string, session: Selected, isChosen: boolean): Promise<Outcome> {
+    const { reducer, threads, meter, warn } = this.#options;
+    const key = { tenantId, sessionId: session.id };
+    const state = await reducer.stateOf(session);
+    if (state !== "full") return { state };
+    const measure = () => threads.session(tenantId, session.id).catch((error: unknown) => warn({ ...key, error }));
+    let before = 0;
+    const obstacle = await reducer.now(key, isChosen ? "chosen" : "ended", async () => {
+      before = (await measure())?.workspaces ?? 0;
+    });
+    if (obstacle !== null) return { state: obstacle };
+    const bytes = await measure();
+    if (bytes !== undefined) await meter.reduced({ ...key, bytes });
+    return { state: await reducer.stateOf(session), freedBytes: Math.max(0, before - (bytes?.workspaces ?? before)) };
+  }
+}
+
+/** Returns the user whose sessions a caller gets; null for those of the whole tenant. */
+function scopeOf(membership: Membership): string | null {
+  return membership.may("session:manage") ? null : membership.userId;
+}
