@@ -69,6 +69,10 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     statements: ["server/sessions/api/background/workspace-reducer.ts: FROM sessions"],
   },
   {
+    reason: "Sums the sizes of all sessions, which only their files show.",
+    statements: ["server/features/storage/counted-sessions.ts: FROM sessions"],
+  },
+  {
     reason: "Stops at the first grant.",
     statements: ["server/billing/credit-ledger.ts: SELECT 1 WHERE EXISTS"],
   },

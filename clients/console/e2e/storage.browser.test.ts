@@ -14,12 +14,10 @@ test("the page and the commands show what takes space, and free it", async () =>
   await page.getByText(/^Freed .* KiB/).waitFor();
   await page.getByRole("button", { name: "Free Checkout" }).waitFor({ state: "detached" });
   await page.getByText(/^The disk has/).waitFor();
-  await page.screenshot({ path: "/tmp/sizes-1.png" });
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
   await page.getByText(/^The disk has/).scrollIntoViewIfNeeded();
   await page.waitForTimeout(500);
-  await page.screenshot({ path: "/tmp/sizes-2.png" });
   expect(complaints).toEqual([]);
 
   const run = (...args: string[]) => new CommandProcess(["storage", ...args], { env: { DIMINUENDO_URL: gateway.url } }).result;
