@@ -26,7 +26,7 @@ type Reason = "archived" | "ended" | "chosen" | number;
 
 /** Waits before the attempts at a session that has just been archived or has ended, in ms. A sweep finds it later. */
 const DELAYS_MS = [0, 250, 1000, 2000, 5000, 15_000, 60_000, 600_000, 3_600_000];
-/** Waits before the attempts for which a person waits, in ms. Brief work follows the end of a turn or an agent. */
+/** Waits for the brief work that follows a checkpoint or the exit of an agent, in ms. */
 const BRIEF_DELAYS_MS = [0, 50, 250, 1000, 2000];
 const RESTING = "SELECT id, archived, updated_at FROM sessions WHERE updated_at <= ? ORDER BY updated_at";
 
@@ -71,7 +71,7 @@ export class WorkspaceReducer {
     try {
       if (!(await this.#settleOnOwner(request, signal))) return "busy";
       await before();
-      await retryBriefly(() => this.#onOwner(request, signal));
+      await this.#onOwner(request, signal);
       return this.#hasFiles(key.sessionId) ? "busy" : null;
     } catch (error) {
       if (error instanceof GatewayError && error.code === "SESSION_NOT_FOUND") throw error;
@@ -152,6 +152,9 @@ export class WorkspaceReducer {
     if (checkpoint === null) return true;
     const { lastSeq } = session.log;
     await session.log.whenCommitted(lastSeq);
+    // Brief work follows a new checkpoint. That counts as use, so a sweep would not return for a whole idle period.
+    await retryBriefly(async () => signal.aborted || this.#rests(session, reason));
+    if ((await directory.loaded(tenantId, id)) !== session) return false;
     if (session.log.lastSeq !== lastSeq || !this.#rests(session, reason) || signal.aborted) return false;
     this.#current = id;
     session.runningRequests++;
