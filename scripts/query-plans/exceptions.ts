@@ -70,7 +70,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
   },
   {
     reason: "Sums the sizes of all sessions, which only their files show.",
-    statements: ["server/features/storage/counted-sessions.ts: FROM sessions"],
+    statements: ["server/sessions/directory/counted-sessions.ts: FROM sessions"],
   },
   {
     reason: "Stops at the first grant.",

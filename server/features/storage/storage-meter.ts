@@ -3,9 +3,9 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { type SessionBytes, totalOf } from "../../core/storage/data-folder/folder-sizes.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { isResponsible } from "../../core/util/gateways.ts";
+import { countedSessions } from "../../sessions/directory/counted-sessions.ts";
 import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
-import { countedSessions } from "./counted-sessions.ts";
 import { PacedRefresh } from "./paced-refresh.ts";
 import { type SizeReport, TenantSizes, type TenantSizesOptions } from "./tenant-sizes.ts";
 

@@ -10,9 +10,9 @@ import { eventEntry } from "../../core/storage/journal-entry.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
+import { type CountedSession, countedSessions, createdBy } from "../../sessions/directory/counted-sessions.ts";
 import { toSession } from "../../sessions/session-record.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
-import { type CountedSession, countedSessions, createdBy } from "./counted-sessions.ts";
 import type { SizeThreads } from "./size-threads.ts";
 import type { StorageMeter } from "./storage-meter.ts";
 

@@ -1,7 +1,7 @@
 import type { SessionSize, StorageUsage } from "../../../generated/gateway/types.ts";
 import { type SessionBytes, type SharedBytes, totalOf } from "../../core/storage/data-folder/folder-sizes.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
-import { type CountedSession, createdBy } from "./counted-sessions.ts";
+import { type CountedSession, createdBy } from "../../sessions/directory/counted-sessions.ts";
 import { PacedRefresh } from "./paced-refresh.ts";
 import type { SizeThreads } from "./size-threads.ts";
 
