@@ -83,6 +83,8 @@ test("turns, skills, a fork, a rewind and a deletion keep the user's work and le
   const [, second] = client.eventsOf(sessionId).filter((event) => event.type === "turn_started");
   expect((await post("rewind", { turnId: second?.turnId })).status).toBe(202);
   sh(project, "rm b.swp");
+  const freed = await gateway.request("POST", "/api/v1/storage/free", { body: { sessionId } });
+  expect(await freed.json()).toEqual({ freedBytes: 0, workspaces: [{ state: "inPlace", count: 1 }] });
   expect(files(project)).toBe(before);
   expect(sh(project, `find .git ${CHECKSUMS}`)).toBe(repository);
 
