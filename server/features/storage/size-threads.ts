@@ -1,4 +1,4 @@
-import type { SessionBytes, SharedBytes } from "../../core/storage/data-folder/folder-sizes.ts";
+import type { CachePart, SessionBytes, SharedBytes } from "../../core/storage/data-folder/folder-sizes.ts";
 import type { Folders } from "../../core/storage/data-folder/layout.ts";
 import { TaskPool } from "../../core/threads/task-pool.ts";
 
@@ -11,6 +11,7 @@ interface SizeRequest {
 /** The functions of `sizes.worker.ts`. */
 export interface SizeTasks {
   session: { request: SizeRequest; result: SessionBytes };
+  caches: { request: SizeRequest; result: CachePart[] };
   shared: { request: SizeRequest; result: SharedBytes };
 }
 
@@ -32,6 +33,10 @@ export class SizeThreads {
 
   shared(tenantId: string): Promise<SharedBytes> {
     return this.#pool.run(tenantId, "shared", { folders: this.#folders, id: tenantId, withinMs: MEASURE_MS });
+  }
+
+  caches(tenantId: string): Promise<CachePart[]> {
+    return this.#pool.run(tenantId, "caches", { folders: this.#folders, id: tenantId, withinMs: MEASURE_MS });
   }
 
   close(): Promise<void> {

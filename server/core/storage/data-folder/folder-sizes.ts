@@ -8,6 +8,16 @@ import type { Layout } from "./layout.ts";
 export type SessionBytes = Pick<StorageKinds, "workspaces" | "history">;
 export type SharedBytes = Required<Omit<StorageKinds, keyof SessionBytes>>;
 
+/** An entry of a package cache that can be removed on its own. */
+export interface CachePart {
+  readonly cache: string;
+  readonly path: string;
+  readonly bytes: number;
+}
+
+/** Folders of a cache whose entries are parts. Programs run from `npm/_npx`, and homes link to `cargo/registry`. */
+const DIVIDED = ["", "npm", "cargo", "cargo/registry"];
+
 /** Measures a session. A folder in which it works in place is outside of its own ones. */
 export function sessionBytes(layout: Layout, sessionId: string, deadline: number): SessionBytes {
   const workspace = layout.workspace(sessionId);
@@ -22,6 +32,18 @@ export function sharedBytes(layout: Layout, tenantId: string, deadline: number):
     mirrors: diskUse(`${mirrors}/`, deadline),
     caches: diskUse(`${layout.tenantCaches(tenantId)}/`, deadline),
   };
+}
+
+export function cacheParts(layout: Layout, tenantId: string, deadline: number): CachePart[] {
+  const partsOf = (cache: string, path: string): CachePart[] => {
+    const place = join(cache, path);
+    const isDivided = DIVIDED.includes(path) && lstatSync(place, { throwIfNoEntry: false })?.isDirectory();
+    return isDivided
+      ? readdirSync(place).flatMap((name) => partsOf(cache, join(path, name)))
+      : [{ cache, path, bytes: diskUse(place, deadline) }];
+  };
+  const folder = layout.tenantCaches(tenantId);
+  return readdirSync(folder).flatMap((name) => partsOf(join(folder, name), ""));
 }
 
 export function totalOf(bytes: Partial<StorageKinds>): number {
