@@ -18,11 +18,15 @@ import type { Transports } from "./transports.ts";
 
 const HOUR_MS = 60 * 60 * 1000;
 const DAY_MS = 24 * HOUR_MS;
+/** Maximum time for which requests wait for built-in accounts after a restart, in ms. */
+const ACCOUNTS_MS = 30_000;
 const SWEEP_CLAIM = { key: "sweep/daily", tenantId: "" };
 
 /** Dependencies supplied by the caller of `startApp`. */
 export interface AppOptions extends Omit<CoreOptions, "metrics" | "now"> {
   listener: HttpListener;
+  /** Called when all parts are built, before anything is accepted from clients or agents. */
+  onBuilt?: (() => Promise<void>) | undefined;
   /** New ones by default. */
   metrics?: Metrics;
   /** Returns the time in Unix milliseconds; `Date.now` by default. */
@@ -54,7 +58,7 @@ export interface App {
  *
  * @throws StorageError when the data folder cannot be used
  */
-export async function startApp({ listener, metrics = new Metrics(), now = Date.now, ...options }: AppOptions): Promise<App> {
+export async function startApp({ listener, onBuilt, metrics = new Metrics(), now = Date.now, ...options }: AppOptions): Promise<App> {
   metrics.beforeRead(() => metrics.requests.inc({ operation: "Operations.health", status: 200 }, listener.takeAnswered()));
   // The storage threads start while the largest library is loaded.
   const [core, { createTransports }] = await Promise.all([openCore({ ...options, metrics, now }), import("./transports.ts")]);
@@ -63,10 +67,13 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   const modules = await createModules(core, listener.address.port, (): Transports => transports);
   const { all, sessions: parts, people, jobs, tenants, settings, gateways } = modules;
   const transports = await createTransports(core, modules, listener);
+  await transports.load();
+  await onBuilt?.();
   for (const module of all) await module.start?.();
   await parts.hosts.reconnect();
   if (core.cluster !== null) await (await import("../cluster/open-cluster.ts")).startCluster(core.cluster, parts.directory, core.gate);
   await transports.open();
+  if (!listener.isInherited) await listener.markReady();
   const deleteUnusedInstances = () =>
     core.podium?.records.open().catch((error: unknown) => core.logger.warn({ error }, "deleting unused instances on Podium failed"));
   void deleteUnusedInstances();
@@ -99,6 +106,11 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
     .then(() => daily.run());
   logged(opening);
   const sweeping = setInterval(() => logged(daily.run()), daily.intervalMs).unref();
+  if (listener.isInherited) {
+    // Requests with a token would fail until then.
+    if (identity !== null) await waitAtMost(identity.settled(), ACCOUNTS_MS);
+    await listener.markReady();
+  }
 
   return {
     address: listener.address,

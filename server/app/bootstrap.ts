@@ -1,5 +1,6 @@
 import { type Config, ConfigError, readConfig } from "../core/config/environment.ts";
 import { HttpListener } from "../transports/http/http-listener.ts";
+import { findHeldSockets } from "./handover/held-sockets.ts";
 
 /** Exit codes of sysexits.h. */
 export const EXIT_FAILURE = 1;
@@ -21,7 +22,7 @@ export async function bootstrap(): Promise<Bootstrap> {
   // The environment has keys, and somebody may send a diagnostic report on.
   process.report.excludeEnv = true;
   const config = await orExit(async () => readConfig(process.env));
-  const listener = await HttpListener.open(config).catch((error: NodeJS.ErrnoException) => {
+  const listener = await HttpListener.open(config, await findHeldSockets(config)).catch((error: NodeJS.ErrnoException) => {
     fail([`It cannot listen on ${config.host}, port ${config.port}: ${error.code ?? error.message}.`], EXIT_FAILURE);
   });
   return { config, listener };

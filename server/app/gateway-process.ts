@@ -10,6 +10,8 @@ const FILE = "process";
 const STOPPED = "stopped-process";
 /** Name of the file that says why the gateway has rejected a restart. */
 const REJECTION = "restart-rejected";
+/** Last sentence of `diminuendo restart` after a rejection. */
+export const KEEPS_RUNNING = "The gateway keeps running with its previous configuration.";
 
 /** Records this process for commands on the same host. Call it once the process handles signals. */
 export function recordProcess(dataDir: string, { url, version }: RecordedGateway): Promise<void> {

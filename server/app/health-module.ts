@@ -9,6 +9,7 @@ import { GatewayError } from "../core/request/gateway-error.ts";
 import type { Settings } from "../features/settings/settings-module.ts";
 import type { SessionParts } from "../sessions/session-parts.ts";
 import type { Core } from "./core.ts";
+import { watchFiles } from "./versions/replaced-files.ts";
 
 interface Needs extends Pick<Core, "verifier" | "cluster" | "identity"> {
   readonly parts: SessionParts;
@@ -28,8 +29,8 @@ const OPENAPI = new URL("../../generated/openapi/gateway.json", import.meta.url)
 const OK = { status: 200, body: { status: "ok" } } as const;
 
 /**
- * Serves the probes. Only storage is required: authenticated clients keep working without the token issuer, and sessions without the
- * configuration store.
+ * Serves the probes. Only storage and the installed files are required: authenticated clients keep working without the token
+ * issuer, and sessions without the configuration store.
  */
 export function healthModule(
   { storage, metrics, modules, logger }: ModuleContext,
@@ -37,6 +38,7 @@ export function healthModule(
 ) {
   const { catalogues, podium, hosts, eventLog } = parts;
   const checkIssuer = verifier.check?.bind(verifier);
+  const replacedFiles = watchFiles();
   const dependencies = (): Dependency[] => [
     { name: "storage", required: true, check: () => storage.check(eventLog.stalled) },
     { name: "configuration store", required: false, check: () => settings.configStore.check() },
@@ -46,6 +48,7 @@ export function healthModule(
     ...(podium ? [endpoint("podium", "PODIUM_URL", () => podium.client.isAvailable && !hosts.isUnavailable(podium.client.url))] : []),
     // A gateway that joins a cluster must get no clients before it can verify their tokens.
     ...(checkIssuer ? [{ name: "token issuer", required: cluster !== null && identity?.hasStarted === false, check: checkIssuer }] : []),
+    ...replacedFiles(),
     ...modules.flatMap((module) => module.dependencies?.() ?? []),
   ];
   return { operations: { operations: new HealthOperations({ dependencies, metrics: () => metrics.text(), logger }) } } satisfies Module;
@@ -62,6 +65,8 @@ function endpoint(name: string, address: string, isAvailable: () => boolean): De
 /** Handles `/health`, `/ready`, `/metrics` and the OpenAPI document. */
 class HealthOperations implements rest.OperationsOperations<Call> {
   readonly #options: HealthOperationsOptions;
+  /** Names of the dependencies whose last check has failed. Only the first failure is logged. */
+  readonly #failing = new Set<string>();
 
   constructor(options: HealthOperationsOptions) {
     this.#options = options;
@@ -72,7 +77,9 @@ class HealthOperations implements rest.OperationsOperations<Call> {
   }
 
   async ready() {
-    const checks = await Promise.all(this.#options.dependencies().map((dependency) => runCheck(dependency, this.#options.logger)));
+    const checks = await Promise.all(
+      this.#options.dependencies().map((dependency) => runCheck(dependency, this.#failing, this.#options.logger)),
+    );
     const failed = checks.some(({ required, status }) => required && status === "failed");
     const body = { status: failed ? "failed" : "ok", checks } as const;
     return failed ? ({ status: 503, body } as const) : ({ status: 200, body } as const);
@@ -91,16 +98,19 @@ class HealthOperations implements rest.OperationsOperations<Call> {
   }
 }
 
-async function runCheck({ name, required, check }: Dependency, logger: Logger): Promise<DependencyCheck> {
+async function runCheck({ name, required, check }: Dependency, failing: Set<string>, logger: Logger): Promise<DependencyCheck> {
   const start = performance.now();
   let status: DependencyCheck["status"] = "ok";
   let reason: string | undefined;
   try {
     await withTimeout(check(), CHECK_TIMEOUT_MS, () => new Error("The dependency did not answer in time."));
+    failing.delete(name);
   } catch (error) {
-    logger.warn({ dependency: name, error }, "dependency check failed");
     status = "failed";
     if (error instanceof GatewayError) reason = error.message;
+    if (!failing.has(name))
+      logger.warn({ dependency: name, ...(reason === undefined ? { error } : { reason }) }, "dependency check failed");
+    failing.add(name);
   }
   return {
     name,

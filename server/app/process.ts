@@ -1,8 +1,6 @@
-import { fileURLToPath } from "node:url";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
-import { withoutPipes } from "../core/config/env-files.ts";
 import type { Config } from "../core/config/environment.ts";
 import { createLogger, type Logger, standardOutputAnd } from "../core/observability/logger.ts";
 import { Metrics } from "../core/observability/metrics.ts";
@@ -18,18 +16,22 @@ import { type Bootstrap, EXIT_CONFIG, EXIT_FAILURE, orExit } from "./bootstrap.t
 import { configuredAgents, configuredRooms } from "./configured-files.ts";
 import { joinCluster } from "./core.ts";
 import { recordProcess, recordRejectedRestart } from "./gateway-process.ts";
+import { HANDS_OVER } from "./handover/channel.ts";
+import { prepareHolder } from "./handover/start-holder.ts";
 import { checkSandboxSettings, checkSandboxSupport } from "./sandbox-setup.ts";
+import { entriesOf, installationOf, OWN_ROOT } from "./versions/installation.ts";
+import { EXIT_RESTART, replaceProcess } from "./versions/replace-process.ts";
 
 /** Time before the end of `shutdownTime` at which the process exits even if the shutdown is not complete, in ms. */
 const SHUTDOWN_MARGIN_MS = 500;
-/** Exit code of sysexits.h for a temporary failure, after which supervisors start a service again. */
-const EXIT_RESTART = 75;
-const CHECK_CONFIG = fileURLToPath(new URL("./commands/check-config/main.ts", import.meta.url));
-/** Time limit of `CHECK_CONFIG`, in ms. */
+/** Time for which a restart lets running requests end, in ms. New ones wait meanwhile. */
+const REQUESTS_MS = 5000;
+const INSTALLATION = installationOf(OWN_ROOT);
+/** Time limit of `check-config`, in ms. */
 const CHECK_MS = 30_000;
 
-/** Runs the gateway until a signal ends it. */
-export async function main({ config, listener }: Bootstrap): Promise<void> {
+/** Runs the gateway until a signal ends it. @param onBuilt see `AppOptions` */
+export async function main({ config, listener }: Bootstrap, onBuilt?: () => Promise<void>): Promise<void> {
   const version = ownVersion();
   const metrics = new Metrics();
   const { tracing, logSink } = await orExit(() => telemetryFor(config, version, metrics));
@@ -61,6 +63,7 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
   const app = await startApp({
     config,
     listener,
+    onBuilt,
     version,
     catalogue,
     predefinedRooms,
@@ -73,7 +76,7 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
     metrics,
     logger,
   }).catch(startupFailed);
-  endOnSignals(app, config.dataDir, logger);
+  endOnSignals(app, { config, listener }, logger);
   const { address, port } = app.address;
   const host = address.includes(":") ? `[${address}]` : address;
   const url = `http://${host}:${port}`;
@@ -116,15 +119,20 @@ async function telemetryFor({ otlp, serviceName }: Config, version: string, metr
   return openOtlp({ config: otlp, serviceName, version, metrics });
 }
 
-function endOnSignals(app: App, dataDir: string, logger: Logger): void {
+function endOnSignals(app: App, { config, listener }: Bootstrap, logger: Logger): void {
   let ending = false;
-  const end = async (signal?: NodeJS.Signals) => {
+  const end = async (signal?: NodeJS.Signals, handsOver = false) => {
     // A second signal forces an immediate exit.
     if (ending) process.exit(EXIT_FAILURE);
     ending = true;
     const isRestart = signal === "SIGUSR2";
     const exit = isRestart ? startAgain : () => process.exit(0);
     logger.info({ signal }, isRestart ? "restarting" : "shutting down");
+    if (handsOver) {
+      await prepareHolder(config)
+        .then((hold) => listener.leaveTo(hold, REQUESTS_MS))
+        .catch((error: unknown) => logger.warn({ error }, "handing over the sockets failed"));
+    }
     setTimeout(() => {
       logger.warn("shutdown timed out");
       exit();
@@ -136,29 +144,29 @@ function endOnSignals(app: App, dataDir: string, logger: Logger): void {
   process.on("SIGTERM", end);
   process.on("SIGINT", end);
   process.on("SIGUSR2", async (signal) => {
-    const problems = await configProblems();
+    const { problems, handsOver } = await checkInstalled();
     if (ending) return;
-    if (problems === null) return end(signal);
+    if (problems === null) return end(signal, handsOver);
     logger.error({ problems }, "restart rejected");
-    await recordRejectedRestart(dataDir, problems).catch((error: unknown) => logger.warn({ error }, "recording the rejection failed"));
+    await recordRejectedRestart(config.dataDir, problems).catch((error: unknown) =>
+      logger.warn({ error }, "recording the rejection failed"),
+    );
   });
   process.on("SIGQUIT", () => app.drain.begin());
   void app.drain.done.then(() => (ending ? undefined : end()));
 }
 
-/** Returns why the installed version would not start with this configuration; null if no reason is known. */
-async function configProblems(): Promise<string | null> {
+/** Returns why the installed version would not start with this configuration, if a reason is known, and whether it takes sockets. */
+async function checkInstalled(): Promise<{ problems: string | null; handsOver: boolean }> {
   const { execFile } = await import("node:child_process");
   return new Promise((resolve) => {
-    execFile(process.execPath, [CHECK_CONFIG], { timeout: CHECK_MS }, (error, _stdout, stderr) =>
-      resolve(error?.code === EXIT_CONFIG ? stderr.trim() : null),
-    );
+    execFile(process.execPath, [entriesOf(INSTALLATION).check, HANDS_OVER], { timeout: CHECK_MS }, (error, stdout, stderr) => {
+      const problems = error?.code === EXIT_CONFIG ? stderr.trim() : "The installed version cannot be loaded. Complete its installation.";
+      resolve({ problems: error === null || error.killed ? null : problems, handsOver: stdout.includes(HANDS_OVER) });
+    });
   });
 }
 
-/** Replaces this process by a new gateway with the same arguments and environment. Where Node.js cannot do that, a supervisor has to. */
 function startAgain(): void {
-  if (process.execve === undefined) process.exit(EXIT_RESTART);
-  const { execArgv, env } = withoutPipes(process);
-  process.execve(process.execPath, [process.execPath, ...execArgv, ...process.argv.slice(1)], env);
+  replaceProcess((INSTALLATION === OWN_ROOT && process.argv[1]) || entriesOf(INSTALLATION).gateway);
 }

@@ -30,7 +30,9 @@ import type { Modules } from "./modules.ts";
 
 /** Connections of clients on every surface. */
 export interface Transports {
-  /** Serves requests from now on. */
+  /** Loads the routes. */
+  load(): Promise<void>;
+  /** Serves other gateways, and the connections that the listener passes on. */
   open(): Promise<void>;
   /** Rejects new work, and notifies every client that the gateway shuts down. */
   announceShutdown(reason: string): void;
@@ -159,10 +161,10 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   });
   const closePublic = () => [sockets.closeAll(), acp.closeAll(), acpRequests.closeAll(), socketIo.closeAll()];
   return {
+    load: async () => void (await http.ready()),
     async open() {
       acpRelay?.open();
-      await Promise.all([http.ready(), relay?.open()]);
-      listener.markReady();
+      await relay?.open();
       heartbeat.start();
     },
     announceShutdown(reason) {

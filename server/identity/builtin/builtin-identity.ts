@@ -91,6 +91,11 @@ export class BuiltinIdentity implements TokenVerifier {
     return this.#process?.hasStarted ?? false;
   }
 
+  /** See `OwnIdentity.settled`. */
+  async settled(): Promise<void> {
+    await this.#process?.settled;
+  }
+
   /** Starts the process. */
   start({ answers, onEnded }: IdentityStart): void {
     const { config, filesDir, databaseUrl, gateways, logger } = this.#options;

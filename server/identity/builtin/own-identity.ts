@@ -49,6 +49,7 @@ export class OwnIdentity {
   readonly #options: OwnIdentityOptions;
   readonly #process: SupervisedProcess;
   readonly #calls = new PendingCalls();
+  readonly #settled = Promise.withResolvers<void>();
   #url: string | null = null;
   #failure: string | null = null;
   #hasStarted = false;
@@ -76,6 +77,11 @@ export class OwnIdentity {
   /** Whether the process has been ready at any time. */
   get hasStarted(): boolean {
     return this.#hasStarted;
+  }
+
+  /** Resolves when the process is first ready, or reports that it cannot start. */
+  get settled(): Promise<void> {
+    return this.#settled.promise;
   }
 
   /** Reason why the process cannot start; null if it can. */
@@ -166,6 +172,7 @@ export class OwnIdentity {
       this.#url = `http://127.0.0.1:${message.port}`;
       this.#failure = null;
       this.#hasStarted = true;
+      this.#settled.resolve();
     } else if (message.type === "ended") {
       for (const sessionId of message.sessionIds) onEnded(sessionId);
     } else if (message.type === "name") {
@@ -177,6 +184,7 @@ export class OwnIdentity {
     } else if (message.type === "failed") {
       if (this.#failure !== message.reason) logger.error({ reason: message.reason }, "identity process cannot start");
       this.#failure = message.reason;
+      this.#settled.resolve();
     } else {
       this.#answer(message).then(
         (answer) => send({ type: "answer", id: message.id, answer }),

@@ -33,10 +33,15 @@ export class HostSockets {
 
   /** Returns the name for a new socket, and creates the folder. @throws Error if it belongs to somebody else */
   async newName(prefix = ""): Promise<string> {
+    await this.create();
+    return `${prefix}${randomUUID().slice(0, 8)}.sock`;
+  }
+
+  /** Creates the folder. @throws Error if it belongs to somebody else */
+  async create(): Promise<void> {
     await mkdir(this.#folder, { recursive: true, mode: 0o700 });
     // Agents receive secrets by the sockets. Fails for everybody but the owner.
     await chmod(this.#folder, 0o700);
-    return `${prefix}${randomUUID().slice(0, 8)}.sock`;
   }
 
   /** Connects to an agent host. Removes its socket if it does not answer. */

@@ -64,7 +64,7 @@ test("whoever comes early waits, and is answered from the first byte on once the
   const probe = new Caller(listener.address.port);
   await probe.ask(PROBE, OK);
   expect(early.heard).toBe("");
-  listener.markReady();
+  await listener.markReady();
   expect(await answered).toContain("you asked for /early");
   expect(await probe.ask("GET /late HTTP/1.1\r\nHost: localhost\r\n\r\n", /you asked for/)).toContain("you asked for /late");
 });

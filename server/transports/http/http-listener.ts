@@ -2,6 +2,7 @@ import type { Server } from "node:http";
 import type { AddressInfo, Server as NetServer, Socket } from "node:net";
 import type { Health } from "../../../generated/gateway/types.ts";
 import { keepPacketOrigin } from "./connection-origins.ts";
+import { IdleConnections } from "./idle-connections.ts";
 import { isKnownHost } from "./known-host.ts";
 import { createServer, GatewayRequest } from "./node-http.ts";
 import { type Probe, readProbe } from "./probe.ts";
@@ -26,6 +27,13 @@ interface ListenerOptions {
   readonly ownerOnly?: boolean;
 }
 
+/** The listening socket and the idle connections of the previous gateway, which another process keeps open. */
+export interface HeldSockets {
+  readonly address: AddressInfo;
+  /** Lets a server continue them. It does not listen afterwards if that process has exited. */
+  take(server: NetServer): Promise<void>;
+}
+
 /**
  * The gateway's listening socket. It opens before the rest of the gateway is loaded and answers `/health` by itself, so that
  * liveness probes succeed at once and cost next to nothing. Every other request waits until the gateway is ready, then passes to
@@ -40,12 +48,15 @@ export class HttpListener {
   readonly #probing = new Set<Socket>();
   /** Connections that wait for the gateway to be ready; null once it is. */
   #waiting: Set<Socket> | null = new Set();
+  readonly #idle = new IdleConnections();
+  readonly #held: HeldSockets | null;
   #lastChunk = Buffer.alloc(0);
   #lastProbe: Probe | null = null;
   #answered = 0;
   #onIpv6: NetServer | undefined;
 
-  private constructor({ devMode, ownerOnly }: ListenerOptions) {
+  private constructor({ devMode, ownerOnly }: ListenerOptions, held: HeldSockets | null) {
+    this.#held = held;
     this.#acceptsHost = (host) => !devMode || (!ownerOnly && isKnownHost(host));
     this.server = createServer({
       keepAliveTimeout: KEEP_ALIVE_MS,
@@ -56,29 +67,52 @@ export class HttpListener {
     this.#toHttp = (socket) => accept?.call(this.server, socket);
     this.server.removeAllListeners("connection");
     this.server.on("connection", (socket: Socket) => this.#accept(socket));
+    this.server.on("request", (request, response) => this.#idle.markBusy(request, response));
   }
 
   /**
-   * Starts listening.
+   * Starts listening. Held sockets stay with their holder until `markReady`, so that they outlast a start that fails.
    *
    * @throws Error of the system if the address cannot be used
    */
-  static async open(options: ListenerOptions): Promise<HttpListener> {
-    const listener = new HttpListener(options);
-    await listen(listener.server, options.host, options.port);
+  static async open(options: ListenerOptions, held: HeldSockets | null = null): Promise<HttpListener> {
+    const listener = new HttpListener(options, held);
+    if (held === null) await listen(listener.server, options.host, options.port);
     if (options.ownerOnly && listener.address.address === "127.0.0.1") await listener.#listenOnIpv6();
     return listener;
   }
 
   get address(): AddressInfo {
-    return this.server.address() as AddressInfo;
+    return this.#held?.address ?? (this.server.address() as AddressInfo);
+  }
+
+  /** Whether it continues the sockets of the previous gateway. */
+  get isInherited(): boolean {
+    return this.#held !== null;
   }
 
   /** Hands over the connections that waited, and from now on each new one. */
-  markReady(): void {
+  async markReady(): Promise<void> {
     const waiting = this.#waiting ?? [];
     this.#waiting = null;
     for (const socket of waiting) this.#handOver(socket);
+    if (this.#held === null) return;
+    await this.#held.take(this.server);
+    if (!this.server.listening) await listen(this.server, this.address.address, this.address.port);
+  }
+
+  /**
+   * Lets running requests end, and leaves the listening socket and the idle connections to another process.
+   *
+   * @param hold has to duplicate the sockets before it returns
+   */
+  async leaveTo(hold: (sockets: readonly (NetServer | Socket)[]) => Promise<void>, timeoutMs: number): Promise<void> {
+    await this.#idle.park(timeoutMs, (sockets) => {
+      const holding = hold([this.server, ...sockets]);
+      for (const socket of sockets) socket.destroy();
+      this.stopAccepting();
+      return holding;
+    });
   }
 
   /** Returns the number of probes that were answered since the last call. */
@@ -133,6 +167,7 @@ export class HttpListener {
     this.#probing.add(socket);
     socket.setTimeout(KEEP_ALIVE_MS);
     socket.on("data", onData).on("timeout", end).on("error", end).on("close", forget).on("end", end);
+    this.#idle.add(socket);
   }
 
   #hold(socket: Socket): void {
@@ -151,6 +186,7 @@ export class HttpListener {
     if (socket.writableLength > UNREAD_BYTES) socket.destroy();
     else if (probe === "close") socket.end(LAST_ANSWER);
     else socket.write(ANSWER);
+    this.#idle.markIdle(socket);
   }
 
   /** A client repeats the same bytes for each probe, so the last result is reused. */

@@ -25,6 +25,19 @@ export const COMMANDS = [
     },
   }),
   command({
+    name: "upgrade",
+    about: "install another version, and switch the running gateway to it",
+    example: "diminuendo upgrade --data-dir /var/lib/diminuendo",
+    details:
+      "Run it on the gateway's host, as root or as the user of both the gateway and its files. For a checkout, VERSION is a tag, a branch or a commit; the default is its upstream branch. For a package, it is the new archive. If the new version does not start, the previous one continues, and the command exits with 1. Repeat the command if it was interrupted.",
+    arguments: [{ name: "VERSION", isOptional: true }],
+    options: {
+      installation: { type: "string", value: "FOLDER", about: "checkout or package that the gateway runs (default: that of this command)" },
+      ...HOST_OPTIONS,
+    },
+    program: () => "server/app/commands/upgrade/main",
+  }),
+  command({
     name: "stop",
     about: "stop the gateway that diminuendo has started in a repository",
     example: "diminuendo stop",

@@ -1,6 +1,7 @@
 import { readConfig } from "../../../core/config/environment.ts";
 import { orExit } from "../../bootstrap.ts";
 import { configuredAgents, configuredRooms } from "../../configured-files.ts";
+import { HANDS_OVER } from "../../handover/channel.ts";
 import { checkSandboxSettings, checkSandboxSupport } from "../../sandbox-setup.ts";
 
 // A gateway runs this before it restarts. It is a separate program because the installed version may be newer than the running one.
@@ -9,3 +10,10 @@ const agents = await orExit(() => configuredAgents(config));
 await orExit(() => configuredRooms(config));
 await orExit(() => checkSandboxSettings(config, agents));
 if (config.sandbox.mode === "required") await orExit(() => checkSandboxSupport(config));
+
+if (process.argv.includes(HANDS_OVER)) process.stdout.write(HANDS_OVER);
+else if (config.port !== 0) {
+  // Version 0.2.0 is about to close its port. A holder binds it at once.
+  const hold = await (await import("../../handover/start-holder.ts")).prepareHolder(config);
+  await hold([]);
+}

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { readFact } from "../../../core/platform/gateway-facts.ts";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
-import { readProcess, takeRejectedRestart } from "../../gateway-process.ts";
+import { KEEPS_RUNNING, readProcess, takeRejectedRestart } from "../../gateway-process.ts";
 import { CommandFailure, explain } from "../command-failure.ts";
 import { openHost } from "../operator/host.ts";
 import { signalGateway } from "../signal-gateway.ts";
@@ -31,7 +31,7 @@ async function restartGateway(dataDir: string): Promise<void> {
   const deadline = performance.now() + TIMEOUT_MS;
   while ((await readProcess(dataDir)) === before) {
     const problems = await takeRejectedRestart(dataDir);
-    if (problems !== null) throw new CommandFailure(`${problems}\nThe gateway keeps running with its previous configuration.`);
+    if (problems !== null) throw new CommandFailure(`${problems}\n${KEEPS_RUNNING}`);
     if (performance.now() > deadline)
       throw new CommandFailure("The gateway was told to restart, but is not back after 60 seconds. See its log.");
     await delay(PAUSE_MS);

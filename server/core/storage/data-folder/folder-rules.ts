@@ -74,7 +74,7 @@ const RULES: readonly FolderRule[] = [
   // Of the running process, or created again by the next one.
   { ...OMITTED, paths: ["process", "stopped-process", "restart-rejected", "open-logs", "hosts", "incoming", "trash", "authorities.pem"] },
   { ...OMITTED, paths: ["git-proxy", "owner-key", "owner-key.new", "concordance-keys.json", "cluster-id*", "tenants/*/search.db*"] },
-  { ...OMITTED, paths: ["sessions/*/.claude"] },
+  { ...OMITTED, paths: ["sessions/*/.claude", "handover", "upgrade", "upgrade.new", "before-upgrade"] },
   // Unfinished files, which may contain a key.
   { ...OMITTED, paths: ["encryption-keys", "api-keys/secret", "sandbox-defaults"].map((path) => `${path}.${ANY_UUID}`) },
   { ...OMITTED, paths: ["assistant.json.new", "concordance-keys.json.new", "git-proxy.new", "identity/*.new", "sessions/*/*.new"] },

@@ -1,0 +1,38 @@
+import type { Server, Socket } from "node:net";
+
+/** Link in the data folder to the Unix socket of the holder, whose own path has to be short. */
+export const HOLDER_LINK = "handover";
+/** Argument and output of `check-config`, by which the running and the installed version say that they hand sockets over. */
+export const HANDS_OVER = "hands-over";
+/** Requests to the holder: send the sockets, or close them. */
+export const TAKE = "t";
+export const CLOSE = "c";
+
+/** Argument of the holder. */
+export interface HolderSettings {
+  readonly path: string;
+  readonly link: string;
+  /** As configured. */
+  readonly host: string;
+  readonly port: number;
+  /** Inherited descriptors: the listening socket, then connections. Without any, the holder binds the port as soon as it is free. */
+  readonly descriptors: readonly number[];
+}
+
+interface WithHandle {
+  readonly _handle: { readonly fd: number; readStop(): void };
+}
+
+export function descriptorOf(socket: Server | Socket): number {
+  return (socket as unknown as WithHandle)._handle.fd;
+}
+
+/**
+ * Makes a Unix socket the channel of `process.send`, the only way in which Node.js transfers sockets. It has no public function for
+ * that, and `process.execve` closes the channel to a child. The channel closes the descriptor, so never use or destroy the socket again.
+ */
+export function useAsChannel(socket: Socket): void {
+  (socket.unref() as unknown as WithHandle)._handle.readStop();
+  const children = process.getBuiltinModule("node:child_process") as unknown as { _forkChild(fd: number, serialization: string): void };
+  children._forkChild(descriptorOf(socket), "json");
+}
