@@ -1,12 +1,23 @@
 import { writeFile } from "node:fs/promises";
+import { Agent, get } from "node:http";
 import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { testAgentEntry } from "../agents/acp/testing/start-test-agent.ts";
 import { GatewayProcess } from "./fixtures/gateway-process.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 import { TestClient } from "./fixtures/test-client.ts";
 
-test("SIGUSR2 replaces the gateway, and a turn that waits for a permission does not notice", async () => {
+/** Sends a request without retries. */
+function request(url: string, agent: Agent | false): Promise<{ status: number | undefined; isReused: boolean }> {
+  return new Promise((resolve, reject) => {
+    const sent = get(`${url}/api/v1/sessions`, { agent }, (response) => {
+      response.resume().on("end", () => resolve({ status: response.statusCode, isReused: sent.reusedSocket }));
+    }).on("error", reject);
+  });
+}
+
+test("SIGUSR2 replaces the gateway, and neither requests nor a turn that waits for a permission notice", async () => {
   const folder = await temporaryFolder();
   await writeFile(join(folder, "agents.json"), JSON.stringify({ test: testAgentEntry() }));
   const gateway = await GatewayProcess.start({
@@ -19,7 +30,17 @@ test("SIGUSR2 replaces the gateway, and a turn that waits for a permission does 
   await before.request({ type: "run_turn", sessionId, text: "permission" }, "ack");
   const { requestId } = await before.next("permission_requested");
   const { pid } = gateway;
-  await gateway.replace();
+  const kept = new Agent({ keepAlive: true, maxSockets: 1 });
+  await request(gateway.url, kept);
+  let isReplaced = false;
+  const load = async (agent: Agent | false) => {
+    while (!isReplaced) expect(await delay(20).then(() => request(gateway.url, agent))).toEqual({ status: 200, isReused: agent !== false });
+  };
+  const replace = async () => {
+    await gateway.replace();
+    isReplaced = true;
+  };
+  await Promise.all([load(kept), load(false), replace()]);
   await before.closed;
   expect(gateway.pid).toBe(pid);
   const after = await TestClient.connect(gateway.url);

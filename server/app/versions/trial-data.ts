@@ -18,6 +18,7 @@ const PLATFORM = "platform.db";
 export function beginTrial(dataDir: string, root: string, migrations: Migrations = MIGRATIONS): Promise<void> {
   return whileLocked(dataDir, async () => {
     await removeCopy(dataDir);
+    await mkdir(join(dataDir, COPY), { mode: 0o700 });
     await copyData(dataDir, join(dataDir, COPY)).catch(async (error: unknown) => {
       await removeCopy(dataDir);
       throw error;
@@ -40,6 +41,7 @@ export function beginTrial(dataDir: string, root: string, migrations: Migrations
 export function undoTrial(dataDir: string, root: string): Promise<void> {
   return whileLocked(dataDir, async () => {
     const copy = join(dataDir, COPY);
+    if (!existsSync(copy)) throw new Error(`The folder ${COPY} of an unfinished upgrade is missing. Restore a backup.`);
     for (const file of await filesIn(dataDir)) if (!existsSync(join(copy, file))) await rm(join(dataDir, file));
     await copyData(copy, dataDir);
     await writeTrial(dataDir, root, "failed");

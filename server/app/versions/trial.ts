@@ -1,10 +1,11 @@
 import { existsSync, writeSync } from "node:fs";
-import { Server } from "node:http";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { inspect } from "node:util";
 import { readConfig, withoutLineEnds } from "../../core/config/environment.ts";
+import { valueOrDefault } from "../../core/config/variables.ts";
 import { findHeldSockets } from "../handover/held-sockets.ts";
+import { lendSockets } from "../handover/lend-sockets.ts";
 import { entriesOf, installationOf, linkedVersion, nodeOf, OWN_ROOT, originalOf, supportsUpgrades } from "./installation.ts";
 import { replaceProcess } from "./replace-process.ts";
 import { readTrial, writeTrial } from "./trial-state.ts";
@@ -23,7 +24,7 @@ const INSTALLATION = installationOf(OWN_ROOT);
  */
 export async function startAddedVersion(serve: (commit?: () => Promise<void>) => Promise<void>): Promise<void> {
   const env = withoutLineEnds(process.env);
-  const dataDir = resolve(env["DATA_DIR"] || "data");
+  const dataDir = resolve(valueOrDefault(env, "DATA_DIR"));
   const state = await readTrial(dataDir, OWN_ROOT);
   const isNew = state !== "started" && linkedVersion(INSTALLATION, "current") === OWN_ROOT;
   const fallback = isNew ? linkedVersion(INSTALLATION, "fallback") : null;
@@ -67,19 +68,9 @@ async function runPrevious(root: string): Promise<void> {
   process.stderr.write("The new version of Diminuendo has not started. Starting the previous one.\n");
   process.argv[1] = entry;
   // If this version rejects the configuration, it has started no holder.
-  if (!supportsUpgrades(root)) await lendSockets().catch(() => undefined);
+  const find = async () => findHeldSockets(readConfig(process.env));
+  const held = supportsUpgrades(root) ? null : await find().catch(() => null);
+  if (held !== null) lendSockets(held);
   const { gateway } = entriesOf(root);
   await import(pathToFileURL(existsSync(originalOf(gateway)) ? originalOf(gateway) : gateway).href);
-}
-
-/** Gives the held sockets to the first HTTP server that listens. Version 0.2.0 would find its port in use. */
-async function lendSockets(): Promise<void> {
-  const held = await findHeldSockets(readConfig(process.env));
-  if (held === null) return;
-  function listen(this: Server, address: object, onListening: () => void): Server {
-    Reflect.deleteProperty(Server.prototype, "listen");
-    void held?.take(this).then(() => (this.listening ? onListening() : this.listen(address, onListening)));
-    return this;
-  }
-  Object.assign(Server.prototype, { listen });
 }

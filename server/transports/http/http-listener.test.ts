@@ -96,3 +96,27 @@ test("a gateway that ends takes the connections of probes with it", async () => 
   await gateway.close();
   await closed;
 });
+
+test("a restart waits for a running request but not for a stream, and leaves the next requests unread", async () => {
+  const listener = await openListener();
+  await listener.markReady();
+  const begin = async () => {
+    const { socket } = new Caller(listener.address.port);
+    socket.write(PROBE.replace("health", "work"));
+    const [request, response] = await once(listener.server, "request");
+    return { socket, served: request.socket, response };
+  };
+  const [idle, running, stream] = [await begin(), await begin(), await begin()];
+  await once(idle.response.end(), "finish");
+  stream.response.writeHead(200, { "content-type": "text/event-stream" }).flushHeaders();
+  const { bytesRead } = idle.served;
+  const left: unknown[] = [];
+  const leaving = listener.leaveTo(async (sockets) => void left.push(...sockets), 600_000);
+  idle.socket.write(PROBE);
+  new Caller(listener.address.port).socket.write(PROBE);
+  const [late] = await once(listener.server, "connection");
+  running.response.end();
+  await leaving;
+  expect(left.map((each) => [listener.server, idle.served, late, running.served].indexOf(each))).toEqual([0, 1, 2, 3]);
+  expect([idle.served.bytesRead, late.bytesRead]).toEqual([bytesRead, 0]);
+});

@@ -1,9 +1,9 @@
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync } from "node:fs";
 import { mkdir, readFile, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
+import { HAS_PROC } from "../../../../packages/network/system-programs.ts";
 import { processIds, readProc } from "../../../agents/process/process-table.ts";
 import { namesIn } from "../../../core/util/files.ts";
 import { folderOf, isCheckout, linkedVersion } from "../../versions/installation.ts";
@@ -47,10 +47,10 @@ async function findArchive(archive: string): Promise<Source> {
   return { hash: createHash("sha256").update(content).digest("hex").slice(0, HASH_LENGTH), install };
 }
 
-/** Removes the added versions that no link names and no process runs. Agent hosts and sandboxes have theirs in their arguments. */
+/** Removes the added versions that no link names and no process runs. An agent host has its path as an argument. */
 export async function removeUnused(installation: string): Promise<void> {
-  const commands = existsSync("/proc/self")
-    ? (await processIds()).map((id) => readProc(`/proc/${id}/cmdline`))
+  const commands = HAS_PROC
+    ? (await processIds()).map((id) => readProc(`${id}/cmdline`))
     : [await run(installation, "ps", "-axww", "-o", "args=")];
   const used = [...commands, linkedVersion(installation, "current"), linkedVersion(installation, "fallback")].join();
   const versions = join(installation, "versions");

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { link, lstat, rename, rm, symlink } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
 import { syncPath } from "../../../core/util/files.ts";
-import { entriesOf, originalOf } from "../../versions/installation.ts";
+import { entriesOf, linkedVersion, originalOf } from "../../versions/installation.ts";
 
 /** Lets the entry files of an installation start a version. Each step is atomic, and all can be repeated. */
 export async function activate(installation: string, root: string): Promise<void> {
@@ -22,6 +22,12 @@ export async function activate(installation: string, root: string): Promise<void
     await link(entry, originalOf(entry));
     await replaceLink(entry, join(current, relative(installation, entry)));
   }
+}
+
+/** Returns the version that the entry files start. Unlinks `current` if git or npm has replaced them. */
+export async function activeVersion(installation: string): Promise<string> {
+  if (!(await lstat(entriesOf(installation).gateway)).isSymbolicLink()) await rm(join(installation, "versions/current"), { force: true });
+  return linkedVersion(installation, "current") ?? installation;
 }
 
 /** Names the version that runs if the current one does not start; null ends the upgrade. */

@@ -7,7 +7,7 @@ import { readTrial } from "../../versions/trial-state.ts";
 import { CommandFailure } from "../command-failure.ts";
 import type { Gateway } from "./gateway.ts";
 import { removeUnused, type Source } from "./install.ts";
-import { activate, setFallback } from "./links.ts";
+import { activate, activeVersion, setFallback } from "./links.ts";
 
 export interface UpgradeOptions {
   readonly installation: string;
@@ -27,7 +27,7 @@ export async function upgrade(options: UpgradeOptions): Promise<boolean> {
   const unlock = await lock(versions);
   try {
     const wasUnfinished = await switchOver(options);
-    const running = linkedVersion(installation, "current") ?? installation;
+    const running = await activeVersion(installation);
     if (folderOf(running)?.endsWith(source.hash)) return wasUnfinished;
     await removeUnused(installation);
     report(`Installing ${source.hash} beside the running version.`);
