@@ -391,8 +391,11 @@ test("an issuer of tokens that is not there is said so, and whoever was let in b
       },
     ],
   });
+  await fetch(`${gateway.url}/ready`);
   issuer.answer = null;
   expect(await (await fetch(`${gateway.url}/ready`)).json()).toMatchObject({
     checks: [{ status: "ok" }, { status: "ok" }, { status: "ok" }],
   });
+  await gateway.end("SIGTERM");
+  expect(gateway.output.filter((line) => line.includes("dependency check failed"))).toEqual([expect.not.stringContaining("stack")]);
 });

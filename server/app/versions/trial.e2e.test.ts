@@ -29,7 +29,7 @@ async function switched(): Promise<{ installation: string; root: string; dataDir
     cpSync(join(OWN_ROOT, path), join(root, path), { recursive: true, filter });
   }
   writeFileSync(join(root, "server/dist/sources.json"), '{"sources":[],"times":""}');
-  for (const path of ["node_modules", "generated"]) symlinkSync(join(OWN_ROOT, path), join(root, path));
+  for (const path of ["node_modules", "generated", "server/core"]) symlinkSync(join(OWN_ROOT, path), join(root, path));
   await setFallback(installation, installation);
   await activate(installation, root);
   return { installation, root, dataDir: join(installation, "data") };
