@@ -26,8 +26,9 @@ export async function startAddedVersion(serve: (commit?: () => Promise<void>) =>
   const env = withoutLineEnds(process.env);
   const dataDir = resolve(valueOrDefault(env, "DATA_DIR"));
   const state = await readTrial(dataDir, OWN_ROOT);
-  const isNew = state !== "started" && linkedVersion(INSTALLATION, "current") === OWN_ROOT;
-  const fallback = isNew ? linkedVersion(INSTALLATION, "fallback") : null;
+  const linked = linkedVersion(INSTALLATION, "fallback");
+  const isNew = state !== "started" && linked !== OWN_ROOT && linkedVersion(INSTALLATION, "current") === OWN_ROOT;
+  const fallback = isNew ? linked : null;
   // A repeated command must not end the start.
   process.on("SIGUSR2", () => undefined);
   if (fallback !== null && (state !== null || env[FAILED] === OWN_ROOT)) {
