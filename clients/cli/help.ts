@@ -34,7 +34,6 @@ export function overview(columns = OVERVIEW_COLUMNS): string {
   return `Usage: diminuendo COMMAND [options]
 
 ${rows(COMMON_COMMANDS, width)}
-
 More commands:
     ${wrap([...words].sort().join(", "), width - 4).join("\n    ")}
 
