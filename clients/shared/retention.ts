@@ -27,7 +27,8 @@ export function retentionOf(settings: Readonly<Record<string, unknown>>): Retent
 /** Describes a policy in a sentence; empty if it is off. Pure. */
 export function policyText({ archiveAfterDays, deleteAfterDays }: RetentionPolicy): string {
   const after = (verb: string, days: number | undefined) => (days === undefined ? [] : [`${verb} after ${counted(days, "day")}`]);
-  const parts = [...after("archived", archiveAfterDays), ...after("deleted", deleteAfterDays)];
+  const isDeletedFirst = deleteAfterDays !== undefined && deleteAfterDays <= (archiveAfterDays ?? 0);
+  const parts = [...(isDeletedFirst ? ["never archived,"] : after("archived", archiveAfterDays)), ...after("deleted", deleteAfterDays)];
   return parts.length === 0 ? "" : `Sessions are ${parts.join(" and ")} without use.`;
 }
 

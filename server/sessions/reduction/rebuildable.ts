@@ -34,8 +34,12 @@ export async function isBuildCache(workspace: string, path: string): Promise<boo
   return isTagged && !(await isVirtualEnvironment(workspace, path));
 }
 
-/** Whether a folder has nothing but what a set-up command wrote until a time, and is worth removing. */
-export async function isAsBuilt(workspace: string, path: string, builtAt: number): Promise<boolean> {
+/**
+ * Whether a folder has nothing but what a set-up command wrote until a time, and is worth removing.
+ *
+ * @param installMarks files that extend that time to their own
+ */
+export async function isAsBuilt(workspace: string, path: string, builtAt: number, installMarks = INSTALL_MARKS): Promise<boolean> {
   const isDependency = hasDependencies(path);
   let bytes = 0;
   const isUnchanged = async (folder: OpenFolder, own: Stats, until: number): Promise<boolean> => {
@@ -55,7 +59,7 @@ export async function isAsBuilt(workspace: string, path: string, builtAt: number
   };
   const isSame = await withEntry(workspace, path, { follows: "none" }, async ({ folder, name, facts }) => {
     if (builtAt === 0 || !facts?.isDirectory()) return false;
-    const marks = await Promise.all(INSTALL_MARKS.map((mark) => statWorkspaceEntry(workspace, `${path}/${mark}`)));
+    const marks = await Promise.all(installMarks.map((mark) => statWorkspaceEntry(workspace, `${path}/${mark}`)));
     const until = Math.max(builtAt, ...marks.map((mark) => mark?.mtimeMs ?? 0));
     return (await folder.child(name)).use((child) => isUnchanged(child, facts, until));
   }).catch(nullIfUnreadable);

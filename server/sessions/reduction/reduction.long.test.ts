@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -129,7 +129,9 @@ test("an archived session shows its changes as it is, and is restored for files,
 test("a backup has no dependencies, and an idle session is reduced after the grace period", async () => {
   const first = await start();
   const { id, before } = await first.open();
+  mkdirSync(join(first.layout.home(id), ".cache/go-build"), { recursive: true });
   const { dataDir } = await restored((await backupOf(first.gateway.dataDir, { includesKeys: true })).file);
+  expect(readdirSync(join(new Layout(dataDir).home(id), ".cache"))).toEqual([]);
   await first.gateway.close();
   changeRows(join(dataDir, "platform.db"), "DELETE FROM facts");
   const later = (periods: number) => start({ dataDir, now: () => Date.now() + periods * LIMITS.workspaceIdle });

@@ -95,6 +95,20 @@ test("a file whose folder a repeated run has replaced is set aside", async () =>
   expect(sh("cd .git/diminuendo-replaced; cat a/file b/file")).toBe("one\ntwo\n");
 });
 
+test("a folder that a repeated run has left incomplete is completed by the next one", async () => {
+  const { sh, files, run, removed } = await setUp();
+  await removed();
+  await files.during(
+    async () => sh("mkdir data node_modules; echo part > data/seed"),
+    () => false,
+  );
+  sh("echo mine > data/notes");
+  await run();
+  await files.settle();
+  expect(await removed()).toEqual([".venv", "node_modules"]);
+  expect(sh("wc -c < data/seed; cat data/notes")).toBe("70000\nmine\n");
+});
+
 test("a run that never ended has overwritten nothing after the next one", async () => {
   const { sh, files, run, removed } = await setUp();
   sh("echo mine > .env; echo row >> data/seed");

@@ -20,6 +20,8 @@ interface Written {
   readonly files: readonly string[];
   /** Set if it has to run again. */
   readonly isDue?: boolean;
+  /** Folders that a repeated run has created, until one succeeds. The next run may complete them. */
+  readonly unfinished?: readonly string[];
   /** The run that has begun and not ended. `others` are the further ignored folders. Each of `kept` is in `KEPT`, named by its index. */
   readonly run?: { readonly startedAt: number; readonly others: readonly string[]; readonly kept: readonly string[] } | undefined;
 }
@@ -67,12 +69,12 @@ export class SetupFiles {
     const [isDue, stored] = [await this.isDue(), await this.#read()];
     const none = async () => (isDue ? { ...(await this.#guess(0)), workspace: "" } : { workspace, folders: [], files: [] });
     const written = stored === null ? await none() : await keeping.run(workspace, () => this.#finish(stored, false));
-    const own = written.folders.map(([path]) => path);
+    const own = written.folders.map(([path]) => path).filter((path) => !written.unfinished?.includes(path));
     if (isDue) {
       await this.#write({ ...written, isDue });
       for (const [path, builtAt] of written.folders) {
         const isBroken = written.workspace !== workspace && (await isVirtualEnvironment(workspace, path));
-        if (isBroken || (await isAsBuilt(workspace, path, builtAt))) await this.#remove(path);
+        if (isBroken || (await isAsBuilt(workspace, path, builtAt, []))) await this.#remove(path);
       }
     }
     const kept: string[] = [];
@@ -105,7 +107,7 @@ export class SetupFiles {
   /** Records that the command need not run again. */
   async settle(): Promise<void> {
     const written = await this.#read();
-    if (written?.isDue) await this.#write({ ...written, isDue: false });
+    if (written?.isDue) await this.#write({ ...written, isDue: false, unfinished: [] });
   }
 
   /** Removes the folders that can be rebuilt. @param isTracked whether the newest checkpoint has files in a folder */
@@ -152,12 +154,12 @@ export class SetupFiles {
     if (written.run === undefined) return written;
     const { startedAt, others, kept } = written.run;
     const endedAt = await this.#clock();
-    const opened = others.filter((path) => !hasDependencies(path));
+    const opened = others.filter((path) => !hasDependencies(path) && !written.unfinished?.includes(path));
     const found = await listWorkspace(this.#workspace, startedAt, opened);
     const folders = new Map(written.folders);
-    for (const path of found.folders.filter((one) => !kept.includes(one) && !others.includes(one))) {
-      folders.set(path, isAlone || hasDependencies(path) ? endedAt : 0);
-    }
+    const created = found.folders.filter((path) => !kept.includes(path) && !others.includes(path));
+    for (const path of created) folders.set(path, isAlone || hasDependencies(path) ? endedAt : 0);
+    const unfinished = written.isDue ? [...new Set([...(written.unfinished ?? []), ...created])] : [];
     for (const [index, path] of kept.entries()) {
       if ((await statWorkspaceEntry(this.#workspace, `${KEPT}/${index}`)) === null) continue;
       // Only the user knows whether the command or their editor has written it.
@@ -165,7 +167,13 @@ export class SetupFiles {
       await this.#remove(path);
       if (!(await this.#move(`${KEPT}/${index}`, path).catch(nullIfUnreadable))) await this.#setAside(`${KEPT}/${index}`, path);
     }
-    const finished = { ...written, folders: [...folders], files: [...new Set([...written.files, ...found.files])], run: undefined };
+    const finished = {
+      ...written,
+      folders: [...folders],
+      unfinished,
+      files: [...new Set([...written.files, ...found.files])],
+      run: undefined,
+    };
     if (kept.length > 0) await removeTreeInside(this.#workspace, KEPT);
     await this.#write(finished);
     return finished;

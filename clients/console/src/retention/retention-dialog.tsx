@@ -34,7 +34,8 @@ export function RetentionDialog({ policy, automationId, onSave, onClose }: Reten
       <Problem message={problem?.message ?? null} />
       {preview === null ? problem === null && <Skeleton lines={3} /> : <p role="status">{previewText(preview)}</p>}
       {preview !== null && preview.sessions.length > 0 && (
-        <div class="card rows">
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard has to scroll it
+        <div class="card rows" tabIndex={0} style={{ maxHeight: "min(300px, 35dvh)", overflowY: "auto" }}>
           {preview.sessions.map(({ id, name, action, lastUsedAt }) => (
             <div key={id} class="setting">
               <div>

@@ -1,14 +1,16 @@
 import { basename } from "node:path";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { readIfExists } from "../../../core/util/files.ts";
+import { homeCaches } from "../../../sessions/reduction/home-caches.ts";
 import { SetupFiles } from "../../../sessions/reduction/setup-files.ts";
 import { fileItem, type Item } from "./archive-writer.ts";
 import { type BytePath, toBytePath } from "./entry.ts";
 
 const WORKSPACE = /^(?:sessions\/([^/]+)\/workspace|workspaces\/([^/]+))$/;
+const HOME = /^sessions\/([^/]+)\/home$/;
 const RECORDS = /^sessions\/[^/]+\/(reduced|setup-files)\.json$/;
 
-/** Leaves out the folders of workspaces that can be rebuilt, and writes the records by which a gateway notices what is missing. */
+/** Leaves out the folders of workspaces and homes that can be rebuilt, and writes the records by which a gateway notices what is missing. */
 export class WorkspaceCopies {
   readonly #layout: Layout;
   #omitted = new Set<BytePath>();
@@ -21,13 +23,19 @@ export class WorkspaceCopies {
 
   /** Call it for each folder, before its content is read. */
   async enter(path: BytePath): Promise<void> {
+    const [, owner] = HOME.exec(path) ?? [];
+    if (owner !== undefined) this.#omit(path, await homeCaches(this.#layout.home(owner)).catch(() => []));
     const [, inside, sessionId = inside] = WORKSPACE.exec(path) ?? [];
     if (sessionId === undefined) return;
     // If that fails, the workspace is copied whole.
     const omissions = await new SetupFiles(this.#layout, sessionId).omissions().catch(() => null);
-    this.#omitted = new Set(omissions?.paths.map((folder) => `${path}/${toBytePath(folder)}`));
+    this.#omit(path, omissions?.paths ?? []);
     this.#records.set(this.#layout.setupFiles(sessionId), omissions?.record ?? null);
     this.#records.set(this.#layout.reduction(sessionId), await readIfExists(this.#layout.reduction(sessionId)));
+  }
+
+  #omit(parent: BytePath, folders: readonly string[]): void {
+    this.#omitted = new Set(folders.map((folder) => `${parent}/${toBytePath(folder)}`));
   }
 
   omits(path: BytePath): boolean {

@@ -4,12 +4,13 @@ import { type AgentLaunchSettings, NO_LAUNCH_SETTINGS } from "../../../agents/ru
 import { testLog } from "../../../core/observability/testing/test-log.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { StartingSession } from "../../../sessions/agent/launch-settings.ts";
+import { SetupFiles } from "../../../sessions/reduction/setup-files.ts";
 import { planSetup, readSetup, writeSetup } from "../../../sessions/reduction/setup-record.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { SetupCommands } from "./setup-commands.ts";
 import { recordOf, useLimits } from "./testing/clone-records.ts";
 
-const FAILED = "The set-up command of this repository failed when the session began, so dependencies may be missing:";
+const FAILED = "The set-up command of this repository failed, so dependencies may be missing:";
 const catalogueOf = (runsCommands: boolean) => ({ driven: () => ({}), runsCommands: () => runsCommands }) as never;
 
 async function startSetup(command: string, { isDevelopment = true, runsCommands = false } = {}) {
@@ -19,7 +20,8 @@ async function startSetup(command: string, { isDevelopment = true, runsCommands 
   await planSetup(layout, "a", command);
   const events: Record<string, unknown>[] = [];
   const directory = { find: async () => ({ append: (added: typeof events) => events.push(...added) }) } as never;
-  const setups = new SetupCommands({ layout, directory, catalogue: catalogueOf(runsCommands), isDevelopment, logger: testLog() });
+  const remotes = { ofSession: async () => ({ setupCommand: "mkdir node_modules" }) } as never;
+  const setups = new SetupCommands({ layout, remotes, directory, catalogue: catalogueOf(runsCommands), isDevelopment, logger: testLog() });
   const filesPlaced = vi.fn(async (_folder: string) => undefined);
   const run = (starting: Partial<StartingSession> = {}, launchSettings: Partial<AgentLaunchSettings> = {}) =>
     setups.run(
@@ -52,6 +54,16 @@ test("every start of the agent is told the end of the output of a failure", asyn
   const { run } = await startSetup(command);
   const report = `${FAILED} ${command}\nIts exit code was 3.\nIts output ended with:\n1${"0".repeat(1997)}2`;
   expect([await run(), await run()]).toEqual([report, report]);
+});
+
+test("after a repeated run has failed, the next start of the agent runs the repository's present command", async () => {
+  const command = "test ! -e ../ran && touch ../ran && mkdir node_modules";
+  const { layout, events, run } = await startSetup(command);
+  await run();
+  await new SetupFiles(layout, "a").reduce(() => false, new AbortController().signal);
+  const failed = expect.stringContaining(FAILED);
+  expect([await run(), await run({ isTerminal: true }), await run(), await run()]).toEqual([failed, failed, "", ""]);
+  expect(events.flatMap((event) => event["command"] ?? [])).toEqual([command, command, "mkdir node_modules"]);
 });
 
 test("neither the events nor the report of a command contain a secret", async () => {

@@ -11,6 +11,7 @@ import type { StartingSession } from "../../../sessions/agent/launch-settings.ts
 import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
 import { SetupFiles } from "../../../sessions/reduction/setup-files.ts";
 import { readSetup, writeSetup } from "../../../sessions/reduction/setup-record.ts";
+import type { Remotes } from "../remotes/remotes.ts";
 import { runCommand } from "./run-command.ts";
 import { SetupOutput } from "./setup-output.ts";
 
@@ -18,6 +19,7 @@ export interface SetupCommandsOptions extends Pick<ModuleContext, "logger"> {
   readonly layout: Layout;
   readonly directory: Pick<SessionDirectory, "find">;
   readonly catalogue: Pick<AgentCatalogue, "driven" | "runsCommands">;
+  readonly remotes: Pick<Remotes, "ofSession">;
   readonly isDevelopment: boolean;
 }
 
@@ -71,20 +73,24 @@ export class SetupCommands {
   }
 
   async #runOnce(starting: StartingSession, launchSettings: AgentLaunchSettings): Promise<string> {
-    const { layout, directory } = this.#options;
+    const { layout, directory, remotes } = this.#options;
     const { tenantId, session, signal, filesPlaced } = starting;
     const record = await readSetup(layout, session.id);
     if (record === null) return "";
     const files = new SetupFiles(layout, session.id);
     const isRepeated = (record.report ?? record.processId) !== undefined && (await files.isDue());
     if (!isRepeated && (record.report !== undefined || starting.isTerminal)) return record.report ?? "";
+    // The agent may be working with what it has repaired.
+    if (record.report && starting.isTerminal) return record.report;
     const stopped = new AgentError({ code: "AGENT_UNAVAILABLE", message: STOPPED }, { isSafe: true });
     if (signal.aborted) throw stopped;
     const runtime = await directory.find(tenantId, session.id);
     if (record.processId !== undefined) {
       runtime.append([{ type: "process.exited", processId: record.processId, exitCode: null, message: "The gateway was restarted." }]);
     }
-    const [{ command }, processId, secrets] = [record, randomUUID(), new SecretValues(launchSettings.secrets)];
+    // Its own command suits the files of a session best. If that has failed, the repository may have a corrected one.
+    const remote = record.report ? await remotes.ofSession(tenantId, session).catch(() => null) : null;
+    const [command, processId, secrets] = [remote?.setupCommand || record.command, randomUUID(), new SecretValues(launchSettings.secrets)];
     await writeSetup(layout, session.id, { command, processId });
     runtime.append([{ type: "process.started", processId, purpose: "setup", command: secrets.remove(command) }]);
     const output = new SetupOutput();
@@ -102,7 +108,7 @@ export class SetupCommands {
     const report = exit.exitCode === 0 ? "" : setupReport(secrets.remove(command), exit, output.tail);
     const isFinal = report === "" || !starting.isTerminal;
     await writeSetup(layout, session.id, { command, ...(isFinal && { report }) });
-    if (isFinal) await files.settle();
+    if (report === "") await files.settle();
     runtime.append([{ type: "process.exited", processId, ...exit }]);
     return report;
   }
@@ -134,7 +140,7 @@ export class SetupCommands {
 function setupReport(command: string, { exitCode, message }: Exit, output: string): string {
   const end = output.slice(-REPORTED_LENGTH).toWellFormed().trim();
   return [
-    `The set-up command of this repository failed when the session began, so dependencies may be missing: ${command}`,
+    `The set-up command of this repository failed, so dependencies may be missing: ${command}`,
     message ?? `Its exit code was ${exitCode}.`,
     ...(end === "" ? [] : [`Its output ended with:\n${end}`]),
   ].join("\n");

@@ -1,0 +1,20 @@
+import { existsSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { folderWith } from "../../agents/home/testing/folder-with.ts";
+import { removeHomeCaches } from "./home-caches.ts";
+
+test.each([
+  [".cache/go-build/a", false],
+  [".diminuendo-trash/a", false],
+  [".m2/repository/a/a.jar", false],
+  [".m2/repository/a/maven-metadata-local.xml", true],
+  [".cache/ms-playwright/a", true],
+  [".claude/projects/a", true],
+  ["linked/caches/a", true],
+])("%s in a home stays: %s", async (path, stays) => {
+  const home = await folderWith({ [path]: "a" });
+  symlinkSync("linked", join(home, ".gradle"));
+  await removeHomeCaches(home, new AbortController().signal);
+  expect(existsSync(join(home, path))).toBe(stays);
+});
