@@ -80,7 +80,7 @@ test.each<[string, Fields[], string]>([
       { type: "agent.starting", elapsedMs: 1000, output: "Downloading" },
       { type: "agent.starting", elapsedMs: 11_000 },
     ],
-    "  Waiting for another agent to finish: the gateway runs its maximum number.\n  The agent is starting: Downloading\n  The agent is starting: 11 s\n",
+    "  Waiting for another agent to finish: the gateway is at its limit.\n  The agent is starting: Downloading\n  The agent is starting: 11 s\n",
   ],
   [
     "an agent that does not remember, but not one that does",

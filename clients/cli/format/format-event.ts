@@ -144,7 +144,7 @@ function eventLines(
         ? style("red", `The session is in error${event.reason ? `: ${oneLine(event.reason, RESULT_LENGTH)}` : ""}.`)
         : "";
     case "agent.starting":
-      if (event.isWaiting) return style("dim", "  Waiting for another agent to finish: the gateway runs its maximum number.");
+      if (event.isWaiting) return style("dim", "  Waiting for another agent to finish: the gateway is at its limit.");
       return style(
         "dim",
         `  The agent is starting: ${event.output === undefined ? seconds(event.elapsedMs) : oneLine(event.output, RESULT_LENGTH)}`,

@@ -144,7 +144,11 @@ function State({ view }: { view: SessionView | null }): JSX.Element | null {
   const { activeTurn } = view;
   if (activeTurn === null) return view.status === "error" ? <span class="bad">Failed</span> : null;
   const since = activeTurn.startedAt ?? activeTurn.start?.ts;
-  return <span class="working">Working {since !== undefined && <Elapsed since={since} />}</span>;
+  return (
+    <span class="working">
+      {activeTurn.starting?.isWaiting ? "Waiting" : "Working"} {since !== undefined && <Elapsed since={since} />}
+    </span>
+  );
 }
 
 async function resetSettings({ id: sessionId }: Session): Promise<void> {

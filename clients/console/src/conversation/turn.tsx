@@ -282,6 +282,6 @@ function RetryNote({ retry: { reason, retryAt, message } }: { retry: ModelRetry 
 }
 
 function startText({ isWaiting, output }: AgentStarting): string {
-  if (isWaiting) return "Waiting for another agent to finish: the gateway runs its maximum number.";
+  if (isWaiting) return "Waiting for another agent to finish: the gateway is at its limit.";
   return output === undefined ? "The agent is starting …" : `The agent is starting: ${output}`;
 }
