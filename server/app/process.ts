@@ -141,8 +141,7 @@ function endOnSignals(app: App, { config, listener }: Bootstrap, logger: Logger)
     await app.close(reason, isRestart).catch((error: unknown) => logger.error({ error }, "shutdown failed"));
     exit();
   };
-  process.on("SIGTERM", end);
-  process.on("SIGINT", end);
+  for (const signal of ["SIGTERM", "SIGINT"] as const) process.on(signal, () => end(signal));
   process.on("SIGUSR2", async (signal) => {
     const { problems, handsOver } = await checkInstalled();
     if (ending) return;

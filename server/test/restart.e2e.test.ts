@@ -1,4 +1,4 @@
-import { writeFile } from "node:fs/promises";
+import { readdir, writeFile } from "node:fs/promises";
 import { Agent, get } from "node:http";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -48,4 +48,5 @@ test("SIGUSR2 replaces the gateway, and neither requests nor a turn that waits f
   await after.request({ type: "answer_question", sessionId, requestId, optionId: "yes" }, "ack");
   expect(await after.next("turn_complete")).toMatchObject({ finalText: '{"outcome":"selected","optionId":"yes"}' });
   expect(await gateway.end("SIGTERM")).toBe(0);
+  expect(await readdir(gateway.dataDir)).not.toContain("handover");
 });

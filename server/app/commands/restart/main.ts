@@ -2,12 +2,13 @@ import { setTimeout as delay } from "node:timers/promises";
 import { readFact } from "../../../core/platform/gateway-facts.ts";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
 import { KEEPS_RUNNING, readProcess, takeRejectedRestart } from "../../gateway-process.ts";
+import { installationOf, linkedVersion, OWN_ROOT } from "../../versions/installation.ts";
 import { CommandFailure, explain } from "../command-failure.ts";
 import { openHost } from "../operator/host.ts";
 import { signalGateway } from "../signal-gateway.ts";
 
-/** Time in which a gateway has to be back, in ms. */
-const TIMEOUT_MS = 60_000;
+/** Time in which a gateway has to be back, in ms. An upgrade also migrates the data, and may fall back. */
+const TIMEOUT_MS = linkedVersion(installationOf(OWN_ROOT), "fallback") === null ? 60_000 : 600_000;
 const PAUSE_MS = 50;
 
 // `diminuendo` has checked the arguments, and has set DATA_DIR.
@@ -33,7 +34,7 @@ async function restartGateway(dataDir: string): Promise<void> {
     const problems = await takeRejectedRestart(dataDir);
     if (problems !== null) throw new CommandFailure(`${problems}\n${KEEPS_RUNNING}`);
     if (performance.now() > deadline)
-      throw new CommandFailure("The gateway was told to restart, but is not back after 60 seconds. See its log.");
+      throw new CommandFailure(`The gateway was told to restart, but is not back after ${TIMEOUT_MS / 1000} seconds. See its log.`);
     await delay(PAUSE_MS);
   }
 }

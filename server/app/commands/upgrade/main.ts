@@ -1,4 +1,4 @@
-import { existsSync, realpathSync } from "node:fs";
+import { accessSync, constants, existsSync, realpathSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { syncDisk } from "../../../core/util/durable-files.ts";
@@ -20,6 +20,7 @@ process.umask(0o022);
 try {
   if (!existsSync(join(values.installation, COMMAND))) throw new CommandFailure(`Diminuendo is not installed in ${values.installation}.`);
   const installation = installationOf(realpathSync(values.installation));
+  accessSync(installation, constants.W_OK);
   const gateway = await findGateway(resolve(process.env["DATA_DIR"] || "./data"));
   const { hash, install } = await findSource(installation, positionals[0]);
   // After a power cut, no link may lead to incomplete files.
