@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
-import { chmod, lstat, open, rename, rm, unlink, writeFile } from "node:fs/promises";
+import { chmod, lstat, open, rename, rm, statfs, unlink, writeFile } from "node:fs/promises";
 import { posix } from "node:path";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { OpenFolder } from "../../core/util/open-folder.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
 import { stampOf } from "../../files/workspace/open-file.ts";
@@ -32,6 +33,8 @@ const RULES = /(^|\/)\.git(ignore|attributes|modules)$/;
 const UNFINISHED = ".diminuendo-restoring-";
 /** Size up to which files are written side by side, and their number. */
 const SMALL = { bytes: 256 * 1024, count: 32 };
+/** Space that restoring leaves free for the databases. */
+const SPARE_BYTES = 16 * 1024 * 1024;
 const OWNER_BITS = 0o700;
 const SPECIAL_BITS = 0o7000;
 
@@ -82,7 +85,7 @@ export async function planRemoval(workspace: string, tree: readonly TreeEntry[],
   return { removal: { files: same.map(({ file }) => file), folders } satisfies Removal, remove };
 }
 
-/** Writes the removed files that are missing. Can be repeated. @throws GitError */
+/** Writes the removed files that are missing. Can be repeated. @throws GitError; StorageError if they would fill the disk */
 export async function undoRemoval(workspace: string, store: Git, checkpoint: string, { files, folders }: Removal): Promise<void> {
   const tree = await listTree(store, checkpoint);
   const wanted = files.map(([index, permissions, mtimeMs]) => {
@@ -90,6 +93,11 @@ export async function undoRemoval(workspace: string, store: Git, checkpoint: str
     if (entry?.size == null) throw new GitError("The files of the session cannot be restored, because its checkpoint is incomplete.");
     return { ...entry, permissions, time: new Date(mtimeMs) };
   });
+  const { blocks, bavail, bsize } = await statfs(workspace);
+  // Some file systems report no size.
+  if (blocks > 0 && bavail * bsize < wanted.reduce((sum, { size }) => sum + (size ?? 0), SPARE_BYTES)) {
+    throw new StorageError("full", "The gateway's disk has no room for the files of the session.");
+  }
   for (const [path, permissions] of folders) {
     await withFolder(workspace, path, { createsFolders: true }, ({ location }) => chmod(location, permissions)).catch(nullIfUnreadable);
   }

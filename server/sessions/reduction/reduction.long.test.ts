@@ -1,7 +1,9 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, statfsSync } from "node:fs";
+import files from "node:fs/promises";
+import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { NoSandbox } from "../../agents/process/no-sandbox.ts";
 import { backupOf, restored } from "../../app/commands/backup/testing/backup-commands.ts";
@@ -75,6 +77,19 @@ test("nothing is lost if the gateway is killed at any step, or if the files are 
   sh("echo editor > a");
   await restore();
   expect(sh("cat a d/b")).toBe("editor\nd/b\n");
+});
+
+test("files that would fill the disk are not restored", async () => {
+  const { sh, reduce, restore } = await checkpointed("");
+  await reduce();
+  const statfs = vi.spyOn(files, "statfs").mockResolvedValue({ ...statfsSync("."), bavail: 1 });
+  syncBuiltinESMExports();
+  const failure = await restore().catch((error) => error.failure);
+  statfs.mockRestore();
+  syncBuiltinESMExports();
+  expect([failure, sh("ls")]).toEqual(["full", ""]);
+  await restore();
+  expect(sh("cat a")).toBe("a\n");
 });
 
 async function start(options: TestGatewayOptions = {}) {
