@@ -9,6 +9,8 @@ const FIRST_ERROR = 400;
 const UNAVAILABLE = 503;
 const ATTEMPTS = 20;
 const PAUSE_MS = 1000;
+/** Sizes on the disk change without a request. */
+const MEASURED = "/api/v1/storage";
 
 /** Returns all readable data of a gateway and one of its sessions as text, to detect changes. */
 export async function gatewayState(protocol: ProtocolModel, server: Server, session: string): Promise<string> {
@@ -16,6 +18,7 @@ export async function gatewayState(protocol: ProtocolModel, server: Server, sess
     ({ method, path, permission, sessionParameter, parameters }) =>
       method === "GET" &&
       permission !== null &&
+      !path.startsWith(MEASURED) &&
       parameters.every(({ in: where, name, required }) => !required || (where === "path" && name === sessionParameter)) &&
       (sessionParameter !== null || !path.includes("{")),
   );
