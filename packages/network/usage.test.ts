@@ -18,6 +18,7 @@ const COMMENTS_AND_STRINGS = /\/\*[\s\S]*?\*\/|\/\/.*|"(\\.|[^"\\\n])*"|`[^`]*`/
 const SHARED = /\b(outgoingAgent|outgoingSocketOptions|socketOptions)\(/;
 /** Files that reach only this machine or the cluster. */
 const DIRECT = [
+  /^server\/app\/handover\/holder\.ts$/,
   /^server\/cluster\/(peers|relay|rooms)\//,
   /^server\/agents\/(process\/no-sandbox|sandbox\/runner\/runner-(client|connection))\.ts$/,
   /^server\/sessions\/hosting\/(host-link|port-tunnel)\.ts$/,
