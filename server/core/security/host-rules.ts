@@ -21,9 +21,9 @@ export class HostRules {
     this.#rules = entries.flatMap((entry) => parseHostRule(entry) ?? []);
   }
 
-  /** Whether a name may be looked up. A look-up alone carries data to the owner of the name. */
-  permitsName({ host, port }: Endpoint): boolean {
-    return this.#at(port).some((rule) => matchesName(rule, host));
+  /** Whether a name may be looked up, by default for any port. A look-up alone carries data to the owner of the name. */
+  permitsName({ host, port }: { readonly host: string; readonly port?: number }): boolean {
+    return (port === undefined ? this.#rules : this.#at(port)).some((rule) => matchesName(rule, host));
   }
 
   /**

@@ -62,6 +62,16 @@ export class NetworkPolicy {
     return routes.filter((route) => route === routes.find(({ endpoint }) => endpoint.port === route.endpoint.port));
   }
 
+  /** Returns the addresses of a name; undefined if it may not be looked up, or if the operator's proxy may know it. */
+  async addressesOf(host: string): Promise<string[] | undefined> {
+    if (!this.#rules.every((rules) => rules.permitsName({ host }))) return undefined;
+    const { proxySources } = this.#options;
+    const proxy =
+      operatorProxyFor(proxySources, "https", { host, port: 443 }) ?? operatorProxyFor(proxySources, "http", { host, port: 80 });
+    const found = await waitAtMost(this.#lookup.addressesOf(host), proxy === null ? LOOKUP_MS : PROXIED_LOOKUP_MS);
+    return proxy !== null && found?.length === 0 ? undefined : found;
+  }
+
   /**
    * Looks a host up once, and returns the way to its permitted addresses.
    *
