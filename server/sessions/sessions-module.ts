@@ -1,5 +1,6 @@
 import { AgentsOperations, type AgentWriter } from "../agents/agents-operations.ts";
 import { clusterStates } from "../agents/sandbox/policy/cluster-states.ts";
+import { sandboxInstructions } from "../agents/sandbox/sandbox-instructions.ts";
 import type { Module, ModuleContext } from "../core/modules/module.ts";
 import type { Membership } from "../core/request/membership.ts";
 import { FilesService, SessionFilesOperations } from "../files/workspace/files-service.ts";
@@ -118,6 +119,9 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
   launchSettings.add(homes.provideProject);
   launchSettings.add(needs.setup.programs.provide);
   launchSettings.add(async ({ session }) => ({ instructions: session.instructions ?? "" }));
+  launchSettings.addLast(async ({ session, tenantCatalogue = catalogue }, { isolation }) => ({
+    instructions: sandboxInstructions(tenantCatalogue.entries.get(session.agentType), isolation),
+  }));
   const scopeOf = initialScope(personal, catalogue);
   const summaryFor = async (caller: Pick<Membership, "tenantId" | "userId" | "key">, agentType: string) =>
     caller.key === null ? personal.summary(caller, agentType) : null;

@@ -1,6 +1,9 @@
 import { once } from "node:events";
+import { existsSync } from "node:fs";
 import { tmpdir } from "node:os";
+import { text } from "node:stream/consumers";
 import { expect, onTestFinished, test } from "vitest";
+import { startBySpawner } from "../sandbox/runner/spawner.ts";
 import { minimalEnvironment } from "./process-environment.ts";
 import { ProcessGroup } from "./process-group.ts";
 import { isRunning, runningInGroup } from "./testing/processes.ts";
@@ -93,4 +96,12 @@ test("writing to a program that has ended does no harm", async () => {
   await group.ended;
   group.stdin.write("x".repeat(100_000));
   await once(group.stdin, "close");
+});
+
+test.each([ProcessGroup.start, startBySpawner])("a script runs in bash, and opens its standard streams by name (%#)", async (start) => {
+  const command = 'read -r line </dev/stdin; echo $line $1 >/dev/stdout; echo "$0" >/dev/stderr';
+  const program = await start({ command, args: ["a;b"], cwd: "/", env: {}, shell: true });
+  program.stdin.end("input\n");
+  const shell = existsSync("/bin/bash") ? "/bin/bash\n" : expect.stringContaining("sh");
+  expect(await Promise.all([text(program.stdout), text(program.stderr)])).toEqual(["input a;b\n", shell]);
 });

@@ -1,10 +1,11 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import type { ChildProcess } from "node:child_process";
 import type { Socket } from "node:net";
 import type { Readable, Writable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
 import { whenNotHeld, workGuard } from "../../core/util/work-guard.ts";
 import type { Environment } from "./process-environment.ts";
 import { isGroupRunning } from "./process-table.ts";
+import { prepareSpawn } from "./spawn-program.mjs";
 
 /** Interval in ms and maximum number of checks whether a killed process group has exited. */
 const CHECK_MS = 5;
@@ -21,7 +22,7 @@ export interface Command {
   readonly args: readonly string[];
   readonly cwd: string;
   readonly env: Environment;
-  /** Whether to run `command` in the system's shell. */
+  /** Whether `command` is a script for bash, or for `sh` where that is missing. `args` are its positional parameters. */
   readonly shell: boolean;
   /** Whether the program prints many small pieces for a long time. A sandbox has a cheaper path for the output of one such program. */
   readonly isStreaming?: boolean;
@@ -80,26 +81,31 @@ export class ProcessGroup implements RunningProcess {
   /**
    * Starts a program.
    *
-   * @param inputs contents of its descriptors from 3 on
+   * @param inputs for a launcher, the contents of its descriptors from 3 on. It gets sockets, because programs could open its pipes in `/proc`.
    * @throws NodeJS.ErrnoException if it cannot be started
    */
-  static async start({ command, args, cwd, env, shell }: Command, inputs: readonly string[] = []): Promise<ProcessGroup> {
+  static async start(
+    { command, args, cwd, env, shell, plainInput }: Command,
+    inputs?: readonly (string | Promise<string>)[],
+  ): Promise<ProcessGroup> {
+    const spawn = await prepareSpawn(plainInput === undefined && inputs === undefined);
     const guard = workGuard();
     if (guard !== null) {
       guard.expectProcesses();
       await whenNotHeld();
     }
     return new Promise((resolve, reject) => {
-      const stdio = Array<"pipe">(3 + inputs.length).fill("pipe");
+      const stdio = Array<"pipe">(3 + (inputs?.length ?? 0)).fill("pipe");
       const child = spawn(command, args, { cwd, env: { ...env, ...guard?.environment }, shell, detached: true, stdio });
       if (guard !== null && child.pid !== undefined) child.once("exit", guard.watch(child.pid));
       child.once("error", reject);
       child.once("spawn", () => {
         child.off("error", reject);
         child.on("error", () => undefined);
-        for (const [index, input] of inputs.entries()) {
+        for (const [index, input] of inputs?.entries() ?? []) {
           const pipe = child.stdio[3 + index] as Writable;
-          pipe.on("error", () => undefined).end(input, () => pipe.destroy());
+          pipe.on("error", () => undefined);
+          void Promise.resolve(input).then((content) => pipe.end(content, () => pipe.destroy()));
         }
         resolve(new ProcessGroup(child, child.pid as number));
       });

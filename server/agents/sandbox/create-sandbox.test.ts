@@ -13,6 +13,7 @@ test("only createSandbox decides that programs run without a sandbox", () => {
     "server/agents/sandbox/runner/shells.ts",
   ]);
   expect(filesWith("startBySpawner")).toEqual([
+    "server/agents/sandbox/network/packet-rules.ts",
     "server/agents/sandbox/runner/spawner.ts",
     // Copies a folder while no program runs in it.
     "server/features/comparisons/runs/run-workspace.ts",

@@ -1,11 +1,14 @@
 import type { Duplex } from "node:stream";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import type { Command } from "../process/process-group.ts";
+import type { TransparentNetwork } from "./network/transparent-network.ts";
 
 /** A sandbox whose runner has started. */
 export interface OpenSandbox {
   /** ID of a process on the gateway's machine of which the programs are descendants: bubblewrap, or the first process of a container. */
   readonly pid: number;
+  /** Receives the connections to other hosts. A text is the reason why programs need a proxy instead. */
+  readonly network: Pick<TransparentNetwork, "egresses"> | string;
   /**
    * Listens on the sandbox's loopback, and passes each connection out. Returns the port.
    *

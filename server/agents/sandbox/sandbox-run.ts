@@ -8,6 +8,7 @@ import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import type { Isolation, PrivateHome } from "../process/isolation.ts";
 import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
 import { LaunchedRunner } from "./launchers/launched-runner.ts";
+import { TransparentNetwork } from "./network/transparent-network.ts";
 import { RunnerClient } from "./runner/runner-client.ts";
 import { RunnerConnection, sandboxEnded } from "./runner/runner-connection.ts";
 import type { OpenSandbox, SandboxPart } from "./sandbox-part.ts";
@@ -41,7 +42,7 @@ export class SandboxRun {
   readonly ended: Promise<void>;
   readonly #options: RunnerSandboxOptions;
   readonly #openParts: SandboxPart[] = [];
-  #inside: { readonly pid: number; readonly listeners: Listeners } | undefined;
+  #inside: (Pick<OpenSandbox, "pid" | "network"> & { readonly listeners: Listeners }) | undefined;
   #launched: LaunchedRunner | undefined;
   #connection: RunnerConnection | undefined;
   #scratch: Promise<string> | undefined;
@@ -79,9 +80,9 @@ export class SandboxRun {
 
   async #openPart(part: SandboxPart): Promise<void> {
     if (this.#inside === undefined || this.isEnding) throw sandboxEnded();
-    const { pid, listeners } = this.#inside;
+    const { listeners, ...inside } = this.#inside;
     this.#openParts.unshift(part);
-    await part.open({ pid, listen: (port, accept) => listeners.add(part, port, accept), kill: () => this.kill() });
+    await part.open({ ...inside, listen: (port, accept) => listeners.add(part, port, accept), kill: () => this.kill() });
   }
 
   async #closePart(part: SandboxPart): Promise<void> {
@@ -99,7 +100,8 @@ export class SandboxRun {
     try {
       await previous;
       const { runner, home, launched } = await this.#launch();
-      this.#inside = { pid: launched.pid, listeners: new Listeners((port, accept) => runner.listen(port, accept)) };
+      const network = (await launched.packetRules) ?? (await TransparentNetwork.open(runner));
+      this.#inside = { pid: launched.pid, network, listeners: new Listeners((port, accept) => runner.listen(port, accept)) };
       for (const part of this.#options.parts) await this.#openPart(part);
       // After the parts, so that the limits apply to its process.
       if (this.#options.entry?.runtime === "acp") await runner.openBypass(launched.rootPid);

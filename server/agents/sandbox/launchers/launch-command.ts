@@ -5,7 +5,7 @@ import { minimalEnvironment } from "../../process/process-environment.ts";
 import type { Command } from "../../process/process-group.ts";
 import { bubblewrapMounts } from "../mounts/bubblewrap-mounts.ts";
 import { containerMounts } from "../mounts/container-mounts.ts";
-import { ptyFiles, RUNNER, RUNNER_OPTIONS } from "../runner/program-paths.ts";
+import { ptyFiles, RUNNER, RUNNER_FILES, RUNNER_OPTIONS } from "../runner/program-paths.ts";
 import { bubblewrapArguments } from "./bubblewrap.ts";
 import { expandCommand } from "./command-words.ts";
 
@@ -48,5 +48,5 @@ export async function launchCommand(plan: LaunchPlan): Promise<{ command: Comman
 
 /** Returns the files of the gateway that run inside. Only the sandbox of an agent can get terminals. */
 function sandboxPrograms({ entry }: LaunchPlan): string[] {
-  return [RUNNER, ...(entry === undefined ? [] : ptyFiles())];
+  return [...RUNNER_FILES, ...(entry === undefined ? [] : ptyFiles())];
 }

@@ -1,27 +1,37 @@
+import { setTimeout as delay, setImmediate } from "node:timers/promises";
 import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import { workGuard } from "../../../core/util/work-guard.ts";
 import { OutputTail } from "../../process/output-tail.ts";
 import { ProcessGroup } from "../../process/process-group.ts";
 import { ancestorsOf, type ProcessRow, processIds, processRow, readProcAsync } from "../../process/process-table.ts";
 import { signalProcesses } from "../../process/stray-processes.ts";
+import { installPacketRules } from "../network/packet-rules.ts";
 import { type LaunchPlan, launchCommand } from "./launch-command.ts";
 
 const STDERR_BYTES = 4096;
 /** Time in ms in which a launcher has to remove its container: after the runner's end, and again after SIGTERM. */
 const REMOVE_MS = 5_000;
+/** Maximum number of checks, a millisecond apart, whether bubblewrap has created its namespaces. */
+const CHECKS = 5_000;
 
 /** The processes on the gateway's machine that keep a sandbox alive. */
 export class LaunchedRunner {
   readonly launcher: ProcessGroup;
+  /** Resolves with null when the packet rules are installed; else with the reason why the sandbox has none. */
+  readonly packetRules: Promise<string | null>;
   readonly #plan: LaunchPlan;
   readonly #stderr = new OutputTail(STDERR_BYTES);
   /** Process whose end ends all others. */
   #root: ProcessRow | null = null;
   #unwatch: (() => void) | undefined;
 
-  private constructor(launcher: ProcessGroup, plan: LaunchPlan) {
+  /** @param release sends bubblewrap its last input, for which it waits in its first user namespace */
+  private constructor(launcher: ProcessGroup, plan: LaunchPlan, release: () => void) {
     this.launcher = launcher;
     this.#plan = plan;
+    this.packetRules = this.#installRules(release)
+      .catch((error: Error) => error.message)
+      .finally(release);
     launcher.stderr.setEncoding("utf8").on("data", (text: string) => {
       this.#stderr.push(text);
       // A runner that floods its standard error only blocks itself.
@@ -31,7 +41,21 @@ export class LaunchedRunner {
 
   static async start(plan: LaunchPlan): Promise<LaunchedRunner> {
     const { command, inputs } = await launchCommand(plan);
-    return new LaunchedRunner(await ProcessGroup.start(command, inputs), plan);
+    const { promise: released, resolve: release } = Promise.withResolvers<void>();
+    const held = inputs.map((input, index) => (index < inputs.length - 1 ? input : released.then(() => input)));
+    return new LaunchedRunner(await ProcessGroup.start(command, held), plan, release);
+  }
+
+  async #installRules(release: () => void): Promise<string | null> {
+    if (!this.#isBubblewrap || this.#plan.isolation.sharesNetwork) return "the sandbox has no network of bubblewrap";
+    for (let check = 0; check < CHECKS && this.launcher.stdin.writable; check++) {
+      const child = await childOf(this.launcher.pid);
+      // By then it has set up the loopback.
+      if (child !== undefined && (await readProcAsync(`${child}/gid_map`)) !== "")
+        return installPacketRules(child, release).then(() => null);
+      await delay(1);
+    }
+    return "bubblewrap has created no user namespace";
   }
 
   /** Standard error of the launcher and the runner. */
@@ -80,6 +104,8 @@ export class LaunchedRunner {
     this.#unwatch?.();
     if (this.#isBubblewrap) await this.launcher.kill();
     else if ((await waitAtMost(this.launcher.ended, REMOVE_MS)) === undefined) await this.launcher.end(REMOVE_MS);
+    // The exit can be noticed before the message that explains it is read.
+    await delay(0).then(() => setImmediate());
     this.launcher.stdout.destroy();
     this.launcher.stderr.destroy();
   }

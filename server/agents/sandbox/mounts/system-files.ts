@@ -35,6 +35,7 @@ export async function systemSettings(sharesNetwork: boolean): Promise<string[]> 
     ...entries.map(({ name }) => `/etc/${name}`),
     "/etc/xdg/pip",
     "/etc/xdg/uv",
+    "/etc/ssh/ssh_known_hosts",
     ...CERTIFICATES,
     ...(sharesNetwork ? ["/etc/hosts", "/etc/resolv.conf"] : []),
   ];
@@ -49,7 +50,7 @@ export function ownSettings(home: string, sharesNetwork: boolean): MountStep[] {
     "/etc/group": `${SANDBOX_USER_NAME}:x:${SANDBOX_USER}:\nnogroup:x:65534:\n`,
     // The machine's profile resets PATH, and the files that would extend it again are not visible.
     "/etc/profile": "# Login shells keep the environment of the session.\n",
-    ...(sharesNetwork ? {} : { "/etc/hosts": "127.0.0.1 localhost\n::1 localhost\n" }),
+    ...(sharesNetwork ? {} : { "/etc/hosts": "127.0.0.1 localhost\n::1 localhost\n", "/etc/resolv.conf": "nameserver 127.0.0.1\n" }),
   };
   return Object.entries(files).map(([target, content]) => ({ kind: "file", target, content }));
 }

@@ -3,6 +3,7 @@ import { type ClientRequest, createServer, type IncomingMessage, type ServerResp
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import { type Endpoint, endpointOf, formatEndpoint, parseEndpoint } from "../../../../packages/network/endpoint.ts";
 import { OperatorProxyError } from "../../../../packages/network/operator-proxy.ts";
 import { connectBy, type Route, requestBy, schemeOf } from "../../../../packages/network/route.ts";
@@ -15,6 +16,10 @@ const MAX_HEADER_BYTES = 65_536;
 const HEADERS_MS = 60_000;
 /** An absolute URL as the target of a request. The group is its path and query. */
 const TARGET = /^(?:http|ws)s?:\/\/[^/?#\\]+([/?][^#]*)?$/i;
+/** Time in ms after which a silent program is taken to wait for the server's greeting. */
+const FIRST_BYTES_MS = 250;
+/** The fatal alert `access_denied` of TLS, which tools print by name. */
+const ACCESS_DENIED = Buffer.from([21, 3, 3, 0, 2, 2, 49]);
 
 const NOT_A_PROXY_REQUEST = { status: 400, message: "This is the sandbox's proxy. Send CONNECT host:port, or an absolute http URL." };
 
@@ -38,11 +43,16 @@ export type Router = (endpoint: Endpoint, scheme: "http" | "https") => Promise<R
 /** An HTTP proxy for tunnels, plain requests and upgrades. It never reads TLS. Each connection serves one request. */
 export class ProxyServer {
   readonly #route: Router;
+  readonly #mayUseProxy: (destination: Endpoint) => boolean;
   /** The timers of the connections whose request has not yet arrived. */
   readonly #waiting = new WeakMap<Duplex, NodeJS.Timeout>();
+  /** The destinations of intercepted connections, whose requests name only a path. */
+  readonly #destinations = new WeakMap<Duplex, Endpoint>();
   readonly #server = createServer({ maxHeaderSize: MAX_HEADER_BYTES, requestTimeout: 0, requireHostHeader: false });
 
-  constructor(route: Router) {
+  /** @param mayUseProxy whether the operator has a proxy for a destination */
+  constructor(route: Router, mayUseProxy: (destination: Endpoint) => boolean) {
+    this.#mayUseProxy = mayUseProxy;
     this.#route = route;
     this.#server.on("connect", (request, inner, head) => this.#serve(request, inner, () => this.#tunnel(request, inner, head)));
     this.#server.on("upgrade", (request, inner, head) => this.#serve(request, inner, () => this.#upgrade(request, inner, head)));
@@ -56,6 +66,25 @@ export class ProxyServer {
     this.#server.emit("connection", connection);
   }
 
+  /**
+   * Serves a program that believes to be connected to its destination. Its protocol matters only for the form of a rejection, and for the
+   * operator's proxy, which usually permits no tunnel for plain HTTP. Closes the connection before it rejects.
+   */
+  async intercept(inner: Duplex, destination: Endpoint): Promise<void> {
+    try {
+      if (this.#mayUseProxy(destination) && (await protocolOf(inner)) === "http") {
+        this.#destinations.set(inner, destination);
+        return this.accept(inner);
+      }
+      splice(inner, await connectBy(await this.#route(destination, "https"), closeSignal(inner)));
+    } catch (error) {
+      const protocol = error instanceof HostRejectedError ? await protocolOf(inner) : "other";
+      if (protocol === "other") inner.destroy();
+      else inner.end(protocol === "tls" ? ACCESS_DENIED : Buffer.from(failureResponse(proxyFailure(error, destination)))).resume();
+      throw error;
+    }
+  }
+
   /** @param handle resolves when the response has begun, so that a failure can no longer be sent */
   #serve(request: IncomingMessage, inner: Duplex, handle: () => Promise<void>): void {
     clearTimeout(this.#waiting.get(inner));
@@ -65,6 +94,8 @@ export class ProxyServer {
       request.resume();
       inner.end(Buffer.from(failureResponse(failure))).resume();
     };
+    const destination = this.#destinations.get(inner);
+    if (destination !== undefined) request.url = `http://${formatEndpoint(destination)}${request.url}`;
     const endpoint = request.method === "CONNECT" ? parseEndpoint(request.url ?? "") : requestTarget(request)?.endpoint;
     if (!endpoint) fail(NOT_A_PROXY_REQUEST);
     else handle().catch((error: unknown) => fail(proxyFailure(error, endpoint)));
@@ -125,6 +156,18 @@ export class ProxyServer {
     outgoing.on("timeout", () => outgoing.destroy()).on("error", () => undefined);
     return { outgoing, route };
   }
+}
+
+/** Recognizes a protocol by the first bytes of its client, which stay unread. */
+async function protocolOf(inner: Duplex): Promise<"http" | "tls" | "other"> {
+  const { promise, resolve } = Promise.withResolvers<void>();
+  inner.once("readable", resolve);
+  await waitAtMost(promise, FIRST_BYTES_MS);
+  const first: Buffer | null = inner.off("readable", resolve).read();
+  if (first === null) return "other";
+  inner.unshift(first);
+  if (first[0] === 22 && first[1] === 3) return "tls";
+  return /^[A-Z-]+ \//.test(first.toString("latin1", 0, 32)) ? "http" : "other";
 }
 
 interface Target {

@@ -14,7 +14,12 @@ export function isProxyVariable(name: string): boolean {
   return PROXY.test(name) || NO_PROXY.test(name);
 }
 
-/** Returns the environment with the session's proxy in place of any other, which is out of reach and may have credentials. Pure. */
+/** Returns the environment without any proxy, which is out of reach and may have credentials. Pure. */
+export function withoutProxy(environment: Environment): Environment {
+  return Object.fromEntries(Object.entries(environment).filter(([name]) => !isProxyVariable(name)));
+}
+
+/** Returns the environment with the session's proxy in place of any other. Pure. */
 export function withProxy(environment: Environment, port: number): Environment {
   const usual = ["HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY"].flatMap((name) => [name, name.toLowerCase()]);
   // Yarn 2 and later read only their own variables.

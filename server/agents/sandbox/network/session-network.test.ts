@@ -51,6 +51,7 @@ async function openNetwork(hosts: string[], options: Partial<SessionNetworkOptio
   onTestFinished(() => network.close());
   await network.open({
     pid: 0,
+    network: "another launcher",
     kill: async () => undefined,
     listen: async (port, accept) => ports.set(port, await listen(createServer({ allowHalfOpen: true }, accept))).get(port) ?? 0,
   });

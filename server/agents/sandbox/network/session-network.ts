@@ -2,6 +2,7 @@ import type { Duplex } from "node:stream";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { type Endpoint, formatEndpoint } from "../../../../packages/network/endpoint.ts";
+import { OperatorProxyError, operatorProxyFor } from "../../../../packages/network/operator-proxy.ts";
 import { connectBy, type Route } from "../../../../packages/network/route.ts";
 import { certificateVariables, type Variables } from "../../../../packages/network/variables.ts";
 import type { Resolve } from "../../../core/security/proxied-lookup.ts";
@@ -12,14 +13,16 @@ import type { Isolation } from "../../process/isolation.ts";
 import type { Command } from "../../process/process-group.ts";
 import type { AgentContext, AgentEvent, AgentLaunchSettings } from "../../runtime/agent-runtime.ts";
 import type { OpenSandbox, SandboxPart } from "../sandbox-part.ts";
+import type { SandboxShare } from "../sandbox-sharing.ts";
 import { closeSignal, splice } from "./connections.ts";
 import { namedEndpoints } from "./named-endpoints.ts";
 import { NetworkPolicy } from "./network-policy.ts";
 import { ProxyServer } from "./proxy-server.ts";
-import { proxySources, withProxy } from "./proxy-variables.ts";
+import { proxySources, withoutProxy, withProxy } from "./proxy-variables.ts";
 import { HostRejectedError } from "./rejected-host.ts";
+import type { Egress } from "./transparent-network.ts";
 
-/** Maximum number of rejected hosts that a sandbox writes to the log. */
+/** Maximum number of rejected hosts in the log, and of failures of the operator's proxy in notices. */
 const MAX_LOGGED = 20;
 
 export interface SessionNetworkOptions extends Pick<AgentContext, "warn"> {
@@ -35,6 +38,7 @@ export interface SessionNetworkOptions extends Pick<AgentContext, "warn"> {
   readonly withhold?: (notice: HostRejectedError["notice"]) => void;
   /** Set if the programs are not the agent, so that they may need the hosts that it works without. */
   readonly reportsAllHosts?: boolean;
+  readonly share?: SandboxShare | undefined;
   /** See `namedEndpoints`. */
   readonly isReplaced?: (variable: string) => boolean;
   /** The gateway's environment. */
@@ -42,15 +46,20 @@ export interface SessionNetworkOptions extends Pick<AgentContext, "warn"> {
   readonly resolve?: Resolve;
 }
 
-/** The only ways out of a sandbox: its proxy, and relays to ports of the machine's loopback. The runner limits the connections of each. */
+/** The only ways out of a sandbox: its transparent network or proxy, and relays to ports of the machine's loopback. The runner limits the connections of each. */
 export class SessionNetwork implements SandboxPart {
   readonly #options: SessionNetworkOptions;
   readonly #gateway: Variables;
   readonly #policy: NetworkPolicy;
-  readonly #proxy = new ProxyServer((endpoint, scheme) => this.#route(endpoint, scheme));
+  readonly #proxy = new ProxyServer(
+    (endpoint, scheme) => this.#route(endpoint, scheme),
+    (endpoint) => this.#hasOperatorProxy(endpoint),
+  );
   readonly #connections = new Set<Duplex>();
   readonly #logged = new Set<string>();
-  #port = 0;
+  /** Port of the proxy; undefined if the network is transparent. */
+  #port: number | undefined;
+  #leave: (() => void) | undefined;
 
   constructor(options: SessionNetworkOptions) {
     const { entry, isolation, launchSettings, mcpServers = [], isReplaced, gateway = process.env, resolve } = options;
@@ -72,16 +81,30 @@ export class SessionNetwork implements SandboxPart {
     if (gitProxy !== undefined) relays.set(gitProxy.port, () => routeByFile(gitProxy.file));
     // The relays come first, because their ports are fixed.
     await Promise.all([...relays].map(([port, route]) => this.#relay(sandbox, port, route)));
-    this.#port = await sandbox.listen(0, (inner) => this.#proxy.accept(this.#track(inner)));
+    const { network } = sandbox;
+    if (typeof network === "string") {
+      this.#port = await sandbox.listen(0, (inner) => this.#proxy.accept(this.#track(inner)));
+      return;
+    }
+    const egress: Egress = {
+      isForTerminals: this.#options.share?.role === "terminals",
+      lookup: (name) => this.#policy.addressesOf(name),
+      accept: (inner, destination) => void this.#proxy.intercept(this.#track(inner), destination).catch((error) => this.#failed(error)),
+    };
+    this.#port = undefined;
+    network.egresses.add(egress);
+    this.#leave = () => network.egresses.delete(egress);
   }
 
   adapt(command: Command): Command {
     // Other launchers have their own files.
     const certificates = this.#options.isolation.launcher.kind === "bubblewrap" ? certificateVariables(this.#gateway, command.env) : {};
-    return { ...command, env: withProxy({ ...certificates, ...command.env }, this.#port) };
+    const env = { ...certificates, ...command.env };
+    return { ...command, env: this.#port === undefined ? withoutProxy(env) : withProxy(env, this.#port) };
   }
 
   async close(): Promise<void> {
+    this.#leave?.();
     for (const connection of this.#connections) connection.destroy();
   }
 
@@ -91,7 +114,7 @@ export class SessionNetwork implements SandboxPart {
       await sandbox.listen(port, (inner) => void pass(this.#track(inner)).catch(() => inner.destroy()));
     } catch (error) {
       this.#options.warn("relaying a port into a sandbox failed", { port, error });
-      const description = "A sandbox cannot listen below port 1024. The operator can move the service, or set SANDBOX_HOSTS=host.";
+      const description = "This sandbox cannot listen below port 1024. The operator can move the service, or set SANDBOX_HOSTS=host.";
       const title = `Port ${port} of the gateway's machine is not available in the sandbox.`;
       this.#options.report({ type: "agent.notice", severity: "warning", title, ...(port < 1024 && { description }) });
     }
@@ -111,15 +134,30 @@ export class SessionNetwork implements SandboxPart {
     }
   }
 
+  #hasOperatorProxy(endpoint: Endpoint): boolean {
+    const sources = proxySources(this.#options.entry, this.#gateway);
+    return (operatorProxyFor(sources, "http", endpoint) ?? operatorProxyFor(sources, "https", endpoint)) !== null;
+  }
+
+  /** The program only sees that its connection has closed. */
+  #failed(error: unknown): void {
+    if (error instanceof OperatorProxyError && this.#isNew(error.message))
+      this.#options.report({ type: "agent.notice", severity: "warning", title: error.message });
+  }
+
   #rejected({ endpoint, notice }: HostRejectedError): void {
     const { entry, proxiedHosts, reportsAllHosts, withhold, report, warn } = this.#options;
     if (reportsAllHosts) report(notice);
     else if (proxiedHosts?.includes(endpoint.host)) withhold?.(notice);
     else if (!(entry && knownAgentOf(entry)?.optionalHosts?.includes(endpoint.host))) report(notice);
     const host = formatEndpoint(endpoint);
-    if (this.#logged.has(host) || this.#logged.size >= MAX_LOGGED) return;
-    this.#logged.add(host);
-    warn("sandbox rejected a host", { host });
+    if (this.#isNew(host)) warn("sandbox rejected a host", { host });
+  }
+
+  #isNew(failure: string): boolean {
+    if (this.#logged.has(failure) || this.#logged.size >= MAX_LOGGED) return false;
+    this.#logged.add(failure);
+    return true;
   }
 }
 

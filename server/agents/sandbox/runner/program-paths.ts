@@ -2,6 +2,8 @@ import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 
 export const RUNNER = fileURLToPath(new URL("./runner.mjs", import.meta.url));
+/** The runner with the module that it loads. */
+export const RUNNER_FILES = [RUNNER, fileURLToPath(new URL("../../process/spawn-program.mjs", import.meta.url))];
 /** The runner mostly copies bytes. These options of Node.js save memory and threads. */
 export const RUNNER_OPTIONS = ["--max-semi-space-size=1", "--v8-pool-size=1"];
 

@@ -3,13 +3,13 @@ import type { ClientHttp2Stream } from "node:http2";
 import { connect, type Socket } from "node:net";
 import { Duplex } from "node:stream";
 import { waitAtMost } from "../../../../packages/async/timeout.ts";
-import type { SocketTable } from "../../../../packages/network/tcp-sockets.ts";
+import type { Connection, SocketTable } from "../../../../packages/network/tcp-sockets.ts";
 import { OwnPorts } from "../../process/own-ports.ts";
 import type { Command, ExitStatus, RunningProcess } from "../../process/process-group.ts";
 import { readProc } from "../../process/process-table.ts";
 import type { SandboxProcess } from "../../process/sandbox.ts";
 import type { Parser, RunnerConnection } from "./runner-connection.ts";
-import { parseExitStatus, parseInodes, parsePort, parseProcesses, parseProcessId, parseSocketTable } from "./runner-replies.ts";
+import { parseEnds, parseExitStatus, parseInodes, parsePort, parseProcesses, parseProcessId, parseSocketTable } from "./runner-replies.ts";
 
 /** Time in ms for the first reply, which includes the start of a container, and for later ones. */
 const HELLO_MS = 60_000;
@@ -17,6 +17,8 @@ const REPLY_MS = 10_000;
 /** Open connections to one port. Further ones wait. */
 const MAX_CONNECTIONS = 256;
 const KILLED: ExitStatus = { exitCode: null, signal: "SIGKILL" };
+
+type Accept = (connection: Duplex, ends: Partial<Connection>) => void;
 
 /** Requests to `runner.mjs`. They reject with an `AgentError` if the sandbox ends. */
 export class RunnerClient {
@@ -133,28 +135,33 @@ export class RunnerClient {
     await this.#call("signal", { ids, signal }, Object);
   }
 
+  /** Whether a process with a variable has a TCP socket with a local port. */
+  async hasSocket(variable: string, port: number): Promise<boolean> {
+    return (await this.#ask("markedSockets", { variable, port }, parseInodes)).length > 0;
+  }
+
   /** See `OpenSandbox`. @throws NodeJS.ErrnoException if the port is not available */
-  async listen(wanted: number, accept: (connection: Duplex) => void): Promise<number> {
-    const port = await this.#call("listen", { port: wanted }, parsePort);
+  async listen(wanted: number, accept: Accept, call: "listen" | "intercept" = "listen"): Promise<number> {
+    const port = await this.#call(call, { port: wanted }, parsePort);
     this.#listeners++;
     this.#accept(port, accept).catch(() => this.#connection.close("a connection could not be accepted"));
     return port;
   }
 
   /** Keeps one request open, which the runner answers with the next connection. So it cannot open more than were asked for. */
-  async #accept(port: number, accept: (connection: Duplex) => void): Promise<void> {
+  async #accept(port: number, accept: Accept): Promise<void> {
     let open = 0;
     let freed = Promise.withResolvers<void>();
     for (;;) {
       const stream = this.#connection.request(`/accept/${port}`);
-      await this.#connection.response(stream);
+      const ends = parseEnds(await this.#connection.response(stream));
       const connection = new RunnerStream(stream);
       open++;
       connection.once("close", () => {
         open--;
         freed.resolve();
       });
-      accept(connection);
+      accept(connection, ends);
       if (open < MAX_CONNECTIONS) continue;
       freed = Promise.withResolvers();
       await freed.promise;

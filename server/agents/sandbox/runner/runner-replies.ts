@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from "node:http2";
 import { constants } from "node:os";
+import type { Connection } from "../../../../packages/network/tcp-sockets.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 import type { ExitStatus } from "../../process/process-group.ts";
 import type { SandboxProcess } from "../../process/sandbox.ts";
@@ -36,6 +37,11 @@ export function parseInodes({ inodes }: Reply): string[] | null {
 
 export function parseProcessId({ pid }: IncomingHttpHeaders): number | null {
   return isProcessId(Number(pid)) ? Number(pid) : null;
+}
+
+export function parseEnds(headers: IncomingHttpHeaders): Partial<Connection> {
+  const [localAddress, remoteAddress] = [String(headers["local-address"]), String(headers["remote-address"])];
+  return { localAddress, remoteAddress, remotePort: Number(headers["remote-port"]) };
 }
 
 /** Returns the system error that a response reports; null if it reports none. */

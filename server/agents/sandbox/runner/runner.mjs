@@ -1,6 +1,6 @@
 /*
  * The first program of a sandbox. It serves HTTP/2 on its standard input and output, and exits when its input ends. `RunnerClient` is the
- * other side. One file of plain JavaScript, because it runs without the gateway's files, and stripping types would double its memory.
+ * other side. Plain JavaScript, because it runs without the gateway's files, and stripping types would double its memory.
  */
 
 // `import` would also load every lazy part of these modules.
@@ -9,6 +9,9 @@ const { readdirSync, readFileSync, readlinkSync } = process.getBuiltinModule("no
 const { performServerHandshake } = process.getBuiltinModule("node:http2");
 const { connect, createServer } = process.getBuiltinModule("node:net");
 const { Duplex } = process.getBuiltinModule("node:stream");
+
+// A launcher without the placeholders for mounts shows only this file.
+const { prepareSpawn } = await import("../../process/spawn-program.mjs").catch(() => ({ prepareSpawn: async () => spawn }));
 
 /** @typedef {import("node:http2").ServerHttp2Stream} Stream */
 
@@ -67,22 +70,27 @@ const CALLS = {
     const known = new Set(all.map(({ id }) => id));
     const started = new Set(programs.values());
     const processes = all
-      .filter(({ id }) => variable === undefined || environmentOf(id).some((entry) => entry.startsWith(`${variable}=`)))
+      .filter(({ id }) => variable === undefined || hasVariable(id, variable))
       .map(({ id, ancestors }) => ({ id, ancestors, isOrphan: !started.has(id) && !known.has(ancestors[0]) }));
     return { processes };
   },
 
   socketTable() {
-    const lines = ["tcp", "tcp6"].flatMap((name) => attempt(() => readFileSync(`/proc/net/${name}`, "utf8"), "").split("\n"));
-    const listening = lines.filter((line) => line.includes(" 0A "));
+    const listening = socketLines().filter((line) => line.includes(" 0A "));
     return { table: listening.length > MAX_LISTENERS ? "" : listening.join("\n") };
   },
 
   /** @param {{ inodes: string[] }} request */
   ownSockets({ inodes }) {
-    const paths = ownProcesses().flatMap(({ id }) => attempt(() => readdirSync(`/proc/${id}/fd`), []).map((fd) => `/proc/${id}/fd/${fd}`));
-    const open = new Set(paths.map((path) => attempt(() => readlinkSync(path), "")));
-    return { inodes: inodes.filter((inode) => open.has(`socket:[${inode}]`)) };
+    return { inodes: socketsOf(ownProcesses(), inodes) };
+  },
+
+  /** @param {{ variable: string, port: number }} request */
+  markedSockets({ variable, port }) {
+    const rows = socketLines().map((line) => line.trim().split(/\s+/));
+    const inodes = rows.filter(([, local = ""]) => Number.parseInt(local.slice(-4), 16) === port).map((row) => row[9]);
+    const marked = processTable().filter(({ id }) => hasVariable(id, variable));
+    return { inodes: socketsOf(marked, inodes) };
   },
 
   /** @param {{ path: string }} request */
@@ -103,15 +111,26 @@ const CALLS = {
     return new Promise((resolve, reject) => bypassServer.on("error", reject).listen(path, () => resolve({})));
   },
 
-  /** @param {{ port: number }} request */
-  listen({ port }) {
+  /** Listens on all addresses. DNS queries by UDP become connections to the same port. @param {{ port: number }} request */
+  intercept({ port }) {
+    const server = process.getBuiltinModule("node:dgram").createSocket("udp4", (query, from) => {
+      const socket = connect(port, "127.0.0.1").on("error", ignore);
+      socket.end(Buffer.concat([Buffer.from([query.length >> 8, query.length]), query]));
+      void bytesOf(socket).then((response) => attempt(() => server.send(response.subarray(2), from.port, from.address), undefined));
+    });
+    server.on("error", ignore).bind(port, "127.0.0.1");
+    return CALLS.listen({ port, host: "" });
+  },
+
+  /** @param {{ port: number, host?: string }} request */
+  listen({ port, host = "127.0.0.1" }) {
     const waiting = { sockets: [], streams: [] };
     const server = createServer({ allowHalfOpen: true, noDelay: true, pauseOnConnect: true }, (socket) => {
       waiting.sockets.push(socket.on("error", ignore));
       relay(waiting);
     });
     return new Promise((resolve, reject) => {
-      server.on("error", reject).listen(port, "127.0.0.1", () => {
+      server.on("error", reject).listen({ port, host }, () => {
         listeners.set(String(server.address().port), waiting);
         resolve({ port: server.address().port });
       });
@@ -132,7 +151,7 @@ async function serve(stream, path) {
     const socket = await connectTo("127.0.0.1", Number(key)).catch(() => connectTo("::1", Number(key)));
     relay({ sockets: [socket], streams: [stream] });
   } else {
-    const request = await bodyOf(stream);
+    const request = JSON.parse((await bytesOf(stream)).toString());
     const response = await (name === "start" ? start(stream, key, request) : CALLS[name](request));
     if (!stream.headersSent) stream.respond();
     stream.end(JSON.stringify(response));
@@ -146,12 +165,13 @@ async function serve(stream, path) {
  * @param {string} key
  * @param {import("../../process/process-group.ts").Command} command
  */
-async function start(stream, key, { command, args, cwd, env, shell, isStreaming }) {
+async function start(stream, key, { command, args, cwd, env, shell, isStreaming, plainInput }) {
   const [stdin, stdout, stderr] = ["stdin", "stdout", "stderr"].map((name) => takePipe(`/pipe/${key}/${name}`));
   bypassServer?.close();
+  const spawnProgram = await prepareSpawn(plainInput === undefined);
   const output = isStreaming && bypass?.stdin?.writable ? bypass.stdin : undefined;
   const stdio = ["pipe", output ?? "pipe", "pipe"];
-  const child = spawn(command, args, { cwd, env: { ...env, [MARKER]: sandboxId }, shell, detached: true, stdio });
+  const child = spawnProgram(command, args, { cwd, env: { ...env, [MARKER]: sandboxId }, shell, detached: true, stdio });
   const { pid } = child.on("error", ignore);
   if (pid === undefined) throw await eventOf(child, "error");
   programs.set(key, pid);
@@ -164,7 +184,7 @@ async function start(stream, key, { command, args, cwd, env, shell, isStreaming 
   else output.destroy();
   forward(child.stderr, stderr);
 
-  const closed = eventOf(child, "close");
+  const closed = Promise.all([child.stdout, child.stderr].map((pipe) => pipe && eventOf(pipe, "close")));
   await eventOf(child, "exit");
   programs.delete(key);
   send(-pid, "SIGKILL");
@@ -198,7 +218,7 @@ function connectTo(host, port) {
 function relay({ sockets, streams }) {
   if (sockets.length === 0 || streams.length === 0) return;
   const [socket, stream] = [sockets.shift(), streams.shift()];
-  stream.respond();
+  stream.respond({ "local-address": socket.localAddress, "remote-address": socket.remoteAddress, "remote-port": socket.remotePort });
   socket.pipe(stream).pipe(socket);
   stream.on("close", () => socket.destroySoon());
   socket.on("close", (hadError) => (hadError ? stream.destroy() : stream.resume().end()));
@@ -232,6 +252,22 @@ function environmentOf(id) {
   return attempt(() => readFileSync(`/proc/${id}/environ`, "utf8").split("\0"), []);
 }
 
+/** @param {number} id @param {string} variable */
+function hasVariable(id, variable) {
+  return environmentOf(id).some((entry) => entry.startsWith(`${variable}=`));
+}
+
+function socketLines() {
+  return ["tcp", "tcp6"].flatMap((name) => attempt(() => readFileSync(`/proc/net/${name}`, "utf8"), "").split("\n"));
+}
+
+/** Returns the inodes of the sockets that some processes have open. @param {{ id: number }[]} processes @param {string[]} inodes */
+function socketsOf(processes, inodes) {
+  const paths = processes.flatMap(({ id }) => attempt(() => readdirSync(`/proc/${id}/fd`), []).map((fd) => `/proc/${id}/fd/${fd}`));
+  const open = new Set(paths.map((path) => attempt(() => readlinkSync(path), "")));
+  return inodes.filter((inode) => open.has(`socket:[${inode}]`));
+}
+
 /** Returns false if there is no such process. @param {number} id @param {string | 0} signal */
 function send(id, signal) {
   return attempt(() => process.kill(id, signal), false);
@@ -246,12 +282,12 @@ function attempt(work, fallback) {
   }
 }
 
-/** @param {Stream} stream */
-async function bodyOf(stream) {
+/** @param {import("node:stream").Readable} stream */
+async function bytesOf(stream) {
   const chunks = [];
   stream.on("data", (chunk) => chunks.push(chunk));
   await eventOf(stream, "end");
-  return JSON.parse(Buffer.concat(chunks).toString());
+  return Buffer.concat(chunks);
 }
 
 /** @param {() => boolean} isDone */

@@ -31,7 +31,7 @@ export interface CommandExit extends Pick<ProcessExited, "exitCode" | "message">
 /** Time for a command to exit after SIGTERM, and for its pipes to close, in ms. */
 const GRACE_MS = 1000;
 /** Runs `$1` with its outputs in order. Kills the process group when standard input closes, as it does if the gateway is killed. */
-const SUPERVISOR = 'exec 3<&0 </dev/null; ( (read -r line <&3; kill -9 0) >/dev/null 2>&1 & ); exec /bin/sh -c "$1" 2>&1 3<&-';
+const SUPERVISOR = 'exec 3<&0 </dev/null; ( (read -r line <&3; kill -9 0) >/dev/null 2>&1 & ); exec "$0" -c "$1" 2>&1 3<&-';
 
 /** Runs a command of a repository in a new sandbox. Resolves when all of its processes have ended. */
 export async function runCommand(
@@ -51,7 +51,7 @@ export async function runCommand(
   });
   try {
     const env = await withVirtualEnvironment({ ...minimalEnvironment(process.env), ...environment }, workspace, launchSettings);
-    const running = await sandbox.start({ command: "/bin/sh", args: ["-c", SUPERVISOR, "sh", command], cwd: workspace, env, shell: false });
+    const running = await sandbox.start({ command: SUPERVISOR, args: [command], cwd: workspace, env, shell: true });
     const late = new AbortController();
     const stopTimeout = startTimeout(timeLimitMs, () => late.abort());
     const end = () => void running.end(GRACE_MS);
