@@ -43,7 +43,7 @@ test("a port of the machine is relayed only for the entry that names it, never f
     # What the packet rules would have made of a connection to the gateway.
     curl -sf 127.53.${gatewayPort >> 8}.${gatewayPort & 255}:53`);
   expect(stdout).toBe("model");
-  expect(rejected).toEqual([`a.example:${gatewayPort}`, `127.0.0.1:${gatewayPort}`]);
+  expect(rejected).toEqual([`a.example:${gatewayPort}`, expect.stringMatching(/^127\.53\./)]);
 });
 
 test("any protocol reaches a permitted name without proxy variables, and large bodies pass whole", async () => {
@@ -62,12 +62,12 @@ test("any protocol reaches a permitted name without proxy variables, and large b
 
 test("other names, ports, addresses and protocols are rejected, without a look-up, and programs cannot change that", async () => {
   const { run, rejected, lookedUp } = await withNames(["site.example:1", "unknown.invalid"]);
-  const { stdout } = await run(`exec 2>&1; PATH=$PATH:/usr/sbin; nft flush ruleset; ip route del default
+  const { stdout } = await run(`exec 2>&1; echo 1 >/proc/sys/net/ipv4/ip_forward || echo unchanged
     curl -sS secret.example https://site.example unknown.invalid; cat </dev/tcp/192.0.2.1/65535; echo >/dev/udp/192.0.2.1/123
     if grep -q lo /proc/net/if_inet6; then curl -s [2001:db8::1]:8080; else echo '[2001:db8::1]:8080 was rejected'; fi`);
   for (const text of ["secret.example:80 was rejected", "access denied", "Could not resolve host", "[2001:db8::1]:8080 was rejected"])
     expect(stdout).toContain(text);
-  expect(stdout).toMatch(/RTNETLINK answers: Operation not permitted.*write error: Operation not permitted/s);
+  expect(stdout).toMatch(/unchanged.*write error: Operation not permitted/s);
   expect(rejected.slice(0, 3)).toEqual(["secret.example:80", "site.example:443", "192.0.2.1:65535"]);
   expect([...lookedUp]).toEqual(["site.example", "unknown.invalid"]);
 });

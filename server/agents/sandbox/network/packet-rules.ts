@@ -4,37 +4,53 @@ import { canonicalAddress } from "../../../../packages/network/address-ranges.ts
 import type { Endpoint } from "../../../../packages/network/endpoint.ts";
 import type { Connection } from "../../../../packages/network/tcp-sockets.ts";
 import { startBySpawner } from "../runner/spawner.ts";
+import {
+  ACCEPT,
+  DROP,
+  defaultRoute,
+  type Family,
+  fromOriginalDestination,
+  IPV4,
+  IPV6,
+  IS_TCP,
+  isTo,
+  loopbackAddress,
+  type NetlinkRequest,
+  natTable,
+  redirect,
+} from "./netlink.ts";
 
 /** Port of a sandbox at which its runner receives DNS queries and the connections to other hosts. */
 export const INTERCEPT_PORT = 53;
-const OWN_ADDRESS = "198.18.0.1";
+const OWN_ADDRESS = [198, 18, 0, 1];
+
+/**
+ * Node.js cannot open a netlink socket. This script sends each request, and prints a dot if the kernel has accepted it. Like Docker, it lets
+ * programs listen on every port.
+ */
+const SEND = `open(F, ">", "/proc/sys/net/ipv4/ip_unprivileged_port_start") && syswrite(F, "0") or die "setting ports: $!\\n";
+while (($protocol, $hex) = splice(@ARGV, 0, 2)) {
+  socket(S, 16, 3, $protocol) && send(S, pack("H*", $hex), 0) or die "netlink: $!\\n";
+  if (defined recv(S, $error, 20, 0x40)) { $! = -unpack("x16 l", $error); die "NAT of nftables: $!\\n" }
+  print ".";
+}`;
 
 /**
  * Node.js cannot ask for the original destination of a connection, so the rules write it into the addresses of the accepted socket: the remote
  * address is the host, and the local one contains the port. They enforce nothing: the sandbox has no interface but its loopback.
+ *
+ * @param own prefixes of the addresses that stay inside
+ * @param prefix the two bytes before the port
  */
-const RULES = `table inet sandbox {
-  chain untracked { type filter hook output priority -300; ip saddr 127.0.0.1 ip daddr 127.0.0.1 notrack; }
-  chain destination {
-    type nat hook output priority -100
-    ip daddr 127.0.0.0/8 return; ip daddr ${OWN_ADDRESS} return; ip6 daddr ::1 return
-    meta l4proto tcp dnat ip to @th,0,32 & 0xffff | 0x7f350000 : ${INTERCEPT_PORT}
-    meta l4proto tcp dnat ip6 to @th,0,128 & 0xffff${"0".repeat(24)} | 0xfd35${"0".repeat(28)} : ${INTERCEPT_PORT}
-    udp dport 53 redirect
-    drop
-  }
-  chain source {
-    type nat hook postrouting priority 100
-    ct status dnat meta l4proto tcp snat ip to ct original ip daddr
-    ct status dnat meta l4proto tcp snat ip6 to ct original ip6 daddr
-  }
-}`;
+function interception(family: Family, own: number[][], prefix: number[]): NetlinkRequest[] {
+  const output = [...own.map((one) => [...isTo(family, one), ...ACCEPT]), [...IS_TCP, ...redirect(family, prefix, INTERCEPT_PORT)], DROP];
+  const postrouting = [[...isTo(family, prefix), ...fromOriginalDestination(family)]];
+  return [natTable(family, { output, postrouting }), defaultRoute(family)];
+}
 
-/** The routes come last, because packets would circle without the rules. A kernel may lack IPv6. */
-const SCRIPT = `echo 0 > /proc/sys/net/ipv4/ip_unprivileged_port_start
-nft "$1"
-{ echo address add ${OWN_ADDRESS}/32 dev lo; echo route add default dev lo src ${OWN_ADDRESS}
-  if read -r line < /proc/net/if_inet6; then echo route add local ::/0 dev lo table main; fi; } | ip -batch -`;
+const REQUIRED = [...interception(IPV4, [[127], OWN_ADDRESS], [127, 53]), loopbackAddress(OWN_ADDRESS)];
+/** A kernel may lack IPv6. */
+const OPTIONAL = interception(IPV6, [[...Buffer.alloc(15), 1]], [0xfd, 0x35]);
 
 /**
  * Leads the outgoing connections of a sandbox to `INTERCEPT_PORT`.
@@ -48,12 +64,16 @@ export async function installPacketRules(pid: number, release: () => void): Prom
   try {
     release();
     const namespaces = [`--user=/proc/${process.pid}/fd/${owner.fd}`, `--net=/proc/${pid}/ns/net`, "--preserve-credentials"];
-    const args = [...namespaces, "/bin/sh", "-ec", SCRIPT, "sh", RULES];
-    const env = { PATH: `/usr/sbin:/usr/bin:/sbin:/bin:${process.env["PATH"]}` };
-    const program = await startBySpawner({ command: "nsenter", args, cwd: "/", env, shell: false, plainInput: "" });
-    program.stdout.resume();
-    const [output, { exitCode }] = await Promise.all([text(program.stderr), program.ended]);
-    if (exitCode !== 0) throw new Error(output.split("\n", 1)[0]);
+    const requests = [...REQUIRED, ...OPTIONAL].flatMap(({ protocol, messages }) => [String(protocol), messages.toString("hex")]);
+    const args = [...namespaces, "perl", "-e", SEND, ...requests];
+    const env = { PATH: `/usr/bin:/bin:${process.env["PATH"]}` };
+    const program = await startBySpawner({ command: "nsenter", args, cwd: "/", env, shell: false, plainInput: "" }).catch(
+      (error: NodeJS.ErrnoException) => {
+        throw new Error(`nsenter cannot be started (${error.code})`);
+      },
+    );
+    const [accepted, failure] = await Promise.all([text(program.stdout), text(program.stderr)]);
+    if (accepted.length < REQUIRED.length) throw new Error(failure.trim());
   } finally {
     await owner.close();
   }
