@@ -4,6 +4,7 @@ import { envFilesOf, type Invocation } from "../core/config/env-files.ts";
 import type { Config } from "../core/config/environment.ts";
 import { splitPasswordFile } from "../core/util/postgres/database-url.ts";
 import { socketFolderOf } from "../sessions/hosting/host-sockets.ts";
+import { HOLDER_LINK } from "./handover/channel.ts";
 
 /** The environment file of `deploy/diminuendo.service`. */
 const SERVICE_SETTINGS = "/etc/diminuendo/environment";
@@ -42,5 +43,6 @@ function databaseFilesOf(databaseUrl: string): (string | null)[] {
 
 async function linksIn(folder: string): Promise<string[]> {
   const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
-  return entries.filter((entry) => entry.isSymbolicLink()).map(({ name }) => join(folder, name));
+  // That one comes and goes, and agents would count as outdated by it. It leads into the folder of sockets.
+  return entries.filter((entry) => entry.isSymbolicLink() && entry.name !== HOLDER_LINK).map(({ name }) => join(folder, name));
 }
