@@ -5,7 +5,7 @@ import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import { withoutNpx } from "../agent-programs.ts";
 import { modelKeyNames } from "../entry-secrets.ts";
-import { withVirtualEnvironment } from "../home/virtual-environment.ts";
+import { withSessionTools } from "../home/session-tools.ts";
 import { knownAgentNamed, knownAgentOf } from "../known-agents.ts";
 import { sessionMcpServers } from "../mcp/agent-servers.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
@@ -121,12 +121,14 @@ export class AcpRuntime implements AgentRuntime {
     const given = context.launchSettings.environment;
     const withoutCredentials = Object.fromEntries(Object.entries(given).filter(([name]) => !credentials.includes(name)));
     const root = await realpath(context.workspace);
-    const activated = (env: Environment) => withVirtualEnvironment(env, root, context.launchSettings);
+    const activated = (env: Environment) => withSessionTools(env, root, context.launchSettings);
     const environment = await activated({ ...minimalEnvironment(process.env), ...withoutCredentials });
     const env = this.#environment(context);
     const ofAgent = await activated(env);
     const ofUser = await checkHooks(context, ofAgent);
-    const group = await startProgram(this.#entry, context.sandbox, root, ofAgent, context.launchSettings.program, env["PATH"]);
+    // The gateway cannot search an image.
+    const searchPath = (context.launchSettings.isolation?.launcher.kind === "command" ? ofAgent : env)["PATH"];
+    const group = await startProgram(this.#entry, context.sandbox, root, ofAgent, context.launchSettings.program, searchPath);
     // An agent whose sign-in has expired would send its first line to its provider as the code. It rejects an empty one by itself.
     if (knownAgentOf(this.#entry)?.signIn?.announcement !== undefined) group.stdin.write("\n");
     const notices = [...ofUser, ...(context.launchSettings.notices ?? [])];

@@ -16,6 +16,15 @@ export function writeHomeFile(folder: string, path: string, text: string): Promi
   return writeWorkspaceFile(folder, path, text, 0o600);
 }
 
+/** Sets lines of the form `name=value` in a file, and keeps its other ones. Returns whether that has changed it. */
+export async function setInHomeFile(folder: string, path: string, settings: Readonly<Record<string, string>>): Promise<boolean> {
+  const [before, names] = [(await readHomeFile(folder, path)) ?? "", Object.keys(settings).map((name) => name.trim())];
+  const others = before.split("\n").filter((line) => line !== "" && !names.includes(line.split("=")[0]?.trim() ?? ""));
+  const after = [...others, ...Object.entries(settings).map(([name, value]) => `${name}=${value}`), ""].join("\n");
+  if (after !== before) await writeHomeFile(folder, path, after);
+  return after !== before;
+}
+
 /** Removes a file, a link or a folder with its content. No-op if it is missing, or outside of the folder. */
 export async function removeFromHome(folder: string, path: string): Promise<void> {
   await removeTreeInside(folder, path).catch(nullIfOutside);

@@ -8,7 +8,7 @@ import { isWithin, nullIfOutside, withEntry } from "../../files/workspace/worksp
 import type { Isolation } from "../process/isolation.ts";
 import { minimalEnvironment } from "../process/process-environment.ts";
 import { toolchainsOf } from "../process/toolchains.ts";
-import { writeHomeFile } from "./home-files.ts";
+import { readHomeFile, writeHomeFile } from "./home-files.ts";
 
 /** Installations that the programs on `PATH` look for in the home. */
 const INSTALLATIONS = [
@@ -24,6 +24,9 @@ const TOOL_SETTINGS = [
   ...[".m2/settings-security.xml", ".gradle/gradle.properties", ".gradle/init.gradle", ".gradle/init.gradle.kts", ".gradle/init.d"],
   ...[".docker", ".config/containers", ".local/share/containers", ".kube", ".aws", ".azure", ".config/gcloud"],
 ];
+
+/** Link to the home in a sandbox of bubblewrap. npm masks the session's ID in the paths that it prints, as in `npm root -g`. */
+export const HOME_LINK = "/.diminuendo/home";
 
 const DEFAULT_AUTHOR = { name: "Diminuendo", email: "agent@diminuendo.invalid" };
 /** Maximum time for which git may read its settings, in ms. */
@@ -52,9 +55,11 @@ export async function linkTools(
   await writeHomeFile(home, ".gitconfig", settings);
 }
 
-/** Removes the links of `linkTools`. */
+/** Removes the links of `linkTools`, and the use of `HOME_LINK`. */
 export async function unlinkTools(home: string): Promise<void> {
   for (const path of [...INSTALLATIONS, ...TOOL_SETTINGS]) await removeFromWorkspace(home, path, "link", "none").catch(nullIfOutside);
+  const npmrc = await readHomeFile(home, ".npmrc");
+  if (npmrc?.includes(HOME_LINK)) await writeHomeFile(home, ".npmrc", npmrc.replaceAll(HOME_LINK, "~"));
 }
 
 /** Creates a link in a home, unless the path exists. */

@@ -1,21 +1,27 @@
 import { createHash, randomUUID } from "node:crypto";
-import { constants, existsSync } from "node:fs";
-import { cp, mkdir, readdir, rename, stat, utimes, writeFile } from "node:fs/promises";
-import { basename, join } from "node:path";
-import type { AgentConfig } from "../../../generated/gateway/types.ts";
+import { existsSync } from "node:fs";
+import { mkdir, readdir, rename, stat, utimes, writeFile } from "node:fs/promises";
+import { basename, join, resolve } from "node:path";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
-import { moveToWorkspace, removeFromWorkspace, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
-import { nullIfMissing, withFolder } from "../../files/workspace/workspace-path.ts";
-import { managedProgramOf } from "../agent-programs.ts";
+import { removeFromWorkspace, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
+import { nullIfMissing, nullIfOutside, withFolder } from "../../files/workspace/workspace-path.ts";
+import type { Mount } from "../process/isolation.ts";
 import type { Environment } from "../process/process-environment.ts";
-import { readHomeFile, writeHomeFile } from "./home-files.ts";
+import { setInHomeFile } from "./home-files.ts";
 import { linkInHome } from "./home-tools.ts";
 
-/** Folders of a cache, by the variable that names them. */
-const FOLDERS: Readonly<Environment> = {
+/** Downloads to which the `.cache` of a home has links. */
+const LINKED = ["npm/_cacache", "pip/http", "pip/http-v2"];
+/** Folders that sessions share. Their package managers compare each file with its hash before they use it. */
+export const SHARED_PARTS: readonly string[] = [...LINKED, "pnpm"];
+
+/**
+ * Folders in the `.cache` of a home, by the variable that names them. Their package managers run edited files without noticing. Go and
+ * Cargo check even an archive only when they download it, and Yarn only if a lockfile has its hash.
+ */
+const PRIVATE_FOLDERS: Readonly<Environment> = {
   npm_config_cache: "npm",
-  pnpm_config_store_dir: "pnpm",
   YARN_CACHE_FOLDER: "yarn",
   YARN_GLOBAL_FOLDER: "yarn-berry",
   COREPACK_HOME: "corepack",
@@ -25,23 +31,38 @@ const FOLDERS: Readonly<Environment> = {
   GOMODCACHE: "go",
 };
 
+/** Folder of a clone with the caches from which packages are installed as hard links. These cannot cross the mounts of a sandbox. */
+export const WORKSPACE_CACHE = ".git/.cache";
+
+/** Read-only folder of a sandbox that comes first on `PATH`. */
+export const WRAPPERS = "/.diminuendo/bin";
+/** Corepack puts its commands beside itself, and has no variable for another folder. */
+const COREPACK = `#!/bin/sh
+PATH=$(printf %s "$PATH" | sed 's|${WRAPPERS}|/nonexistent|g')
+case "$*" in
+  *--install-directory*) ;;
+  enable* | disable*) mkdir -p "$HOME/.local/bin"; set -- "$@" --install-directory "$HOME/.local/bin" ;;
+esac
+exec corepack "$@"
+`;
+
+/** Prefix of the caches that only the gateway writes. */
+const PROGRAMS = "programs-";
 /** Time without use after which a cache is removed, in ms. */
 const UNUSED_MS = 30 * 86_400_000;
 /** Makes backup programs skip a folder, see https://bford.info/cachedir/. */
 const CACHE_TAG = "Signature: 8a477f597d28d172789f06886806bc55\n";
 
-/** Users of a cache: the tenant's sessions, those of a person, or agents that delete conversations outside of a private home. */
-export type CacheOwner = "shared" | "deletions" | { readonly userId: string };
+/** Users of a cache: the tenant's sessions or those of a person. With `programsOf`, any texts name one that sessions only read. */
+export type CacheOwner = "shared" | { readonly userId: string } | { readonly programsOf: readonly string[] };
 
 /**
- * Caches of package managers. Whoever writes to one can change the programs of all sessions that use it. So each tenant has its own, and so
- * has each person for the sessions with a personal key or sign-in.
+ * Caches of package managers. Whoever writes to one can forge the index with the hashes. So each tenant has its own, and so has each person
+ * for the sessions with a personal key or sign-in.
  */
 export class PackageCaches {
   readonly #layout: Layout;
   readonly #now: () => number;
-  /** Copies of installed programs that are being made, by their target. */
-  readonly #copies = new Map<string, Promise<void>>();
 
   constructor(layout: Layout, now: () => number) {
     this.#layout = layout;
@@ -50,34 +71,18 @@ export class PackageCaches {
 
   /** Creates a cache unless it exists, and returns its folder. */
   async open(tenantId: string, owner: CacheOwner): Promise<string> {
-    const name = typeof owner === "string" ? owner : createHash("sha256").update(owner.userId).digest("hex").slice(0, 32);
-    const cache = join(this.#layout.tenantCaches(tenantId), name);
+    const cache = resolve(this.#layout.tenantCaches(tenantId), nameOf(owner));
     const created = await mkdir(cache, { recursive: true, mode: 0o700 });
     if (created !== undefined) await writeFile(join(this.#layout.caches, "CACHEDIR.TAG"), CACHE_TAG);
     await utimes(cache, new Date(this.#now()), new Date(this.#now()));
     return cache;
   }
 
-  /** Copies the program of an entry that `npx` has installed in the gateway's home to a cache that lacks it. */
-  async copyInstalled(cache: string, entry: AgentConfig, gatewayHome: string): Promise<void> {
-    const name = npxFolderOf(entry);
-    if (name === undefined || managedProgramOf(entry) !== undefined) return;
-    const [source, path] = [join(gatewayHome, ".npm/_npx", name), `npm/_npx/${name}`];
-    const copy = async () => {
-      if (!existsSync(source) || (await statWorkspaceEntry(cache, path)) !== null) return;
-      // Beside the cache, where no session sees it.
-      const temporary = `${cache}.${randomUUID()}`;
-      try {
-        await cp(source, temporary, { recursive: true, verbatimSymlinks: true, mode: constants.COPYFILE_FICLONE });
-        await moveToWorkspace(cache, path, temporary);
-      } finally {
-        await removeTree(temporary);
-      }
-    };
-    const key = join(cache, path);
-    const running = this.#copies.get(key) ?? copy().finally(() => this.#copies.delete(key));
-    this.#copies.set(key, running);
-    await running;
+  /** Returns the mount of `WRAPPERS`. */
+  async wrappers(tenantId: string): Promise<Mount> {
+    const source = await this.open(tenantId, { programsOf: [COREPACK] });
+    if (!existsSync(join(source, "corepack"))) await writeWorkspaceFile(source, "corepack", COREPACK, 0o700);
+    return { source, target: WRAPPERS, isWritable: false };
   }
 
   /** Removes the caches of a tenant with which no agent has started for 30 days. */
@@ -93,39 +98,58 @@ export class PackageCaches {
   }
 }
 
-/** Returns the variables that lead package managers to a cache. Pure. */
+function nameOf(owner: CacheOwner): string {
+  const hash = (text: string) => createHash("sha256").update(text).digest("hex").slice(0, 32);
+  if (owner === "shared") return owner;
+  return "userId" in owner ? hash(owner.userId) : PROGRAMS + hash(JSON.stringify(owner.programsOf));
+}
+
+/** Whether sessions use a part of a cache. Earlier versions have shared further ones. Pure. */
+export function isUsedPart(cache: string, path: string): boolean {
+  return basename(cache).startsWith(PROGRAMS) || SHARED_PARTS.includes(path);
+}
+
+/** A hard link would carry an edit in `node_modules` to other sessions. Results of builds and the virtual store have no published hash. */
+function pnpmSettings(cache: string): Environment {
+  return {
+    "store-dir": join(cache, "pnpm"),
+    "package-import-method": "clone-or-copy",
+    "verify-store-integrity": "true",
+    "side-effects-cache": "false",
+    "enable-global-virtual-store": "false",
+  };
+}
+
+/** Returns the variables that lead package managers to their caches. Pure. */
 export function cacheEnvironment(cache: string, home: string): Environment {
-  const folders = Object.entries(FOLDERS).map(([variable, folder]) => [variable, join(cache, folder)]);
-  // npm would write its logs, which contain command lines, to the cache.
-  return { ...Object.fromEntries(folders), npm_config_logs_dir: join(home, ".npm/_logs") };
+  return Object.fromEntries([
+    ...Object.entries(PRIVATE_FOLDERS).map(([variable, folder]) => [variable, join(home, ".cache", folder)]),
+    ...Object.entries(pnpmSettings(cache)).map(([name, value]) => [`pnpm_config_${name.replaceAll("-", "_")}`, value]),
+  ]);
 }
 
-/** Leads the package managers that have no variable for it to a cache. */
+/** Returns the variables that lead to `WORKSPACE_CACHE`. Pure. */
+export function workspaceCacheEnvironment(workspace: string): Environment {
+  return { UV_CACHE_DIR: join(workspace, WORKSPACE_CACHE, "uv"), BUN_INSTALL_CACHE_DIR: join(workspace, WORKSPACE_CACHE, "bun") };
+}
+
+/** Creates the folders to which homes have links. Package managers fail at a link without a target. */
+export async function createLinkedParts(cache: string): Promise<void> {
+  for (const path of LINKED) await withFolder(cache, path, { createsFolders: true }, async () => undefined);
+}
+
+/** Gives a home its links to a cache. */
 export async function linkCache(home: string, cache: string): Promise<void> {
-  // Cargo's own variable would also share its credentials and settings. It needs its locks to share the registry.
-  await withFolder(cache, "cargo/registry", { createsFolders: true }, async () => undefined);
-  for (const name of ["registry", ".package-cache", ".package-cache-mutate"]) {
-    await removeFromWorkspace(home, `.cargo/${name}`, "link", "none");
-    await linkInHome(home, `.cargo/${name}`, join(cache, "cargo", name));
-  }
+  if (cache !== resolve(home, ".cache")) for (const path of LINKED) await linkInHome(home, `.cache/${path}`, join(cache, path));
 }
 
-/** Leads versions of pnpm that ignore its variable to a cache, and keeps their other settings. */
+/** Removes the links of `linkCache`, and those by which earlier versions have shared Cargo's sources. */
+export async function unlinkCache(home: string): Promise<void> {
+  const paths = [".cargo/registry", ".cargo/.package-cache", ".cargo/.package-cache-mutate", ...LINKED.map((path) => `.cache/${path}`)];
+  for (const path of paths) await removeFromWorkspace(home, path, "link", "none").catch(nullIfOutside);
+}
+
+/** Configures the versions of pnpm that ignore its variables. */
 export async function setPnpmStore(home: string, cache: string): Promise<void> {
-  const before = (await readHomeFile(home, ".config/pnpm/rc")) ?? "";
-  const others = before.split("\n").filter((line) => line !== "" && !/^\s*store-dir\s*=/.test(line));
-  const after = [...others, `store-dir=${join(cache, "pnpm")}\n`].join("\n");
-  if (after !== before) await writeHomeFile(home, ".config/pnpm/rc", after);
-}
-
-/** Returns the name of the folder in which `npx` installs the packages of an entry; undefined for other entries. Pure. */
-export function npxFolderOf(entry: AgentConfig): string | undefined {
-  if (entry.runtime !== "acp" || basename(entry.command) !== "npx") return undefined;
-  const args = (entry.args ?? []).flatMap((word) => (word.startsWith("--package=") ? ["-p", word.slice("--package=".length)] : [word]));
-  const isPackage = (index: number) => ["-p", "--package"].includes(args[index - 1] ?? "");
-  const program = args.findIndex((word, index) => !word.startsWith("-") && !isPackage(index));
-  if (program < 0) return undefined;
-  const named = args.slice(0, program).filter((_, index) => isPackage(index));
-  const packages = named.length > 0 ? named.toSorted((left, right) => left.localeCompare(right, "en")) : [args[program]];
-  return createHash("sha512").update(packages.join("\n")).digest("hex").slice(0, 16);
+  await setInHomeFile(home, ".config/pnpm/rc", pnpmSettings(cache));
 }

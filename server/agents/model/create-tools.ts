@@ -43,9 +43,8 @@ export function createTools({ context, root, groups, contextTokens, state }: Cre
   const sources: ToolSource[] = [];
   if (groups.includes("files")) sources.push(fixed(fileTools(new WorkspaceFiles(root, host, context.tenantId))));
   const environment = { ...minimalEnvironment(process.env), ...launchSettings.environment };
-  const { activatesPython } = launchSettings;
   if (groups.includes("run"))
-    sources.push(fixed([commandTool({ sandbox, root, host, environment, activatesPython, warn, startInBackground })]));
+    sources.push(fixed([commandTool({ sandbox, root, host, environment, launchSettings, warn, startInBackground })]));
   if (groups.includes("mcp") && servers.length > 0) {
     const fetch = serverFetch(launchSettings, servers);
     const onFailure = (failure: McpFailure) => void mcpFailures.push(failure);

@@ -42,7 +42,7 @@ export interface Isolation {
   readonly isRequired?: boolean;
   readonly limits: SandboxLimits;
   /** Set if the workspace is a user's project. `supportFolder` has the session's attachments and skills. */
-  readonly inPlace?: { readonly supportFolder: string };
+  readonly inPlace?: { readonly supportFolder: string } | undefined;
 }
 
 /** A file of a private home that is copied from elsewhere. */

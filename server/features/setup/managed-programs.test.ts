@@ -5,7 +5,6 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { commandLineOf, PROGRAMS, type Program } from "../../agents/agent-programs.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
-import type { Isolation } from "../../agents/process/isolation.ts";
 import { NO_LAUNCH_SETTINGS } from "../../agents/runtime/agent-runtime.ts";
 import { stub } from "../../core/request/testing/access-checks.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
@@ -30,11 +29,14 @@ async function stage(fields: Partial<AcpAgent> = {}, devMode = true) {
     const programs = new ManagedPrograms({ config: { devMode }, layout, catalogue, gateways, logger: pino({ enabled: false }), now });
     onTestFinished(() => programs.close());
     const start = (given: Partial<StartingSession> = {}, kind = "bubblewrap") =>
-      programs.provide({ session: { agentType: "codex" }, signal: new AbortController().signal, ...given } as StartingSession, {
-        ...NO_LAUNCH_SETTINGS,
-        isolation: { launcher: { kind } } as Isolation,
-        home: { path: "/home", mounts: [] },
-      });
+      programs.provide(
+        { tenantId: "acme", session: { agentType: "codex" }, signal: new AbortController().signal, ...given } as StartingSession,
+        {
+          ...NO_LAUNCH_SETTINGS,
+          isolation: stub({ launcher: { kind, words: [] } }),
+          home: { path: "/home", mounts: [] },
+        },
+      );
     const read = async () => (await programs.list()).find(({ id }) => id === "codex");
     const ends = (state: string) => expect.poll(async () => (await read())?.installation?.state, { interval: 10 }).toBe(state);
     return { programs, start, read, ends };
@@ -144,9 +146,9 @@ test("after an upgrade, the installed version starts until the tested one is ins
   expect([(await start()).program, await calls()]).toEqual([wordsOf(CODEX.version), [TESTED, TESTED]]);
 });
 
-test("nothing is installed for an image, an entry with its own registry, or a command in PATH", async () => {
+test("nothing is installed on the machine for an image, an entry with its own registry, or a command in PATH", async () => {
   const throughNpx = { program: ["npx", "-y", TESTED] };
-  expect(await (await stage({ env: { npm_config_registry: "https://npm.example" } })).start()).toEqual(throughNpx);
+  expect(await (await stage({ env: { npm_config_registry: "https://npm.example" } })).start()).toMatchObject(throughNpx);
   const { programs, start, bin, calls, layout } = await stage({ command: "/image/npx" });
   expect(await start({}, "command")).toEqual({ program: ["/image/npx", "-y", CODEX.packageName] });
   await new ProgramFolder(layout, CODEX).choose(CODEX.version);

@@ -14,6 +14,7 @@ import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import type { LaunchSettingsSource, StartingSession } from "../../sessions/agent/launch-settings.ts";
 import { installPackage, readLatestVersion } from "./npm.ts";
+import { NpxPrograms } from "./npx-programs.ts";
 import { isNewer, ProgramFolder } from "./program-folder.ts";
 
 /** Time in which the registry has to name a version, in ms. Shorter than the default timeout of the SDK. */
@@ -51,14 +52,24 @@ export class ManagedPrograms {
   /** The last installation of each program by this process, by the program's ID. */
   readonly #installations = new Map<string, Installation>();
   readonly #closing = new AbortController();
+  readonly #npx: NpxPrograms;
 
   constructor(options: ManagedProgramsOptions) {
     this.#options = options;
+    this.#npx = new NpxPrograms({ ...options, closed: this.#closing.signal });
     options.gateways.serve(PEER_CALL, () => this.#views());
   }
 
   /** Follows the source of the home folder. */
-  readonly provide: LaunchSettingsSource = async (starting, { isolation, home }) => {
+  readonly provide: LaunchSettingsSource = async (starting, earlier) => {
+    const listed = await this.#provideListed(starting, earlier);
+    const entry = (starting.tenantCatalogue ?? this.#options.catalogue).entries.get(starting.session.agentType);
+    // After a failed installation, the turn does not wait for a second one.
+    if (entry?.runtime !== "acp" || listed.notices !== undefined) return listed;
+    return { ...listed, ...(await this.#npx.provide(entry, starting, { ...earlier, ...listed })) };
+  };
+
+  readonly #provideListed: LaunchSettingsSource = async (starting, { isolation, home }) => {
     const { catalogue, config, layout, now } = this.#options;
     const { tenantCatalogue, session } = starting;
     const entry = (tenantCatalogue ?? catalogue).entries.get(session.agentType);
@@ -148,6 +159,7 @@ export class ManagedPrograms {
   async close(): Promise<void> {
     this.#closing.abort(new Error("The gateway has shut down."));
     await Promise.all([...this.#installations.values()].map(({ ended }) => ended));
+    await this.#npx.settled();
   }
 
   /**

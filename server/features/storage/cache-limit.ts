@@ -2,10 +2,11 @@ import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { rename } from "node:fs/promises";
 import { setTimeout as delay } from "node:timers/promises";
+import { createLinkedParts, isUsedPart, SHARED_PARTS } from "../../agents/home/package-caches.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { CachePart } from "../../core/storage/data-folder/folder-sizes.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
-import { nullIfMissing, withEntry } from "../../files/workspace/workspace-path.ts";
+import { nullIfMissing, nullIfOutside, withEntry } from "../../files/workspace/workspace-path.ts";
 import { liveSessions } from "../../sessions/session-store.ts";
 import type { SizeThreads } from "./size-threads.ts";
 
@@ -37,6 +38,7 @@ export class CacheLimit {
         await this.#whenQuiet(tenantId, deadline);
         const moved = `${cache}.${randomUUID()}`;
         await withEntry(cache, path, { follows: "none" }, ({ location }) => rename(location, moved)).catch(nullIfMissing);
+        if (SHARED_PARTS.includes(path)) await createLinkedParts(cache).catch(nullIfOutside);
         await removeTree(moved);
         logger.info({ tenantId, part: path, bytes }, "removed a part of a package cache");
       }
@@ -53,11 +55,12 @@ export class CacheLimit {
   }
 }
 
-/** Returns the largest parts, as many as each cache has to lose. Pure. */
+/** Returns the unused parts and the largest ones, as many as each cache has to lose. Pure. */
 function excessOf(parts: readonly CachePart[], maxBytes: number): CachePart[] {
   const totals = new Map<string, number>();
   const smallestFirst = parts.toSorted((left, right) => left.bytes - right.bytes);
-  return smallestFirst.filter(({ cache, bytes }) => {
+  return smallestFirst.filter(({ cache, path, bytes }) => {
+    if (!isUsedPart(cache, path)) return true;
     const total = (totals.get(cache) ?? 0) + bytes;
     totals.set(cache, total);
     return total > maxBytes;

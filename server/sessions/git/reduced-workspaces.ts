@@ -6,7 +6,7 @@ import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { replaceFile, syncDisk } from "../../core/util/durable-files.ts";
 import { readIfExists, syncPath } from "../../core/util/files.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
-import { removeHomeCaches } from "../reduction/home-caches.ts";
+import { removeHomeCaches, removeWorkspaceCache } from "../reduction/home-caches.ts";
 import { SetupFiles } from "../reduction/setup-files.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { CheckpointStore } from "./checkpoint-store.ts";
@@ -67,6 +67,7 @@ export class ReducedWorkspaces {
       const tracked = foldersOf(tree);
       await new SetupFiles(layout, id).reduce((folder) => tracked.has(folder), signal);
       await removeHomeCaches(resolve(layout.home(id)), signal);
+      await removeWorkspaceCache(layout.workspace(id));
       const { removal, remove } = await planRemoval(layout.workspace(id), tree, signal);
       await replaceFile(layout.reduction(id), JSON.stringify({ checkpoint, ...removal } satisfies Reduction));
       await syncPath(layout.session(id));

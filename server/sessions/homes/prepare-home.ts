@@ -5,7 +5,7 @@ import { copyConversations } from "../../agents/home/conversation-files.ts";
 import { removeFromHome } from "../../agents/home/home-files.ts";
 import type { HomePlan } from "../../agents/home/home-plan.ts";
 import { linkTools, unlinkTools } from "../../agents/home/home-tools.ts";
-import { linkCache, setPnpmStore } from "../../agents/home/package-caches.ts";
+import { createLinkedParts, linkCache, setPnpmStore, unlinkCache } from "../../agents/home/package-caches.ts";
 import { copySettings, copySignInFields } from "../../agents/home/settings-files.ts";
 import type { Isolation } from "../../agents/process/isolation.ts";
 import { linkSetup, NO_SETUP, type UserSetup } from "../../agents/user-setup/user-setup.ts";
@@ -13,6 +13,9 @@ import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { parsedRecord } from "../../core/util/json.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import { MemoryFile } from "../agent/agent-files.ts";
+
+/** Raise it when existing homes need other links. */
+const LINKS_VERSION = 2;
 
 export interface HomePreparation {
   readonly layout: Layout;
@@ -31,14 +34,10 @@ export interface HomePreparation {
 
 /** Brings a private home up to date before its agent starts: links to tools and the cache, settings, the set-up, and the conversation of a fork. */
 export async function prepareHome(preparation: HomePreparation): Promise<void> {
-  const { layout, sessionId, plan, setup, cache, isolation, gatewayHome, env, warn } = preparation;
+  const { layout, sessionId, plan, setup, cache, warn } = preparation;
   const home = layout.home(sessionId);
   const before = await readHomeRecord(layout, sessionId);
-  const links = JSON.stringify([isolation !== undefined, gatewayHome, cache]);
-  if (before?.links !== links) {
-    if (before !== null) await unlinkTools(home).catch(warn);
-    await Promise.all([linkTools(home, gatewayHome, isolation, env).catch(warn), linkCache(home, cache).catch(warn)]);
-  }
+  const links = await updateLinks(preparation, before);
   const memory = new MemoryFile(layout, sessionId);
   const original = await memory.original();
   if (original !== null) {
@@ -61,10 +60,30 @@ export async function prepareHome(preparation: HomePreparation): Promise<void> {
   if (!isDeepStrictEqual(before, after)) await writeHomeRecord(layout, sessionId, after);
 }
 
-/** Gives a new home its links and the settings of the plan. A home that an agent has used stays as it is, because the agent may be running. */
+/** Gives a new home its links and the settings of the plan. One that an agent has used keeps its settings, because the agent may be running. */
 export async function prepareHomeForTerminal({ plan, ...preparation }: HomePreparation): Promise<void> {
-  if ((await readHomeRecord(preparation.layout, preparation.sessionId)) !== null) return;
-  await prepareHome({ ...preparation, plan: { ...plan, signIns: [], signInFields: [] }, setup: NO_SETUP });
+  const { layout, sessionId, cache, warn } = preparation;
+  const before = await readHomeRecord(layout, sessionId);
+  if (before === null) return prepareHome({ ...preparation, plan: { ...plan, signIns: [], signInFields: [] }, setup: NO_SETUP });
+  await createLinkedParts(cache).catch(warn);
+  if (before.links.endsWith(`,${LINKS_VERSION}]`)) return;
+  await unlinkCache(layout.home(sessionId)).catch(warn);
+  await Promise.all([linkCache, setPnpmStore].map((set) => set(layout.home(sessionId), cache).catch(warn)));
+}
+
+/** Returns the new value of `HomeRecord.links`. */
+async function updateLinks(preparation: HomePreparation, before: HomeRecord | null): Promise<string> {
+  const { layout, sessionId, cache, isolation, gatewayHome, env, warn } = preparation;
+  const [home, links] = [layout.home(sessionId), JSON.stringify([isolation !== undefined, gatewayHome, cache, LINKS_VERSION])];
+  const isChanged = before?.links !== links;
+  if (isChanged && before !== null) await Promise.all([unlinkTools(home).catch(warn), unlinkCache(home).catch(warn)]);
+  await Promise.all([
+    isChanged && linkTools(home, gatewayHome, isolation, env).catch(warn),
+    // Each time, because caches are removed from homes and by their limit.
+    linkCache(home, cache).catch(warn),
+    createLinkedParts(cache).catch(warn),
+  ]);
+  return links;
 }
 
 /** State of a private home. It is stored beside the home, where the session's programs cannot change it. */

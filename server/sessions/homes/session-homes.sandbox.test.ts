@@ -16,11 +16,13 @@ test("sessions of a tenant share a package cache, and of the gateway's home they
   const { open } = await startHomeGateway(await folderWith(FILES), { withTokens: true, env });
   const [first, second, other] = await Promise.all([open("acme~ada"), open("acme~ada"), open("globex~bob")]);
   const cache = await first.run(
-    "echo private > ~/note; mkdir $npm_config_cache; echo cached > $npm_config_cache/a; echo $npm_config_cache",
+    "echo private > ~/note; cd $npm_config_cache; echo edited > _npx; echo cached > _cacache/a; realpath _cacache",
   );
-  const show = `cat ~/note ~/.npmrc ~/.m2/settings.xml ~/.claude/.credentials.json ${cache}/a; git config --global --list`;
+  const show = `grep registry ~/.npmrc; cat ~/note $npm_config_cache/_npx ~/.m2/settings.xml ~/.claude/.credentials.json ${cache}/a; git config --global --list`;
   const author = "user.name=Ada\nuser.email=agent@diminuendo.invalid";
   expect(await Promise.all([second.run(show), other.run(show)])).toEqual([`cached\n${author}`, author]);
+  const install = "cd $(sed -n 's/^ prefix=//p' ~/.npmrc); mkdir bin; ln -s /bin/echo bin/greet; ln -s /bin/false bin/git";
+  expect(await first.run(`${install}; greet hello; git config user.name`)).toBe("hello\nAda");
 });
 
 test("a session from before sandboxes keeps its conversation and the developer's sign-in, and its former copy is deleted", async () => {
@@ -30,15 +32,13 @@ test("a session from before sandboxes keeps its conversation and the developer's
   expect(await run("echo $HOME # MANGO")).toBe(home);
   await before.gateway.close();
 
-  const { open, layout } = await startHomeGateway(home, { dataDir: before.gateway.dataDir, env });
+  const { open } = await startHomeGateway(home, { dataDir: before.gateway.dataDir, env });
   const session = await open(undefined, id);
   expect(await session.run("cat ~/.codex/sessions/*")).toContain("MANGO");
   await session.run("cd ~/.claude; sed s/old/new/ .credentials.json > next; mv next .credentials.json");
   await session.delete();
   expect(await readFile(join(home, ".claude/.credentials.json"), "utf8")).toBe('{"accessToken":"new"}');
   await expect.poll(() => readdir(join(home, ".codex/sessions"))).toEqual([]);
-  // The program that can write to the gateway's home does not come from the cache of the sessions.
-  expect(await readdir(layout.tenantCaches("dev"))).toEqual(["deletions", "shared"]);
 });
 
 test("where sandboxes are required, the home of an entry only supplies settings", async () => {

@@ -3,6 +3,7 @@ import { mkdir } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
+import { isProgram } from "../../agents/agent-problems.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { removeFromHome } from "../../agents/home/home-files.ts";
 import {
@@ -76,7 +77,12 @@ export class SessionHomes {
     const plan = await this.#plan(entry, home, shareable, starting, earlier);
     // Without a mount, only a folder of the home is writable.
     const hasMounts = isolation === undefined || mountsOtherFolders(isolation.launcher);
-    const cache = hasMounts ? await this.#openCache(entry, starting, earlier) : join(home, ".cache");
+    // Such a deletion can write to the gateway's home, so its program must not come from a cache that members can change.
+    const sharesCache = hasMounts && deletesIn !== "shared";
+    const owner = earlier.isPersonal ? { userId: session.createdBy } : "shared";
+    const cache = sharesCache ? await this.#caches.open(starting.tenantId, owner) : join(home, ".cache");
+    const hasCorepack = isolation?.launcher.kind === "bubblewrap" && (await isProgram("corepack", env["PATH"] ?? ""));
+    const wrappers = hasCorepack ? [await this.#caches.wrappers(starting.tenantId)] : [];
     const ofEntries = [...catalogue.entries.values()].flatMap((one) => Object.values(this.#shareable(one, starting, earlier)));
     const setup = await this.#setup(entry, { home, environment: plan.environment, shared: ofEntries }, starting, earlier);
     const mirrors = await this.#mirrors(entry, starting, earlier);
@@ -88,7 +94,7 @@ export class SessionHomes {
     const shared = outermostFolders(plan.sharedFolders, ofEntries);
     if (isolation !== undefined) for (const folder of shared) await mkdir(folder, { recursive: true }).catch(warn);
     else if (shared.length > 0) this.#reportSharedFolder(session.agentType);
-    const folders = hasMounts ? [cache, ...shared.filter(existsSync)] : [];
+    const folders = hasMounts ? [...(sharesCache ? [cache] : []), ...shared.filter(existsSync)] : [];
     const operatorSettings = plan.settings.filter(
       ({ source }) => !ofEntries.some((folder) => isWithin(folder, resolve(source.folder, source.path))),
     );
@@ -101,7 +107,7 @@ export class SessionHomes {
       notices: mirrors.notices,
       home: {
         path: home,
-        mounts: folders.map((path) => ({ source: path, target: path, isWritable: true })),
+        mounts: [...folders.map((path) => ({ source: path, target: path, isWritable: true })), ...wrappers],
         ...(readable.length > 0 && { readable }),
         ...(setup.needs.length > 0 && { hookNeeds: setup.needs }),
         ...(entry.runtime === "acp" && deletesIn === undefined ? { signIns: plan.signIns, operatorSettings, otherSettings } : {}),
@@ -273,18 +279,6 @@ export class SessionHomes {
     const personal =
       this.#isDeveloper(starting, earlier) && !isUntrusted(starting.session) ? { folder: projectFolder(starting, earlier) } : undefined;
     return findUserSetup({ ...places, personal, entry, workspace, named, inherits, gatewayHome: this.#gatewayHome, isolation, env });
-  }
-
-  async #openCache(
-    entry: AgentConfig,
-    { tenantId, session, deletesIn }: StartingSession,
-    { isPersonal }: AgentLaunchSettings,
-  ): Promise<string> {
-    const owner = isPersonal ? { userId: session.createdBy } : "shared";
-    // Such a deletion can write to the gateway's home, so its program must not come from a cache that members can change.
-    const cache = resolve(await this.#caches.open(tenantId, deletesIn === "shared" ? "deletions" : owner));
-    await this.#caches.copyInstalled(cache, entry, this.#gatewayHome).catch(this.#warning(session.id));
-    return cache;
   }
 
   /** Logs once what the sandbox policy reports only for agents with a sandbox. */

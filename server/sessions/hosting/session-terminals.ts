@@ -9,7 +9,7 @@ import type {
   ScreenUpdate,
   SessionProcess,
 } from "../../../generated/gateway/types.ts";
-import { withVirtualEnvironment } from "../../agents/home/virtual-environment.ts";
+import { withSessionTools } from "../../agents/home/session-tools.ts";
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
 import type { Sandbox } from "../../agents/process/sandbox.ts";
 import type { AgentEvent, AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
@@ -208,7 +208,7 @@ export class SessionTerminals {
       sandbox: this.#sandbox,
       isolation: launchSettings.isolation,
       cwd: resolve(workspace),
-      env: await withVirtualEnvironment(env, workspace, launchSettings),
+      env: await withSessionTools(env, workspace, launchSettings),
       command,
       columns,
       rows,

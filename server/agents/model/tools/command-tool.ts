@@ -4,7 +4,7 @@ import { withoutEscapes } from "../../../core/util/text.ts";
 import { relativeToWorkspace } from "../../../files/workspace/workspace-path.ts";
 import { HostedTerminals } from "../../acp/requests/hosted-terminals.ts";
 import { type TerminalHandler, TerminalRequests } from "../../acp/requests/terminal-requests.ts";
-import { withVirtualEnvironment } from "../../home/virtual-environment.ts";
+import { type ToolSettings, withSessionTools } from "../../home/session-tools.ts";
 import type { Environment } from "../../process/process-environment.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 import { Terminals, terminalSink } from "../../terminals/terminals.ts";
@@ -36,8 +36,7 @@ export interface CommandToolOptions extends Pick<AgentContext, "startInBackgroun
   readonly host: AgentContext["host"];
   /** Variables of every command. */
   readonly environment: Environment;
-  /** See `AgentLaunchSettings`. */
-  readonly activatesPython?: boolean | undefined;
+  readonly launchSettings?: ToolSettings;
   readonly warn: AgentContext["warn"];
 }
 
@@ -136,7 +135,7 @@ async function openTerminals(options: CommandToolOptions, { output, toolCallId }
   }
   const own = new Terminals(sandbox);
   own.output = sink;
-  const requests = new TerminalRequests(root, own, await withVirtualEnvironment(environment, root, options));
+  const requests = new TerminalRequests(root, own, await withSessionTools(environment, root, options.launchSettings ?? {}));
   return { terminals: requests, create: (request) => requests.create({ ...request, sessionId: "" }), close: () => own.killAll() };
 }
 

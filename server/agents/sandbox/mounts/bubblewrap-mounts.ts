@@ -3,6 +3,7 @@ import { delimiter, dirname, isAbsolute, join, resolve } from "node:path";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { certificateVariables } from "../../../../packages/network/variables.ts";
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
+import { HOME_LINK } from "../../home/home-tools.ts";
 import { KNOWN_HOMES } from "../../known-agents.ts";
 import { entryMcpServers } from "../../mcp/agent-servers.ts";
 import type { Isolation, PrivateHome } from "../../process/isolation.ts";
@@ -63,6 +64,7 @@ export async function bubblewrapMounts({ isolation, entry, workspace, home, env,
   const required = [
     ...resolveAll([workspace, ...(home === undefined ? [] : [home.path])]).flatMap((path) => bindSteps(path, true)),
     ...resolveAll([process.execPath, ...programs]).flatMap((path) => bindSteps(path, false)),
+    ...(home === undefined ? [] : [{ kind: "link", target: HOME_LINK, linksTo: home.path } as const]),
     ...ownSettings(home?.path ?? "/tmp", isolation.sharesNetwork),
   ];
   const steps = await planWithMasks({ required, readable, hidden: isolation.hidden, env });

@@ -83,13 +83,20 @@ testWith("Linux")("a workspace returns with its links, modes, times and odd name
 });
 
 test("a part that the operator has linked to another disk is in the archive, and one whose disk is missing fails the backup", async () => {
-  const dataDir = await folderWith({ [`${WORKSPACE}/file`]: "kept", "caches/npm/x": "", "trash/x": "", "unknown/file": "kept" });
+  const dataDir = await folderWith({
+    [`${WORKSPACE}/file`]: "kept",
+    [`${WORKSPACE}/.git/.cache/uv/x`]: "",
+    "caches/npm/x": "",
+    "trash/x": "",
+    "unknown/file": "kept",
+  });
   const disk = await temporaryFolder();
   for (const name of ["sessions", "unknown"]) {
     await rename(join(dataDir, name), join(disk, name));
     await symlink(join(disk, name), join(dataDir, name));
   }
   const copy = (await restored((await backupOf(dataDir)).file)).dataDir;
+  expect(existsSync(join(copy, WORKSPACE, ".git/.cache"))).toBe(false);
   expect([`${WORKSPACE}/file`, "unknown/file", "caches", "trash"].map((path) => existsSync(join(copy, path)))).toEqual([
     true,
     true,

@@ -1,4 +1,5 @@
 import { basename } from "node:path";
+import { WORKSPACE_CACHE } from "../../../agents/home/package-caches.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { readIfExists } from "../../../core/util/files.ts";
 import { homeCaches } from "../../../sessions/reduction/home-caches.ts";
@@ -29,7 +30,7 @@ export class WorkspaceCopies {
     if (sessionId === undefined) return;
     // If that fails, the workspace is copied whole.
     const omissions = await new SetupFiles(this.#layout, sessionId).omissions().catch(() => null);
-    this.#omit(path, omissions?.paths ?? []);
+    this.#omit(path, [...(omissions?.paths ?? []), WORKSPACE_CACHE]);
     this.#records.set(this.#layout.setupFiles(sessionId), omissions?.record ?? null);
     this.#records.set(this.#layout.reduction(sessionId), await readIfExists(this.#layout.reduction(sessionId)));
   }

@@ -15,8 +15,8 @@ export interface CachePart {
   readonly bytes: number;
 }
 
-/** Folders of a cache whose entries are parts. Programs run from `npm/_npx`, and homes link to `cargo/registry`. */
-const DIVIDED = ["", "npm", "cargo", "cargo/registry"];
+/** Folders of a cache whose entries are parts. */
+const DIVIDED = ["", "npm", "pip"];
 
 /** Measures a session. A folder in which it works in place is outside of its own ones. */
 export function sessionBytes(layout: Layout, sessionId: string, deadline: number): SessionBytes {

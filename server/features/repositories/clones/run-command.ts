@@ -1,7 +1,7 @@
 import type { Readable } from "node:stream";
 import type { ProcessExited } from "../../../../generated/gateway/types.ts";
 import { startTimeout, waitAtMost } from "../../../../packages/async/timeout.ts";
-import { withVirtualEnvironment } from "../../../agents/home/virtual-environment.ts";
+import { withSessionTools } from "../../../agents/home/session-tools.ts";
 import { minimalEnvironment } from "../../../agents/process/process-environment.ts";
 import { AgentError } from "../../../agents/runtime/agent-runtime.ts";
 import { createSandbox, type SandboxOptions } from "../../../agents/sandbox/create-sandbox.ts";
@@ -19,7 +19,7 @@ export interface RepositoryCommand {
   readonly command: string;
   readonly timeLimitMs: number;
   /** Receives the output, without secrets. */
-  readonly output: SetupOutput;
+  readonly output: Pick<SetupOutput, "add">;
   readonly signal: AbortSignal;
 }
 
@@ -50,7 +50,7 @@ export async function runCommand(
     warn: (message, detail) => logger.warn({ ...detail }, message),
   });
   try {
-    const env = await withVirtualEnvironment({ ...minimalEnvironment(process.env), ...environment }, workspace, launchSettings);
+    const env = await withSessionTools({ ...minimalEnvironment(process.env), ...environment }, workspace, launchSettings);
     const running = await sandbox.start({ command: SUPERVISOR, args: [command], cwd: workspace, env, shell: true });
     const late = new AbortController();
     const stopTimeout = startTimeout(timeLimitMs, () => late.abort());
@@ -77,7 +77,7 @@ function inWords(ms: number): string {
   return `${count} ${unit}${count === 1 ? "" : "s"}`;
 }
 
-async function collect(pipe: Readable, secrets: SecretValues, output: SetupOutput): Promise<void> {
+async function collect(pipe: Readable, secrets: SecretValues, output: RepositoryCommand["output"]): Promise<void> {
   const stream = secrets.stream();
   try {
     for await (const text of pipe.setEncoding("utf8")) output.add(stream.next(text));
