@@ -63,6 +63,7 @@ import "./rest/session-processes.tsp";
 import "./rest/repositories.tsp";
 import "./rest/repository-setup.tsp";
 import "./rest/permission-rules.tsp";
+import "./rest/host-grants.tsp";
 import "./rest/session-changes.tsp";
 import "./rest/session-drafts.tsp";
 import "./rest/session-branch.tsp";

@@ -10,6 +10,7 @@ const FILES = await Promise.all([
   import("./commands/agents/agents.ts"),
   import("./commands/agents/mcp.ts"),
   import("./commands/agents/permission-rules.ts"),
+  import("./commands/agents/host-grants.ts"),
   import("./commands/sessions/sessions.ts"),
   import("./commands/sessions/session-sharing.ts"),
   import("./commands/sessions/rewind.ts"),

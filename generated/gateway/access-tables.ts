@@ -19,6 +19,8 @@ export const LATER_PERMISSION_NEEDS = {
   "billing:read_own": [],
   /** An API key does not need it itself, because no key can open a private session. */
   "session:manage": ["session:manage"],
+  /** Has no effect until the operator sets `SANDBOX_GRANTABLE_HOSTS`. */
+  "host:grant": ["session:write"],
 } as const satisfies Readonly<Record<string, readonly Permission[]>>;
 
 /** Methods of the Agent Client Protocol that clients can call, with the permissions that they require. */

@@ -87,7 +87,9 @@ const schema_01f72e10fb4c = {"type":"object","properties":{"type":{"type":"strin
 
 const schema_0345012993e9 = {"type":"string","enum":["own","new"]};
 
-const schema_07d16f71dd83 = {"type":"object","properties":{"type":{"type":"string","const":"agent.notice"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"severity":{"type":"string","enum":["info","warning","error"]},"title":{"type":"string"},"description":{"type":"string"},"code":{"type":"string"},"host":{"type":"string"}},"required":["type","sessionId","seq","ts","turnId","severity","title"]};
+const schema_072fc0ae219f = {"type":"object","properties":{"type":{"type":"string","const":"agent.notice"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"severity":{"type":"string","enum":["info","warning","error"]},"title":{"type":"string"},"description":{"type":"string"},"code":{"type":"string"},"host":{"type":"string"},"isGrantable":{"type":"boolean"}},"required":["type","sessionId","seq","ts","turnId","severity","title"]};
+
+const schema_07c92cbaafdd = {"type":"string","enum":["session:create","session:read","session:write","session:delete","session:delete_own","session:archive","session:steer","session:manage","host:grant","member:read","member:write","member:delete","billing:read","billing:read_own","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
 
 const schema_08f6aa4f1d9d = {"type":"string","enum":["active","paused"]};
 
@@ -116,8 +118,6 @@ const schema_374a78063643 = {"type":"object","required":["type"],"properties":{"
 const schema_3b104feb6af1 = {"type":"object","required":["type"],"properties":{"type":{"enum":["agent","approval"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/AgentStep"},{"$ref":"spec://protocol/#/$defs/ApprovalStep"}]};
 
 const schema_40217a52c100 = {"type":"object","properties":{"content":{"type":"string"},"priority":{"type":"string","enum":["high","medium","low"]},"status":{"type":"string","enum":["pending","in_progress","completed"]}},"required":["content","priority","status"]};
-
-const schema_440c2c694883 = {"type":"string","enum":["session:create","session:read","session:write","session:delete","session:delete_own","session:archive","session:steer","session:manage","member:read","member:write","member:delete","billing:read","billing:read_own","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
 
 const schema_50882e1c0414 = {"type":"object","properties":{"type":{"type":"string","const":"context.restored"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"how":{"type":"string","enum":["loaded","retold","lost"]},"messages":{"$ref":"spec://protocol/#/$defs/Count"},"leftOut":{"$ref":"spec://protocol/#/$defs/Count"},"reason":{"$ref":"spec://protocol/#/$defs/ErrorMessage"},"isIntended":{"type":"boolean"}},"required":["type","sessionId","seq","ts","turnId","how","messages"]};
 
@@ -452,7 +452,7 @@ validate_type_AgentNotice.errors = [{instancePath:instancePath+"/severity",schem
 return false;
 }
 if(!(((data5 === "info") || (data5 === "warning")) || (data5 === "error"))){
-validate_type_AgentNotice.errors = [{instancePath:instancePath+"/severity",schemaPath:"#/properties/severity/enum",keyword:"enum",params:{allowedValues: schema_07d16f71dd83.properties.severity.enum},message:"must be equal to one of the allowed values"}];
+validate_type_AgentNotice.errors = [{instancePath:instancePath+"/severity",schemaPath:"#/properties/severity/enum",keyword:"enum",params:{allowedValues: schema_072fc0ae219f.properties.severity.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -507,6 +507,19 @@ var valid0 = _errs23 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.isGrantable !== undefined){
+const _errs25 = errors;
+if(typeof data.isGrantable !== "boolean"){
+validate_type_AgentNotice.errors = [{instancePath:instancePath+"/isGrantable",schemaPath:"#/properties/isGrantable/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs25 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -3017,8 +3030,8 @@ if(typeof data3 !== "string"){
 validate_type_ArchivedRole.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((data3 === "session:create") || (data3 === "session:read")) || (data3 === "session:write")) || (data3 === "session:delete")) || (data3 === "session:delete_own")) || (data3 === "session:archive")) || (data3 === "session:steer")) || (data3 === "session:manage")) || (data3 === "member:read")) || (data3 === "member:write")) || (data3 === "member:delete")) || (data3 === "billing:read")) || (data3 === "billing:read_own")) || (data3 === "billing:write")) || (data3 === "tenant:admin")) || (data3 === "project:read")) || (data3 === "project:write")) || (data3 === "project:manage")) || (data3 === "automation:read")) || (data3 === "automation:write")) || (data3 === "automation:manage")) || (data3 === "skill:read")) || (data3 === "skill:write")) || (data3 === "skill:manage")) || (data3 === "file:read")) || (data3 === "file:write")) || (data3 === "file:manage")) || (data3 === "room:read")) || (data3 === "room:write")) || (data3 === "room:create")) || (data3 === "room:manage")) || (data3 === "credential:read")) || (data3 === "credential:manage")) || (data3 === "integration:manage")) || (data3 === "config:read")) || (data3 === "config:write")) || (data3 === "config:manage")) || (data3 === "audit:read"))){
-validate_type_ArchivedRole.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema_440c2c694883.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((((((((((((((((((((((((((((((data3 === "session:create") || (data3 === "session:read")) || (data3 === "session:write")) || (data3 === "session:delete")) || (data3 === "session:delete_own")) || (data3 === "session:archive")) || (data3 === "session:steer")) || (data3 === "session:manage")) || (data3 === "host:grant")) || (data3 === "member:read")) || (data3 === "member:write")) || (data3 === "member:delete")) || (data3 === "billing:read")) || (data3 === "billing:read_own")) || (data3 === "billing:write")) || (data3 === "tenant:admin")) || (data3 === "project:read")) || (data3 === "project:write")) || (data3 === "project:manage")) || (data3 === "automation:read")) || (data3 === "automation:write")) || (data3 === "automation:manage")) || (data3 === "skill:read")) || (data3 === "skill:write")) || (data3 === "skill:manage")) || (data3 === "file:read")) || (data3 === "file:write")) || (data3 === "file:manage")) || (data3 === "room:read")) || (data3 === "room:write")) || (data3 === "room:create")) || (data3 === "room:manage")) || (data3 === "credential:read")) || (data3 === "credential:manage")) || (data3 === "integration:manage")) || (data3 === "config:read")) || (data3 === "config:write")) || (data3 === "config:manage")) || (data3 === "audit:read"))){
+validate_type_ArchivedRole.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema_07c92cbaafdd.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid2 = _errs8 === errors;
@@ -23886,8 +23899,8 @@ if(typeof data3 !== "string"){
 validate_whole_ArchivedRole.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((data3 === "session:create") || (data3 === "session:read")) || (data3 === "session:write")) || (data3 === "session:delete")) || (data3 === "session:delete_own")) || (data3 === "session:archive")) || (data3 === "session:steer")) || (data3 === "session:manage")) || (data3 === "member:read")) || (data3 === "member:write")) || (data3 === "member:delete")) || (data3 === "billing:read")) || (data3 === "billing:read_own")) || (data3 === "billing:write")) || (data3 === "tenant:admin")) || (data3 === "project:read")) || (data3 === "project:write")) || (data3 === "project:manage")) || (data3 === "automation:read")) || (data3 === "automation:write")) || (data3 === "automation:manage")) || (data3 === "skill:read")) || (data3 === "skill:write")) || (data3 === "skill:manage")) || (data3 === "file:read")) || (data3 === "file:write")) || (data3 === "file:manage")) || (data3 === "room:read")) || (data3 === "room:write")) || (data3 === "room:create")) || (data3 === "room:manage")) || (data3 === "credential:read")) || (data3 === "credential:manage")) || (data3 === "integration:manage")) || (data3 === "config:read")) || (data3 === "config:write")) || (data3 === "config:manage")) || (data3 === "audit:read"))){
-validate_whole_ArchivedRole.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema_440c2c694883.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((((((((((((((((((((((((((((((data3 === "session:create") || (data3 === "session:read")) || (data3 === "session:write")) || (data3 === "session:delete")) || (data3 === "session:delete_own")) || (data3 === "session:archive")) || (data3 === "session:steer")) || (data3 === "session:manage")) || (data3 === "host:grant")) || (data3 === "member:read")) || (data3 === "member:write")) || (data3 === "member:delete")) || (data3 === "billing:read")) || (data3 === "billing:read_own")) || (data3 === "billing:write")) || (data3 === "tenant:admin")) || (data3 === "project:read")) || (data3 === "project:write")) || (data3 === "project:manage")) || (data3 === "automation:read")) || (data3 === "automation:write")) || (data3 === "automation:manage")) || (data3 === "skill:read")) || (data3 === "skill:write")) || (data3 === "skill:manage")) || (data3 === "file:read")) || (data3 === "file:write")) || (data3 === "file:manage")) || (data3 === "room:read")) || (data3 === "room:write")) || (data3 === "room:create")) || (data3 === "room:manage")) || (data3 === "credential:read")) || (data3 === "credential:manage")) || (data3 === "integration:manage")) || (data3 === "config:read")) || (data3 === "config:write")) || (data3 === "config:manage")) || (data3 === "audit:read"))){
+validate_whole_ArchivedRole.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema_07c92cbaafdd.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid2 = _errs8 === errors;

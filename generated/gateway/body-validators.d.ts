@@ -22,6 +22,7 @@ export declare const SessionPreviewsCreate_body: Validator;
 export declare const SessionProcessesCreate_body: Validator;
 export declare const RepositoriesCreate_body: Validator;
 export declare const RepositoriesUpdate_body: Validator;
+export declare const SessionHostGrantsCreate_body: Validator;
 export declare const SessionCommitsCreate_body: Validator;
 export declare const SessionCommitsDeliver_body: Validator;
 export declare const SessionDraftsCreate_body: Validator;

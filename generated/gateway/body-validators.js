@@ -21,6 +21,7 @@ export const SessionPreviewsCreate_body = validate_whole_NewSessionPreview;
 export const SessionProcessesCreate_body = validate_whole_NewSessionProcess;
 export const RepositoriesCreate_body = validate_whole_NewRepository;
 export const RepositoriesUpdate_body = validate_whole_RepositoryPatch;
+export const SessionHostGrantsCreate_body = validate_whole_NewHostGrant;
 export const SessionCommitsCreate_body = validate_whole_NewCommit;
 export const SessionCommitsDeliver_body = validate_whole_NewDelivery;
 export const SessionDraftsCreate_body = validate_whole_NewDraft;
@@ -196,6 +197,8 @@ const schema_0345012993e9 = {"type":"string","enum":["own","new"]};
 
 const schema_03ec75acade2 = {"type":"string","enum":["none","minimal","low","medium","high","xhigh","max"]};
 
+const schema_07c92cbaafdd = {"type":"string","enum":["session:create","session:read","session:write","session:delete","session:delete_own","session:archive","session:steer","session:manage","host:grant","member:read","member:write","member:delete","billing:read","billing:read_own","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
+
 const schema_2f1852c2d20f = {"type":"object","properties":{"permissions":{"type":"string","enum":["reject","allow","ask"]},"questions":{"type":"string","enum":["dismiss","ask"]},"git":{"type":"string","enum":["read","write"]},"hosts":{"$ref":"spec://protocol/#/$defs/PermittedHosts"}},"required":[]};
 
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
@@ -203,8 +206,6 @@ const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 const schema_363474f2183e = {"type":"object","properties":{"action":{"type":"string","enum":["start","continue","abort"],"default":"start"},"from":{"type":"string","enum":["base","folder","pushed"]},"method":{"$ref":"spec://protocol/#/$defs/UpdateMethod"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
 
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
-
-const schema_440c2c694883 = {"type":"string","enum":["session:create","session:read","session:write","session:delete","session:delete_own","session:archive","session:steer","session:manage","member:read","member:write","member:delete","billing:read","billing:read_own","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
 
 const schema_5156802085c9 = {"type":"string","enum":["never","always","findings"]};
 
@@ -237,6 +238,8 @@ const schema_d59bf77bb137 = {"type":"object","properties":{"interruptId":{"$ref"
 const schema_da94a52a47f4 = {"type":"object","properties":{"whenBusy":{"type":"string","enum":["reject","queue","interrupt"]}},"required":[]};
 
 const schema_e27d11a01dc3 = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20},"seq":{"type":"integer","minimum":1},"attempts":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/NewAttempt"},"minItems":2,"maxItems":4},"permissions":{"type":"string","enum":["ask","allow","reject"],"default":"ask"}},"required":["text","attempts"]};
+
+const schema_f310077e0c3e = {"type":"string","enum":["session","repository"]};
 
 const schema_f46cc0ba2aae = {"type":"string","enum":["none","one","all"]};
 
@@ -6598,8 +6601,8 @@ if(typeof data2 !== "string"){
 validate_whole_ApiKeyPatch.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((data2 === "session:create") || (data2 === "session:read")) || (data2 === "session:write")) || (data2 === "session:delete")) || (data2 === "session:delete_own")) || (data2 === "session:archive")) || (data2 === "session:steer")) || (data2 === "session:manage")) || (data2 === "member:read")) || (data2 === "member:write")) || (data2 === "member:delete")) || (data2 === "billing:read")) || (data2 === "billing:read_own")) || (data2 === "billing:write")) || (data2 === "tenant:admin")) || (data2 === "project:read")) || (data2 === "project:write")) || (data2 === "project:manage")) || (data2 === "automation:read")) || (data2 === "automation:write")) || (data2 === "automation:manage")) || (data2 === "skill:read")) || (data2 === "skill:write")) || (data2 === "skill:manage")) || (data2 === "file:read")) || (data2 === "file:write")) || (data2 === "file:manage")) || (data2 === "room:read")) || (data2 === "room:write")) || (data2 === "room:create")) || (data2 === "room:manage")) || (data2 === "credential:read")) || (data2 === "credential:manage")) || (data2 === "integration:manage")) || (data2 === "config:read")) || (data2 === "config:write")) || (data2 === "config:manage")) || (data2 === "audit:read"))){
-validate_whole_ApiKeyPatch.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema_440c2c694883.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((((((((((((((((((((((((((((((data2 === "session:create") || (data2 === "session:read")) || (data2 === "session:write")) || (data2 === "session:delete")) || (data2 === "session:delete_own")) || (data2 === "session:archive")) || (data2 === "session:steer")) || (data2 === "session:manage")) || (data2 === "host:grant")) || (data2 === "member:read")) || (data2 === "member:write")) || (data2 === "member:delete")) || (data2 === "billing:read")) || (data2 === "billing:read_own")) || (data2 === "billing:write")) || (data2 === "tenant:admin")) || (data2 === "project:read")) || (data2 === "project:write")) || (data2 === "project:manage")) || (data2 === "automation:read")) || (data2 === "automation:write")) || (data2 === "automation:manage")) || (data2 === "skill:read")) || (data2 === "skill:write")) || (data2 === "skill:manage")) || (data2 === "file:read")) || (data2 === "file:write")) || (data2 === "file:manage")) || (data2 === "room:read")) || (data2 === "room:write")) || (data2 === "room:create")) || (data2 === "room:manage")) || (data2 === "credential:read")) || (data2 === "credential:manage")) || (data2 === "integration:manage")) || (data2 === "config:read")) || (data2 === "config:write")) || (data2 === "config:manage")) || (data2 === "audit:read"))){
+validate_whole_ApiKeyPatch.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema_07c92cbaafdd.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid2 = _errs6 === errors;
@@ -10402,8 +10405,8 @@ if(typeof data2 !== "string"){
 validate_whole_NewApiKey.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((data2 === "session:create") || (data2 === "session:read")) || (data2 === "session:write")) || (data2 === "session:delete")) || (data2 === "session:delete_own")) || (data2 === "session:archive")) || (data2 === "session:steer")) || (data2 === "session:manage")) || (data2 === "member:read")) || (data2 === "member:write")) || (data2 === "member:delete")) || (data2 === "billing:read")) || (data2 === "billing:read_own")) || (data2 === "billing:write")) || (data2 === "tenant:admin")) || (data2 === "project:read")) || (data2 === "project:write")) || (data2 === "project:manage")) || (data2 === "automation:read")) || (data2 === "automation:write")) || (data2 === "automation:manage")) || (data2 === "skill:read")) || (data2 === "skill:write")) || (data2 === "skill:manage")) || (data2 === "file:read")) || (data2 === "file:write")) || (data2 === "file:manage")) || (data2 === "room:read")) || (data2 === "room:write")) || (data2 === "room:create")) || (data2 === "room:manage")) || (data2 === "credential:read")) || (data2 === "credential:manage")) || (data2 === "integration:manage")) || (data2 === "config:read")) || (data2 === "config:write")) || (data2 === "config:manage")) || (data2 === "audit:read"))){
-validate_whole_NewApiKey.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema_440c2c694883.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((((((((((((((((((((((((((((((data2 === "session:create") || (data2 === "session:read")) || (data2 === "session:write")) || (data2 === "session:delete")) || (data2 === "session:delete_own")) || (data2 === "session:archive")) || (data2 === "session:steer")) || (data2 === "session:manage")) || (data2 === "host:grant")) || (data2 === "member:read")) || (data2 === "member:write")) || (data2 === "member:delete")) || (data2 === "billing:read")) || (data2 === "billing:read_own")) || (data2 === "billing:write")) || (data2 === "tenant:admin")) || (data2 === "project:read")) || (data2 === "project:write")) || (data2 === "project:manage")) || (data2 === "automation:read")) || (data2 === "automation:write")) || (data2 === "automation:manage")) || (data2 === "skill:read")) || (data2 === "skill:write")) || (data2 === "skill:manage")) || (data2 === "file:read")) || (data2 === "file:write")) || (data2 === "file:manage")) || (data2 === "room:read")) || (data2 === "room:write")) || (data2 === "room:create")) || (data2 === "room:manage")) || (data2 === "credential:read")) || (data2 === "credential:manage")) || (data2 === "integration:manage")) || (data2 === "config:read")) || (data2 === "config:write")) || (data2 === "config:manage")) || (data2 === "audit:read"))){
+validate_whole_NewApiKey.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema_07c92cbaafdd.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid2 = _errs6 === errors;
@@ -12420,6 +12423,73 @@ validate_whole_NewGrant.errors = vErrors;
 return errors === 0;
 }
 
+function validate_whole_NewHostGrant(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.host === undefined) && (missing0 = "host")) || ((data.scope === undefined) && (missing0 = "scope"))){
+validate_whole_NewHostGrant.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.host !== undefined){
+let data0 = data.host;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 300 && func_0044e423799d(data0) > 300){
+validate_whole_NewHostGrant.errors = [{instancePath:instancePath+"/host",schemaPath:"spec://protocol/#/$defs/HostAndPort/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 300 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_whole_NewHostGrant.errors = [{instancePath:instancePath+"/host",schemaPath:"spec://protocol/#/$defs/HostAndPort/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_NewHostGrant.errors = [{instancePath:instancePath+"/host",schemaPath:"spec://protocol/#/$defs/HostAndPort/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.scope !== undefined){
+let data1 = data.scope;
+const _errs4 = errors;
+if(typeof data1 !== "string"){
+validate_whole_NewHostGrant.errors = [{instancePath:instancePath+"/scope",schemaPath:"spec://protocol/#/$defs/HostGrantScope/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((data1 === "session") || (data1 === "repository"))){
+validate_whole_NewHostGrant.errors = [{instancePath:instancePath+"/scope",schemaPath:"spec://protocol/#/$defs/HostGrantScope/enum",keyword:"enum",params:{allowedValues: schema_f310077e0c3e.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate_whole_NewHostGrant.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_NewHostGrant.errors = vErrors;
+return errors === 0;
+}
+
 function validate_whole_NewImport(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -13887,8 +13957,8 @@ if(typeof data2 !== "string"){
 validate_whole_NewRole.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((data2 === "session:create") || (data2 === "session:read")) || (data2 === "session:write")) || (data2 === "session:delete")) || (data2 === "session:delete_own")) || (data2 === "session:archive")) || (data2 === "session:steer")) || (data2 === "session:manage")) || (data2 === "member:read")) || (data2 === "member:write")) || (data2 === "member:delete")) || (data2 === "billing:read")) || (data2 === "billing:read_own")) || (data2 === "billing:write")) || (data2 === "tenant:admin")) || (data2 === "project:read")) || (data2 === "project:write")) || (data2 === "project:manage")) || (data2 === "automation:read")) || (data2 === "automation:write")) || (data2 === "automation:manage")) || (data2 === "skill:read")) || (data2 === "skill:write")) || (data2 === "skill:manage")) || (data2 === "file:read")) || (data2 === "file:write")) || (data2 === "file:manage")) || (data2 === "room:read")) || (data2 === "room:write")) || (data2 === "room:create")) || (data2 === "room:manage")) || (data2 === "credential:read")) || (data2 === "credential:manage")) || (data2 === "integration:manage")) || (data2 === "config:read")) || (data2 === "config:write")) || (data2 === "config:manage")) || (data2 === "audit:read"))){
-validate_whole_NewRole.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema_440c2c694883.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((((((((((((((((((((((((((((((data2 === "session:create") || (data2 === "session:read")) || (data2 === "session:write")) || (data2 === "session:delete")) || (data2 === "session:delete_own")) || (data2 === "session:archive")) || (data2 === "session:steer")) || (data2 === "session:manage")) || (data2 === "host:grant")) || (data2 === "member:read")) || (data2 === "member:write")) || (data2 === "member:delete")) || (data2 === "billing:read")) || (data2 === "billing:read_own")) || (data2 === "billing:write")) || (data2 === "tenant:admin")) || (data2 === "project:read")) || (data2 === "project:write")) || (data2 === "project:manage")) || (data2 === "automation:read")) || (data2 === "automation:write")) || (data2 === "automation:manage")) || (data2 === "skill:read")) || (data2 === "skill:write")) || (data2 === "skill:manage")) || (data2 === "file:read")) || (data2 === "file:write")) || (data2 === "file:manage")) || (data2 === "room:read")) || (data2 === "room:write")) || (data2 === "room:create")) || (data2 === "room:manage")) || (data2 === "credential:read")) || (data2 === "credential:manage")) || (data2 === "integration:manage")) || (data2 === "config:read")) || (data2 === "config:write")) || (data2 === "config:manage")) || (data2 === "audit:read"))){
+validate_whole_NewRole.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema_07c92cbaafdd.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid1 = _errs5 === errors;

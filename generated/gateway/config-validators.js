@@ -62,8 +62,6 @@ const pattern_f950d5ebe423 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$");
 
 const schema_03ec75acade2 = {"type":"string","enum":["none","minimal","low","medium","high","xhigh","max"]};
 
-const schema_199cd7f01cee = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","member.erased","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
-
 const schema_1cc7928049bb = {"type":"string","enum":["schedule","interval","event","webhook","user"]};
 
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
@@ -73,6 +71,8 @@ const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 const schema_5186f2189363 = {"type":"object","properties":{"runtime":{"type":"string","const":"demo"},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"startMs":{"type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"type":"boolean","default":false},"sandbox":{"anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"script":{"type":"string","enum":["echo","coding-agent"]}},"required":["runtime","script"]};
 
 const schema_5696378187a1 = {"type":"string","enum":["INVALID_JSON","INVALID_MESSAGE","INVALID_REQUEST","METHOD_NOT_FOUND","REQUEST_CANCELLED","MESSAGE_TOO_LARGE","UNAUTHENTICATED","AUTH_FAILED","AUTH_TIMEOUT","AUTH_RATE_LIMITED","FORBIDDEN","STEP_UP_REQUIRED","RATE_LIMITED","PROTOCOL_VERSION_MISMATCH","SESSION_NOT_FOUND","SESSION_ARCHIVED","INVALID_STATE","TURN_IN_PROGRESS","NO_ACTIVE_TURN","QUESTION_NOT_FOUND","FILE_NOT_FOUND","ITERATION_NOT_FOUND","PATH_OUTSIDE_WORKSPACE","FILE_TOO_LARGE","RANGE_NOT_SATISFIABLE","QUOTA_EXCEEDED","UNSUPPORTED_MEDIA_TYPE","OBJECTS_UNAVAILABLE","QUEUE_FULL","TURN_NOT_QUEUED","TURN_STOPPED","TURN_TIMED_OUT","OUTPUT_INVALID","AGENT_NOT_FOUND","AGENT_UNAVAILABLE","AGENT_FAILED","UPSTREAM_TIMEOUT","GATEWAY_RESTARTED","INSUFFICIENT_CREDITS","BUDGET_EXCEEDED","ROOM_NOT_FOUND","ROOM_EXISTS","ROOM_FULL","JOIN_DENIED","EVENT_NOT_ALLOWED","VALIDATION_FAILED","MEMBER_NOT_FOUND","LAST_OWNER","TENANT_SUSPENDED","TENANT_ARCHIVED","NOT_FOUND","CONFLICT","VERSION_CONFLICT","PRECONDITION_FAILED","INTEGRATION_NOT_CONNECTED","INTEGRATION_REFUSED","INTEGRATION_UNAVAILABLE","CONFIG_UNAVAILABLE","COMPACTED","SLOW_CONSUMER","SHUTTING_DOWN","OWNER_UNAVAILABLE","OUTCOME_UNKNOWN","INTERNAL"]};
+
+const schema_61ef7e7544ff = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","member.erased","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
 
 const schema_74e1672dc6ad = {"type":"object","properties":{"runtime":{"type":"string","const":"ensemble"},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"startMs":{"type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"type":"boolean","default":false},"outlivesGateway":{"type":"boolean","default":true},"sandbox":{"anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"api":{"type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"$ref":"spec://protocol/#/$defs/AgentModelName"},"deployment":{"type":"string","minLength":1,"maxLength":200},"contextTokens":{"type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"type":"string","maxLength":200,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"},"headers":{"type":"object","additionalProperties":{"type":"string"}},"secretHeaders":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"mcpServers":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"instructions":{"type":"string","maxLength":10000},"namesSessions":{"type":"boolean","default":false}},"required":["runtime","api","model"]};
 
@@ -95,6 +95,8 @@ const schema_d557c4e0fc15 = {"type":"string","enum":["pause","dailyLimit","overl
 const schema_e0d26e3e3751 = {"type":"object","properties":{"clientTurnId":{"$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"}},"required":[]};
 
 const schema_ef139361792c = {"type":"object","properties":{"epoch":{"$ref":"spec://protocol/#/$defs/Epoch"},"lastSeq":{"$ref":"spec://protocol/#/$defs/Count"},"resume":{"type":"string","enum":["live","continued","reset"]},"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["epoch","lastSeq","agentType"]};
+
+const schema_f310077e0c3e = {"type":"string","enum":["session","repository"]};
 
 const schema_f6ee9c5be26c = {"type":"string","enum":["read","edit","delete","move","search","execute","think","fetch","switch_mode","other"]};
 
@@ -3679,6 +3681,99 @@ return false;
 }
 }
 validate_type_HostCommitted.errors = vErrors;
+return errors === 0;
+}
+
+function validate_type_HostGrantEntry(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((data.grantId === undefined) && (missing0 = "grantId")) || ((data.host === undefined) && (missing0 = "host"))) || ((data.scope === undefined) && (missing0 = "scope"))){
+validate_type_HostGrantEntry.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.grantId !== undefined){
+let data0 = data.grantId;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "grantId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_7048d6116204.test(data0)){
+validate_type_HostGrantEntry.errors = [{instancePath:instancePath+"/grantId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_type_HostGrantEntry.errors = [{instancePath:instancePath+"/grantId",schemaPath:"spec://protocol/#/$defs/Uuid/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.host !== undefined){
+let data1 = data.host;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(data1.length > 300 && func_0044e423799d(data1) > 300){
+validate_type_HostGrantEntry.errors = [{instancePath:instancePath+"/host",schemaPath:"spec://protocol/#/$defs/HostAndPort/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 300 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate_type_HostGrantEntry.errors = [{instancePath:instancePath+"/host",schemaPath:"spec://protocol/#/$defs/HostAndPort/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_type_HostGrantEntry.errors = [{instancePath:instancePath+"/host",schemaPath:"spec://protocol/#/$defs/HostAndPort/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.scope !== undefined){
+let data2 = data.scope;
+const _errs7 = errors;
+if(typeof data2 !== "string"){
+validate_type_HostGrantEntry.errors = [{instancePath:instancePath+"/scope",schemaPath:"spec://protocol/#/$defs/HostGrantScope/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((data2 === "session") || (data2 === "repository"))){
+validate_type_HostGrantEntry.errors = [{instancePath:instancePath+"/scope",schemaPath:"spec://protocol/#/$defs/HostGrantScope/enum",keyword:"enum",params:{allowedValues: schema_f310077e0c3e.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate_type_HostGrantEntry.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_HostGrantEntry.errors = vErrors;
 return errors === 0;
 }
 
@@ -7586,6 +7681,19 @@ var valid7 = _errs29 === errors;
 else {
 var valid7 = true;
 }
+if(valid7){
+if(data6.isGrantable !== undefined){
+const _errs31 = errors;
+if(typeof data6.isGrantable !== "boolean"){
+validate_type_SessionProcess.errors = [{instancePath:instancePath+"/notices/" + i0+"/isGrantable",schemaPath:"spec://protocol/#/$defs/ProcessNotice/properties/isGrantable/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid7 = _errs31 === errors;
+}
+else {
+var valid7 = true;
+}
+}
 }
 }
 }
@@ -9694,7 +9802,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.conversation_started"] === undefined) && (missing0 = "session.conversation_started"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.changes_discarded"] === undefined) && (missing0 = "session.changes_discarded"))) || ((data["session.changes_restored"] === undefined) && (missing0 = "session.changes_restored"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.branch_updated"] === undefined) && (missing0 = "session.branch_updated"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["pull_request.merged"] === undefined) && (missing0 = "pull_request.merged"))) || ((data["branch.renamed"] === undefined) && (missing0 = "branch.renamed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["review.created"] === undefined) && (missing0 = "review.created"))) || ((data["review.ready"] === undefined) && (missing0 = "review.ready"))) || ((data["review.failed"] === undefined) && (missing0 = "review.failed"))) || ((data["review.changed"] === undefined) && (missing0 = "review.changed"))) || ((data["review.sent"] === undefined) && (missing0 = "review.sent"))) || ((data["review.retested"] === undefined) && (missing0 = "review.retested"))) || ((data["review.stopped"] === undefined) && (missing0 = "review.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["storage.freed"] === undefined) && (missing0 = "storage.freed"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
+if(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.conversation_started"] === undefined) && (missing0 = "session.conversation_started"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.changes_discarded"] === undefined) && (missing0 = "session.changes_discarded"))) || ((data["session.changes_restored"] === undefined) && (missing0 = "session.changes_restored"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.branch_updated"] === undefined) && (missing0 = "session.branch_updated"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["host_grant.created"] === undefined) && (missing0 = "host_grant.created"))) || ((data["host_grant.deleted"] === undefined) && (missing0 = "host_grant.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["pull_request.merged"] === undefined) && (missing0 = "pull_request.merged"))) || ((data["branch.renamed"] === undefined) && (missing0 = "branch.renamed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["review.created"] === undefined) && (missing0 = "review.created"))) || ((data["review.ready"] === undefined) && (missing0 = "review.ready"))) || ((data["review.failed"] === undefined) && (missing0 = "review.failed"))) || ((data["review.changed"] === undefined) && (missing0 = "review.changed"))) || ((data["review.sent"] === undefined) && (missing0 = "review.sent"))) || ((data["review.retested"] === undefined) && (missing0 = "review.retested"))) || ((data["review.stopped"] === undefined) && (missing0 = "review.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["storage.freed"] === undefined) && (missing0 = "storage.freed"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
 validate_whole_JournalData.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -10388,7 +10496,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delive
 return false;
 }
 if(!((((data32 === "branch") || (data32 === "merge")) || (data32 === "apply")) || (data32 === "push"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_199cd7f01cee.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_61ef7e7544ff.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid27 = _errs80 === errors;
@@ -10675,7 +10783,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 if(!((((data45 === "end_turn") || (data45 === "max_tokens")) || (data45 === "max_turn_requests")) || (data45 === "refusal"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_199cd7f01cee.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_61ef7e7544ff.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid38 = _errs113 === errors;
@@ -12383,45 +12491,69 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["pull_request.proposed"] !== undefined){
-let data137 = data["pull_request.proposed"];
+if(data["host_grant.created"] !== undefined){
 const _errs304 = errors;
-if(errors === _errs304){
-if(data137 && typeof data137 == "object" && !Array.isArray(data137)){
+if(!(validate_type_HostGrantEntry(data["host_grant.created"], {instancePath:instancePath+"/host_grant.created",parentData:data,parentDataProperty:"host_grant.created",rootData}))){
+vErrors = vErrors === null ? validate_type_HostGrantEntry.errors : vErrors.concat(validate_type_HostGrantEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs304 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["host_grant.deleted"] !== undefined){
+const _errs305 = errors;
+if(!(validate_type_HostGrantEntry(data["host_grant.deleted"], {instancePath:instancePath+"/host_grant.deleted",parentData:data,parentDataProperty:"host_grant.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_HostGrantEntry.errors : vErrors.concat(validate_type_HostGrantEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs305 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["pull_request.proposed"] !== undefined){
+let data139 = data["pull_request.proposed"];
+const _errs306 = errors;
+if(errors === _errs306){
+if(data139 && typeof data139 == "object" && !Array.isArray(data139)){
 let missing37;
-if((((((data137.number === undefined) && (missing37 = "number")) || ((data137.commit === undefined) && (missing37 = "commit"))) || ((data137.head === undefined) && (missing37 = "head"))) || ((data137.base === undefined) && (missing37 = "base"))) || ((data137.isNew === undefined) && (missing37 = "isNew"))){
+if((((((data139.number === undefined) && (missing37 = "number")) || ((data139.commit === undefined) && (missing37 = "commit"))) || ((data139.head === undefined) && (missing37 = "head"))) || ((data139.base === undefined) && (missing37 = "base"))) || ((data139.isNew === undefined) && (missing37 = "isNew"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed",schemaPath:"#/properties/pull_request.proposed/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
 return false;
 }
 else {
-if(data137.number !== undefined){
-let data138 = data137.number;
-const _errs306 = errors;
-if(!(((typeof data138 == "number") && (!(data138 % 1) && !isNaN(data138))) && (isFinite(data138)))){
+if(data139.number !== undefined){
+let data140 = data139.number;
+const _errs308 = errors;
+if(!(((typeof data140 == "number") && (!(data140 % 1) && !isNaN(data140))) && (isFinite(data140)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs306){
-if((typeof data138 == "number") && (isFinite(data138))){
-if(data138 < 1 || isNaN(data138)){
+if(errors === _errs308){
+if((typeof data140 == "number") && (isFinite(data140))){
+if(data140 < 1 || isNaN(data140)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid87 = _errs306 === errors;
+var valid87 = _errs308 === errors;
 }
 else {
 var valid87 = true;
 }
 if(valid87){
-if(data137.commit !== undefined){
-let data139 = data137.commit;
-const _errs308 = errors;
-const _errs309 = errors;
-if(errors === _errs309){
-if(typeof data139 === "string"){
-if(!pattern_1401a3e7c43e.test(data139)){
+if(data139.commit !== undefined){
+let data141 = data139.commit;
+const _errs310 = errors;
+const _errs311 = errors;
+if(errors === _errs311){
+if(typeof data141 === "string"){
+if(!pattern_1401a3e7c43e.test(data141)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -12431,29 +12563,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid87 = _errs308 === errors;
+var valid87 = _errs310 === errors;
 }
 else {
 var valid87 = true;
 }
 if(valid87){
-if(data137.head !== undefined){
-let data140 = data137.head;
-const _errs311 = errors;
-const _errs312 = errors;
-if(errors === _errs312){
-if(typeof data140 === "string"){
-if(data140.length > 250 && func_0044e423799d(data140) > 250){
+if(data139.head !== undefined){
+let data142 = data139.head;
+const _errs313 = errors;
+const _errs314 = errors;
+if(errors === _errs314){
+if(typeof data142 === "string"){
+if(data142.length > 250 && func_0044e423799d(data142) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data140.length < 1){
+if(data142.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data140)){
+if(!pattern_4ba7c4dde302.test(data142)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12465,29 +12597,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid87 = _errs311 === errors;
+var valid87 = _errs313 === errors;
 }
 else {
 var valid87 = true;
 }
 if(valid87){
-if(data137.base !== undefined){
-let data141 = data137.base;
-const _errs314 = errors;
-const _errs315 = errors;
-if(errors === _errs315){
-if(typeof data141 === "string"){
-if(data141.length > 250 && func_0044e423799d(data141) > 250){
+if(data139.base !== undefined){
+let data143 = data139.base;
+const _errs316 = errors;
+const _errs317 = errors;
+if(errors === _errs317){
+if(typeof data143 === "string"){
+if(data143.length > 250 && func_0044e423799d(data143) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data141.length < 1){
+if(data143.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data141)){
+if(!pattern_4ba7c4dde302.test(data143)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12499,19 +12631,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid87 = _errs314 === errors;
+var valid87 = _errs316 === errors;
 }
 else {
 var valid87 = true;
 }
 if(valid87){
-if(data137.isNew !== undefined){
-const _errs317 = errors;
-if(typeof data137.isNew !== "boolean"){
+if(data139.isNew !== undefined){
+const _errs319 = errors;
+if(typeof data139.isNew !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/isNew",schemaPath:"#/properties/pull_request.proposed/properties/isNew/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid87 = _errs317 === errors;
+var valid87 = _errs319 === errors;
 }
 else {
 var valid87 = true;
@@ -12527,51 +12659,51 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid0 = _errs304 === errors;
+var valid0 = _errs306 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.merged"] !== undefined){
-let data143 = data["pull_request.merged"];
-const _errs319 = errors;
-if(errors === _errs319){
-if(data143 && typeof data143 == "object" && !Array.isArray(data143)){
+let data145 = data["pull_request.merged"];
+const _errs321 = errors;
+if(errors === _errs321){
+if(data145 && typeof data145 == "object" && !Array.isArray(data145)){
 let missing38;
-if((((((data143.number === undefined) && (missing38 = "number")) || ((data143.commit === undefined) && (missing38 = "commit"))) || ((data143.base === undefined) && (missing38 = "base"))) || ((data143.method === undefined) && (missing38 = "method"))) || ((data143.isQueued === undefined) && (missing38 = "isQueued"))){
+if((((((data145.number === undefined) && (missing38 = "number")) || ((data145.commit === undefined) && (missing38 = "commit"))) || ((data145.base === undefined) && (missing38 = "base"))) || ((data145.method === undefined) && (missing38 = "method"))) || ((data145.isQueued === undefined) && (missing38 = "isQueued"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged",schemaPath:"#/properties/pull_request.merged/required",keyword:"required",params:{missingProperty: missing38},message:"must have required property '"+missing38+"'"}];
 return false;
 }
 else {
-if(data143.number !== undefined){
-let data144 = data143.number;
-const _errs321 = errors;
-if(!(((typeof data144 == "number") && (!(data144 % 1) && !isNaN(data144))) && (isFinite(data144)))){
+if(data145.number !== undefined){
+let data146 = data145.number;
+const _errs323 = errors;
+if(!(((typeof data146 == "number") && (!(data146 % 1) && !isNaN(data146))) && (isFinite(data146)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs321){
-if((typeof data144 == "number") && (isFinite(data144))){
-if(data144 < 1 || isNaN(data144)){
+if(errors === _errs323){
+if((typeof data146 == "number") && (isFinite(data146))){
+if(data146 < 1 || isNaN(data146)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid91 = _errs321 === errors;
+var valid91 = _errs323 === errors;
 }
 else {
 var valid91 = true;
 }
 if(valid91){
-if(data143.commit !== undefined){
-let data145 = data143.commit;
-const _errs323 = errors;
-const _errs324 = errors;
-if(errors === _errs324){
-if(typeof data145 === "string"){
-if(!pattern_1401a3e7c43e.test(data145)){
+if(data145.commit !== undefined){
+let data147 = data145.commit;
+const _errs325 = errors;
+const _errs326 = errors;
+if(errors === _errs326){
+if(typeof data147 === "string"){
+if(!pattern_1401a3e7c43e.test(data147)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -12581,29 +12713,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid91 = _errs323 === errors;
+var valid91 = _errs325 === errors;
 }
 else {
 var valid91 = true;
 }
 if(valid91){
-if(data143.base !== undefined){
-let data146 = data143.base;
-const _errs326 = errors;
-const _errs327 = errors;
-if(errors === _errs327){
-if(typeof data146 === "string"){
-if(data146.length > 250 && func_0044e423799d(data146) > 250){
+if(data145.base !== undefined){
+let data148 = data145.base;
+const _errs328 = errors;
+const _errs329 = errors;
+if(errors === _errs329){
+if(typeof data148 === "string"){
+if(data148.length > 250 && func_0044e423799d(data148) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data146.length < 1){
+if(data148.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data146)){
+if(!pattern_4ba7c4dde302.test(data148)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12615,36 +12747,36 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid91 = _errs326 === errors;
+var valid91 = _errs328 === errors;
 }
 else {
 var valid91 = true;
 }
 if(valid91){
-if(data143.method !== undefined){
-let data147 = data143.method;
-const _errs329 = errors;
-if(typeof data147 !== "string"){
+if(data145.method !== undefined){
+let data149 = data145.method;
+const _errs331 = errors;
+if(typeof data149 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data147 === "merge") || (data147 === "squash")) || (data147 === "rebase")) || (data147 === "fastForward"))){
+if(!((((data149 === "merge") || (data149 === "squash")) || (data149 === "rebase")) || (data149 === "fastForward"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/enum",keyword:"enum",params:{allowedValues: schema_a1c15f938a10.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid91 = _errs329 === errors;
+var valid91 = _errs331 === errors;
 }
 else {
 var valid91 = true;
 }
 if(valid91){
-if(data143.isQueued !== undefined){
-const _errs332 = errors;
-if(typeof data143.isQueued !== "boolean"){
+if(data145.isQueued !== undefined){
+const _errs334 = errors;
+if(typeof data145.isQueued !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/isQueued",schemaPath:"#/properties/pull_request.merged/properties/isQueued/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid91 = _errs332 === errors;
+var valid91 = _errs334 === errors;
 }
 else {
 var valid91 = true;
@@ -12660,39 +12792,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid0 = _errs319 === errors;
+var valid0 = _errs321 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["branch.renamed"] !== undefined){
-let data149 = data["branch.renamed"];
-const _errs334 = errors;
-if(errors === _errs334){
-if(data149 && typeof data149 == "object" && !Array.isArray(data149)){
+let data151 = data["branch.renamed"];
+const _errs336 = errors;
+if(errors === _errs336){
+if(data151 && typeof data151 == "object" && !Array.isArray(data151)){
 let missing39;
-if((data149.name === undefined) && (missing39 = "name")){
+if((data151.name === undefined) && (missing39 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed",schemaPath:"#/properties/branch.renamed/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
 return false;
 }
 else {
-if(data149.name !== undefined){
-let data150 = data149.name;
-const _errs337 = errors;
-if(errors === _errs337){
-if(typeof data150 === "string"){
-if(data150.length > 250 && func_0044e423799d(data150) > 250){
+if(data151.name !== undefined){
+let data152 = data151.name;
+const _errs339 = errors;
+if(errors === _errs339){
+if(typeof data152 === "string"){
+if(data152.length > 250 && func_0044e423799d(data152) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data150.length < 1){
+if(data152.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data150)){
+if(!pattern_4ba7c4dde302.test(data152)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12712,40 +12844,16 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed
 return false;
 }
 }
-var valid0 = _errs334 === errors;
+var valid0 = _errs336 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["comparison.created"] !== undefined){
-const _errs339 = errors;
+const _errs341 = errors;
 if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs339 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.ready"] !== undefined){
-const _errs340 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs340 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.feedback_sent"] !== undefined){
-const _errs341 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs341 === errors;
@@ -12754,9 +12862,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.retested"] !== undefined){
+if(data["comparison.ready"] !== undefined){
 const _errs342 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
+if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
@@ -12766,9 +12874,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.kept"] !== undefined){
+if(data["comparison.feedback_sent"] !== undefined){
 const _errs343 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
+if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
 vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
@@ -12778,9 +12886,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.stopped"] !== undefined){
+if(data["comparison.retested"] !== undefined){
 const _errs344 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
@@ -12790,10 +12898,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.created"] !== undefined){
+if(data["comparison.kept"] !== undefined){
 const _errs345 = errors;
-if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs345 === errors;
@@ -12802,10 +12910,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.ready"] !== undefined){
+if(data["comparison.stopped"] !== undefined){
 const _errs346 = errors;
-if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs346 === errors;
@@ -12814,9 +12922,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.failed"] !== undefined){
+if(data["review.created"] !== undefined){
 const _errs347 = errors;
-if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -12826,9 +12934,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.changed"] !== undefined){
+if(data["review.ready"] !== undefined){
 const _errs348 = errors;
-if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -12838,9 +12946,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.sent"] !== undefined){
+if(data["review.failed"] !== undefined){
 const _errs349 = errors;
-if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -12850,9 +12958,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.retested"] !== undefined){
+if(data["review.changed"] !== undefined){
 const _errs350 = errors;
-if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -12862,9 +12970,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.stopped"] !== undefined){
+if(data["review.sent"] !== undefined){
 const _errs351 = errors;
-if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -12874,33 +12982,57 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["agent.changed"] !== undefined){
-let data164 = data["agent.changed"];
+if(data["review.retested"] !== undefined){
 const _errs352 = errors;
-if(errors === _errs352){
-if(data164 && typeof data164 == "object" && !Array.isArray(data164)){
+if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs352 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.stopped"] !== undefined){
+const _errs353 = errors;
+if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs353 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["agent.changed"] !== undefined){
+let data166 = data["agent.changed"];
+const _errs354 = errors;
+if(errors === _errs354){
+if(data166 && typeof data166 == "object" && !Array.isArray(data166)){
 let missing40;
-if((data164.agentType === undefined) && (missing40 = "agentType")){
+if((data166.agentType === undefined) && (missing40 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
 return false;
 }
 else {
-if(data164.agentType !== undefined){
-let data165 = data164.agentType;
-const _errs355 = errors;
-if(errors === _errs355){
-if(typeof data165 === "string"){
-if(data165.length > 64 && func_0044e423799d(data165) > 64){
+if(data166.agentType !== undefined){
+let data167 = data166.agentType;
+const _errs357 = errors;
+if(errors === _errs357){
+if(typeof data167 === "string"){
+if(data167.length > 64 && func_0044e423799d(data167) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data165.length < 1){
+if(data167.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data165)){
+if(!pattern_2cc762e757a6.test(data167)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -12920,39 +13052,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed"
 return false;
 }
 }
-var valid0 = _errs352 === errors;
+var valid0 = _errs354 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["agent.deleted"] !== undefined){
-let data166 = data["agent.deleted"];
-const _errs357 = errors;
-if(errors === _errs357){
-if(data166 && typeof data166 == "object" && !Array.isArray(data166)){
+let data168 = data["agent.deleted"];
+const _errs359 = errors;
+if(errors === _errs359){
+if(data168 && typeof data168 == "object" && !Array.isArray(data168)){
 let missing41;
-if((data166.agentType === undefined) && (missing41 = "agentType")){
+if((data168.agentType === undefined) && (missing41 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
 return false;
 }
 else {
-if(data166.agentType !== undefined){
-let data167 = data166.agentType;
-const _errs360 = errors;
-if(errors === _errs360){
-if(typeof data167 === "string"){
-if(data167.length > 64 && func_0044e423799d(data167) > 64){
+if(data168.agentType !== undefined){
+let data169 = data168.agentType;
+const _errs362 = errors;
+if(errors === _errs362){
+if(typeof data169 === "string"){
+if(data169.length > 64 && func_0044e423799d(data169) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data167.length < 1){
+if(data169.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data167)){
+if(!pattern_2cc762e757a6.test(data169)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -12972,39 +13104,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted"
 return false;
 }
 }
-var valid0 = _errs357 === errors;
+var valid0 = _errs359 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.changed"] !== undefined){
-let data168 = data["mcp_server.changed"];
-const _errs362 = errors;
-if(errors === _errs362){
-if(data168 && typeof data168 == "object" && !Array.isArray(data168)){
+let data170 = data["mcp_server.changed"];
+const _errs364 = errors;
+if(errors === _errs364){
+if(data170 && typeof data170 == "object" && !Array.isArray(data170)){
 let missing42;
-if((data168.name === undefined) && (missing42 = "name")){
+if((data170.name === undefined) && (missing42 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
 return false;
 }
 else {
-if(data168.name !== undefined){
-let data169 = data168.name;
-const _errs365 = errors;
-if(errors === _errs365){
-if(typeof data169 === "string"){
-if(data169.length > 64 && func_0044e423799d(data169) > 64){
+if(data170.name !== undefined){
+let data171 = data170.name;
+const _errs367 = errors;
+if(errors === _errs367){
+if(typeof data171 === "string"){
+if(data171.length > 64 && func_0044e423799d(data171) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data169.length < 1){
+if(data171.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data169)){
+if(!pattern_4557c6f7301c.test(data171)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13024,39 +13156,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.cha
 return false;
 }
 }
-var valid0 = _errs362 === errors;
+var valid0 = _errs364 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
-let data170 = data["mcp_server.deleted"];
-const _errs367 = errors;
-if(errors === _errs367){
-if(data170 && typeof data170 == "object" && !Array.isArray(data170)){
+let data172 = data["mcp_server.deleted"];
+const _errs369 = errors;
+if(errors === _errs369){
+if(data172 && typeof data172 == "object" && !Array.isArray(data172)){
 let missing43;
-if((data170.name === undefined) && (missing43 = "name")){
+if((data172.name === undefined) && (missing43 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
 return false;
 }
 else {
-if(data170.name !== undefined){
-let data171 = data170.name;
-const _errs370 = errors;
-if(errors === _errs370){
-if(typeof data171 === "string"){
-if(data171.length > 64 && func_0044e423799d(data171) > 64){
+if(data172.name !== undefined){
+let data173 = data172.name;
+const _errs372 = errors;
+if(errors === _errs372){
+if(typeof data173 === "string"){
+if(data173.length > 64 && func_0044e423799d(data173) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data171.length < 1){
+if(data173.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data171)){
+if(!pattern_4557c6f7301c.test(data173)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13076,32 +13208,20 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.del
 return false;
 }
 }
-var valid0 = _errs367 === errors;
+var valid0 = _errs369 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.erased"] !== undefined){
-let data172 = data["member.erased"];
-const _errs372 = errors;
-if(errors === _errs372){
-if(!(data172 && typeof data172 == "object" && !Array.isArray(data172))){
+let data174 = data["member.erased"];
+const _errs374 = errors;
+if(errors === _errs374){
+if(!(data174 && typeof data174 == "object" && !Array.isArray(data174))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs372 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.changed"] !== undefined){
-const _errs374 = errors;
-if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs374 === errors;
 }
@@ -13109,26 +13229,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["room.deleted"] !== undefined){
-const _errs375 = errors;
-if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+if(data["room.changed"] !== undefined){
+const _errs376 = errors;
+if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
-}
-var valid0 = _errs375 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.created"] !== undefined){
-let data175 = data["api_key.created"];
-const _errs376 = errors;
-if(errors === _errs376){
-if(!(data175 && typeof data175 == "object" && !Array.isArray(data175))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
 }
 var valid0 = _errs376 === errors;
 }
@@ -13136,12 +13241,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data176 = data["api_key.changed"];
+if(data["room.deleted"] !== undefined){
+const _errs377 = errors;
+if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs377 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.created"] !== undefined){
+let data177 = data["api_key.created"];
 const _errs378 = errors;
 if(errors === _errs378){
-if(!(data176 && typeof data176 == "object" && !Array.isArray(data176))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data177 && typeof data177 == "object" && !Array.isArray(data177))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13151,12 +13268,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data177 = data["api_key.rotated"];
+if(data["api_key.changed"] !== undefined){
+let data178 = data["api_key.changed"];
 const _errs380 = errors;
 if(errors === _errs380){
-if(!(data177 && typeof data177 == "object" && !Array.isArray(data177))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data178 && typeof data178 == "object" && !Array.isArray(data178))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13166,12 +13283,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.deleted"] !== undefined){
-let data178 = data["api_key.deleted"];
+if(data["api_key.rotated"] !== undefined){
+let data179 = data["api_key.rotated"];
 const _errs382 = errors;
 if(errors === _errs382){
-if(!(data178 && typeof data178 == "object" && !Array.isArray(data178))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data179 && typeof data179 == "object" && !Array.isArray(data179))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13181,12 +13298,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.created"] !== undefined){
-let data179 = data["role.created"];
+if(data["api_key.deleted"] !== undefined){
+let data180 = data["api_key.deleted"];
 const _errs384 = errors;
 if(errors === _errs384){
-if(!(data179 && typeof data179 == "object" && !Array.isArray(data179))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data180 && typeof data180 == "object" && !Array.isArray(data180))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13196,12 +13313,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.changed"] !== undefined){
-let data180 = data["role.changed"];
+if(data["role.created"] !== undefined){
+let data181 = data["role.created"];
 const _errs386 = errors;
 if(errors === _errs386){
-if(!(data180 && typeof data180 == "object" && !Array.isArray(data180))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data181 && typeof data181 == "object" && !Array.isArray(data181))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13211,12 +13328,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.deleted"] !== undefined){
-let data181 = data["role.deleted"];
+if(data["role.changed"] !== undefined){
+let data182 = data["role.changed"];
 const _errs388 = errors;
 if(errors === _errs388){
-if(!(data181 && typeof data181 == "object" && !Array.isArray(data181))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data182 && typeof data182 == "object" && !Array.isArray(data182))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13226,11 +13343,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.dead"] !== undefined){
+if(data["role.deleted"] !== undefined){
+let data183 = data["role.deleted"];
 const _errs390 = errors;
-if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
+if(errors === _errs390){
+if(!(data183 && typeof data183 == "object" && !Array.isArray(data183))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs390 === errors;
 }
@@ -13238,21 +13358,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs391 = errors;
-if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs391 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.retried"] !== undefined){
+if(data["job.dead"] !== undefined){
 const _errs392 = errors;
-if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
 vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
 errors = vErrors.length;
 }
@@ -13262,14 +13370,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data185 = data["sign_in_provider.created"];
+if(data["job.cancelled"] !== undefined){
 const _errs393 = errors;
-if(errors === _errs393){
-if(!(data185 && typeof data185 == "object" && !Array.isArray(data185))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs393 === errors;
 }
@@ -13277,12 +13382,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data186 = data["sign_in_provider.changed"];
+if(data["job.retried"] !== undefined){
+const _errs394 = errors;
+if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs394 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.created"] !== undefined){
+let data187 = data["sign_in_provider.created"];
 const _errs395 = errors;
 if(errors === _errs395){
-if(!(data186 && typeof data186 == "object" && !Array.isArray(data186))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data187 && typeof data187 == "object" && !Array.isArray(data187))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13292,12 +13409,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data187 = data["sign_in_provider.deleted"];
+if(data["sign_in_provider.changed"] !== undefined){
+let data188 = data["sign_in_provider.changed"];
 const _errs397 = errors;
 if(errors === _errs397){
-if(!(data187 && typeof data187 == "object" && !Array.isArray(data187))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data188 && typeof data188 == "object" && !Array.isArray(data188))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13307,12 +13424,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.created"] !== undefined){
-let data188 = data["directory_user.created"];
+if(data["sign_in_provider.deleted"] !== undefined){
+let data189 = data["sign_in_provider.deleted"];
 const _errs399 = errors;
 if(errors === _errs399){
-if(!(data188 && typeof data188 == "object" && !Array.isArray(data188))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data189 && typeof data189 == "object" && !Array.isArray(data189))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13322,12 +13439,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.changed"] !== undefined){
-let data189 = data["directory_user.changed"];
+if(data["directory_user.created"] !== undefined){
+let data190 = data["directory_user.created"];
 const _errs401 = errors;
 if(errors === _errs401){
-if(!(data189 && typeof data189 == "object" && !Array.isArray(data189))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data190 && typeof data190 == "object" && !Array.isArray(data190))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13337,12 +13454,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.deleted"] !== undefined){
-let data190 = data["directory_user.deleted"];
+if(data["directory_user.changed"] !== undefined){
+let data191 = data["directory_user.changed"];
 const _errs403 = errors;
 if(errors === _errs403){
-if(!(data190 && typeof data190 == "object" && !Array.isArray(data190))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data191 && typeof data191 == "object" && !Array.isArray(data191))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13352,12 +13469,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_group.created"] !== undefined){
-let data191 = data["directory_group.created"];
+if(data["directory_user.deleted"] !== undefined){
+let data192 = data["directory_user.deleted"];
 const _errs405 = errors;
 if(errors === _errs405){
-if(!(data191 && typeof data191 == "object" && !Array.isArray(data191))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data192 && typeof data192 == "object" && !Array.isArray(data192))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13367,12 +13484,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_group.changed"] !== undefined){
-let data192 = data["directory_group.changed"];
+if(data["directory_group.created"] !== undefined){
+let data193 = data["directory_group.created"];
 const _errs407 = errors;
 if(errors === _errs407){
-if(!(data192 && typeof data192 == "object" && !Array.isArray(data192))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data193 && typeof data193 == "object" && !Array.isArray(data193))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13382,12 +13499,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_group.deleted"] !== undefined){
-let data193 = data["directory_group.deleted"];
+if(data["directory_group.changed"] !== undefined){
+let data194 = data["directory_group.changed"];
 const _errs409 = errors;
 if(errors === _errs409){
-if(!(data193 && typeof data193 == "object" && !Array.isArray(data193))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data194 && typeof data194 == "object" && !Array.isArray(data194))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13397,11 +13514,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["credential.changed"] !== undefined){
+if(data["directory_group.deleted"] !== undefined){
+let data195 = data["directory_group.deleted"];
 const _errs411 = errors;
-if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
+if(errors === _errs411){
+if(!(data195 && typeof data195 == "object" && !Array.isArray(data195))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs411 === errors;
 }
@@ -13409,41 +13529,53 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs413 = errors;
+if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs413 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["credential.deleted"] !== undefined){
-const _errs412 = errors;
+const _errs414 = errors;
 if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs412 === errors;
+var valid0 = _errs414 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credential.key_rotated"] !== undefined){
-let data196 = data["credential.key_rotated"];
-const _errs413 = errors;
-if(errors === _errs413){
-if(data196 && typeof data196 == "object" && !Array.isArray(data196)){
+let data198 = data["credential.key_rotated"];
+const _errs415 = errors;
+if(errors === _errs415){
+if(data198 && typeof data198 == "object" && !Array.isArray(data198)){
 let missing44;
-if(((data196.keyId === undefined) && (missing44 = "keyId")) || ((data196.count === undefined) && (missing44 = "count"))){
+if(((data198.keyId === undefined) && (missing44 = "keyId")) || ((data198.count === undefined) && (missing44 = "count"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
 return false;
 }
 else {
-if(data196.keyId !== undefined){
-let data197 = data196.keyId;
-const _errs415 = errors;
-const _errs416 = errors;
-if(errors === _errs416){
-if(typeof data197 === "string"){
-if(data197.length > 64 && func_0044e423799d(data197) > 64){
+if(data198.keyId !== undefined){
+let data199 = data198.keyId;
+const _errs417 = errors;
+const _errs418 = errors;
+if(errors === _errs418){
+if(typeof data199 === "string"){
+if(data199.length > 64 && func_0044e423799d(data199) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data197.length < 1){
+if(data199.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -13454,29 +13586,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid105 = _errs415 === errors;
+var valid105 = _errs417 === errors;
 }
 else {
 var valid105 = true;
 }
 if(valid105){
-if(data196.count !== undefined){
-let data198 = data196.count;
-const _errs418 = errors;
-const _errs419 = errors;
-if(!(((typeof data198 == "number") && (!(data198 % 1) && !isNaN(data198))) && (isFinite(data198)))){
+if(data198.count !== undefined){
+let data200 = data198.count;
+const _errs420 = errors;
+const _errs421 = errors;
+if(!(((typeof data200 == "number") && (!(data200 % 1) && !isNaN(data200))) && (isFinite(data200)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs419){
-if((typeof data198 == "number") && (isFinite(data198))){
-if(data198 < 0 || isNaN(data198)){
+if(errors === _errs421){
+if((typeof data200 == "number") && (isFinite(data200))){
+if(data200 < 0 || isNaN(data200)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid105 = _errs418 === errors;
+var valid105 = _errs420 === errors;
 }
 else {
 var valid105 = true;
@@ -13489,39 +13621,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid0 = _errs413 === errors;
+var valid0 = _errs415 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
-let data199 = data["personal_credential.changed"];
-const _errs421 = errors;
-if(errors === _errs421){
-if(data199 && typeof data199 == "object" && !Array.isArray(data199)){
+let data201 = data["personal_credential.changed"];
+const _errs423 = errors;
+if(errors === _errs423){
+if(data201 && typeof data201 == "object" && !Array.isArray(data201)){
 let missing45;
-if((data199.name === undefined) && (missing45 = "name")){
+if((data201.name === undefined) && (missing45 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
 return false;
 }
 else {
-if(data199.name !== undefined){
-let data200 = data199.name;
-const _errs424 = errors;
-if(errors === _errs424){
-if(typeof data200 === "string"){
-if(data200.length > 100 && func_0044e423799d(data200) > 100){
+if(data201.name !== undefined){
+let data202 = data201.name;
+const _errs426 = errors;
+if(errors === _errs426){
+if(typeof data202 === "string"){
+if(data202.length > 100 && func_0044e423799d(data202) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data200.length < 1){
+if(data202.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data200)){
+if(!pattern_f950d5ebe423.test(data202)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -13541,39 +13673,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs421 === errors;
+var valid0 = _errs423 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
-let data201 = data["personal_credential.deleted"];
-const _errs426 = errors;
-if(errors === _errs426){
-if(data201 && typeof data201 == "object" && !Array.isArray(data201)){
+let data203 = data["personal_credential.deleted"];
+const _errs428 = errors;
+if(errors === _errs428){
+if(data203 && typeof data203 == "object" && !Array.isArray(data203)){
 let missing46;
-if((data201.name === undefined) && (missing46 = "name")){
+if((data203.name === undefined) && (missing46 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
 return false;
 }
 else {
-if(data201.name !== undefined){
-let data202 = data201.name;
-const _errs429 = errors;
-if(errors === _errs429){
-if(typeof data202 === "string"){
-if(data202.length > 100 && func_0044e423799d(data202) > 100){
+if(data203.name !== undefined){
+let data204 = data203.name;
+const _errs431 = errors;
+if(errors === _errs431){
+if(typeof data204 === "string"){
+if(data204.length > 100 && func_0044e423799d(data204) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data202.length < 1){
+if(data204.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data202)){
+if(!pattern_f950d5ebe423.test(data204)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -13593,39 +13725,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs426 === errors;
+var valid0 = _errs428 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
-let data203 = data["personal_sign_in.started"];
-const _errs431 = errors;
-if(errors === _errs431){
-if(data203 && typeof data203 == "object" && !Array.isArray(data203)){
+let data205 = data["personal_sign_in.started"];
+const _errs433 = errors;
+if(errors === _errs433){
+if(data205 && typeof data205 == "object" && !Array.isArray(data205)){
 let missing47;
-if((data203.agentType === undefined) && (missing47 = "agentType")){
+if((data205.agentType === undefined) && (missing47 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
 return false;
 }
 else {
-if(data203.agentType !== undefined){
-let data204 = data203.agentType;
-const _errs434 = errors;
-if(errors === _errs434){
-if(typeof data204 === "string"){
-if(data204.length > 64 && func_0044e423799d(data204) > 64){
+if(data205.agentType !== undefined){
+let data206 = data205.agentType;
+const _errs436 = errors;
+if(errors === _errs436){
+if(typeof data206 === "string"){
+if(data206.length > 64 && func_0044e423799d(data206) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data204.length < 1){
+if(data206.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data204)){
+if(!pattern_2cc762e757a6.test(data206)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13645,39 +13777,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs431 === errors;
+var valid0 = _errs433 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
-let data205 = data["personal_sign_in.created"];
-const _errs436 = errors;
-if(errors === _errs436){
-if(data205 && typeof data205 == "object" && !Array.isArray(data205)){
+let data207 = data["personal_sign_in.created"];
+const _errs438 = errors;
+if(errors === _errs438){
+if(data207 && typeof data207 == "object" && !Array.isArray(data207)){
 let missing48;
-if((data205.agentType === undefined) && (missing48 = "agentType")){
+if((data207.agentType === undefined) && (missing48 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
 return false;
 }
 else {
-if(data205.agentType !== undefined){
-let data206 = data205.agentType;
-const _errs439 = errors;
-if(errors === _errs439){
-if(typeof data206 === "string"){
-if(data206.length > 64 && func_0044e423799d(data206) > 64){
+if(data207.agentType !== undefined){
+let data208 = data207.agentType;
+const _errs441 = errors;
+if(errors === _errs441){
+if(typeof data208 === "string"){
+if(data208.length > 64 && func_0044e423799d(data208) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data206.length < 1){
+if(data208.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data206)){
+if(!pattern_2cc762e757a6.test(data208)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13697,39 +13829,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs436 === errors;
+var valid0 = _errs438 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
-let data207 = data["personal_sign_in.deleted"];
-const _errs441 = errors;
-if(errors === _errs441){
-if(data207 && typeof data207 == "object" && !Array.isArray(data207)){
+let data209 = data["personal_sign_in.deleted"];
+const _errs443 = errors;
+if(errors === _errs443){
+if(data209 && typeof data209 == "object" && !Array.isArray(data209)){
 let missing49;
-if((data207.agentType === undefined) && (missing49 = "agentType")){
+if((data209.agentType === undefined) && (missing49 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
 return false;
 }
 else {
-if(data207.agentType !== undefined){
-let data208 = data207.agentType;
-const _errs444 = errors;
-if(errors === _errs444){
-if(typeof data208 === "string"){
-if(data208.length > 64 && func_0044e423799d(data208) > 64){
+if(data209.agentType !== undefined){
+let data210 = data209.agentType;
+const _errs446 = errors;
+if(errors === _errs446){
+if(typeof data210 === "string"){
+if(data210.length > 64 && func_0044e423799d(data210) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data208.length < 1){
+if(data210.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data208)){
+if(!pattern_2cc762e757a6.test(data210)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13749,33 +13881,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs441 === errors;
+var valid0 = _errs443 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["integration.connected"] !== undefined){
-let data209 = data["integration.connected"];
-const _errs446 = errors;
-if(errors === _errs446){
-if(!(data209 && typeof data209 == "object" && !Array.isArray(data209))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs446 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.changed"] !== undefined){
-let data210 = data["integration.changed"];
+let data211 = data["integration.connected"];
 const _errs448 = errors;
 if(errors === _errs448){
-if(!(data210 && typeof data210 == "object" && !Array.isArray(data210))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data211 && typeof data211 == "object" && !Array.isArray(data211))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13785,12 +13902,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["integration.disconnected"] !== undefined){
-let data211 = data["integration.disconnected"];
+if(data["integration.changed"] !== undefined){
+let data212 = data["integration.changed"];
 const _errs450 = errors;
 if(errors === _errs450){
-if(!(data211 && typeof data211 == "object" && !Array.isArray(data211))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data212 && typeof data212 == "object" && !Array.isArray(data212))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13800,11 +13917,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["issue.created"] !== undefined){
+if(data["integration.disconnected"] !== undefined){
+let data213 = data["integration.disconnected"];
 const _errs452 = errors;
-if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
+if(errors === _errs452){
+if(!(data213 && typeof data213 == "object" && !Array.isArray(data213))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs452 === errors;
 }
@@ -13812,21 +13932,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comment.created"] !== undefined){
-const _errs453 = errors;
-if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs453 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["pull_request.created"] !== undefined){
+if(data["issue.created"] !== undefined){
 const _errs454 = errors;
-if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
 vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
 errors = vErrors.length;
 }
@@ -13836,14 +13944,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.created"] !== undefined){
-let data215 = data["webhook.created"];
+if(data["comment.created"] !== undefined){
 const _errs455 = errors;
-if(errors === _errs455){
-if(!(data215 && typeof data215 == "object" && !Array.isArray(data215))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs455 === errors;
 }
@@ -13851,12 +13956,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.changed"] !== undefined){
-let data216 = data["webhook.changed"];
+if(data["pull_request.created"] !== undefined){
+const _errs456 = errors;
+if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs456 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.created"] !== undefined){
+let data217 = data["webhook.created"];
 const _errs457 = errors;
 if(errors === _errs457){
-if(!(data216 && typeof data216 == "object" && !Array.isArray(data216))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data217 && typeof data217 == "object" && !Array.isArray(data217))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13866,12 +13983,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.rotated"] !== undefined){
-let data217 = data["webhook.rotated"];
+if(data["webhook.changed"] !== undefined){
+let data218 = data["webhook.changed"];
 const _errs459 = errors;
 if(errors === _errs459){
-if(!(data217 && typeof data217 == "object" && !Array.isArray(data217))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data218 && typeof data218 == "object" && !Array.isArray(data218))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13881,46 +13998,61 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.disabled"] !== undefined){
-let data218 = data["webhook.disabled"];
+if(data["webhook.rotated"] !== undefined){
+let data219 = data["webhook.rotated"];
 const _errs461 = errors;
 if(errors === _errs461){
-if(data218 && typeof data218 == "object" && !Array.isArray(data218)){
+if(!(data219 && typeof data219 == "object" && !Array.isArray(data219))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs461 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.disabled"] !== undefined){
+let data220 = data["webhook.disabled"];
+const _errs463 = errors;
+if(errors === _errs463){
+if(data220 && typeof data220 == "object" && !Array.isArray(data220)){
 let missing50;
-if(((data218.reason === undefined) && (missing50 = "reason")) || ((data218.owner === undefined) && (missing50 = "owner"))){
+if(((data220.reason === undefined) && (missing50 = "reason")) || ((data220.owner === undefined) && (missing50 = "owner"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
 return false;
 }
 else {
-if(data218.reason !== undefined){
-let data219 = data218.reason;
-const _errs463 = errors;
-if(typeof data219 !== "string"){
+if(data220.reason !== undefined){
+let data221 = data220.reason;
+const _errs465 = errors;
+if(typeof data221 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data219 === "gone") || (data219 === "failing"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_199cd7f01cee.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
+if(!((data221 === "gone") || (data221 === "failing"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_61ef7e7544ff.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid118 = _errs463 === errors;
+var valid118 = _errs465 === errors;
 }
 else {
 var valid118 = true;
 }
 if(valid118){
-if(data218.owner !== undefined){
-let data220 = data218.owner;
-const _errs465 = errors;
-const _errs466 = errors;
-if(errors === _errs466){
-if(typeof data220 === "string"){
-if(data220.length > 255 && func_0044e423799d(data220) > 255){
+if(data220.owner !== undefined){
+let data222 = data220.owner;
+const _errs467 = errors;
+const _errs468 = errors;
+if(errors === _errs468){
+if(typeof data222 === "string"){
+if(data222.length > 255 && func_0044e423799d(data222) > 255){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data220.length < 1){
+if(data222.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -13931,7 +14063,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid118 = _errs465 === errors;
+var valid118 = _errs467 === errors;
 }
 else {
 var valid118 = true;
@@ -13944,33 +14076,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid0 = _errs461 === errors;
+var valid0 = _errs463 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.tested"] !== undefined){
-let data221 = data["webhook.tested"];
-const _errs468 = errors;
-if(errors === _errs468){
-if(!(data221 && typeof data221 == "object" && !Array.isArray(data221))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs468 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["webhook.deleted"] !== undefined){
-let data222 = data["webhook.deleted"];
+let data223 = data["webhook.tested"];
 const _errs470 = errors;
 if(errors === _errs470){
-if(!(data222 && typeof data222 == "object" && !Array.isArray(data222))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data223 && typeof data223 == "object" && !Array.isArray(data223))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13980,27 +14097,42 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["storage.freed"] !== undefined){
-let data223 = data["storage.freed"];
+if(data["webhook.deleted"] !== undefined){
+let data224 = data["webhook.deleted"];
 const _errs472 = errors;
 if(errors === _errs472){
-if(data223 && typeof data223 == "object" && !Array.isArray(data223)){
+if(!(data224 && typeof data224 == "object" && !Array.isArray(data224))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs472 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["storage.freed"] !== undefined){
+let data225 = data["storage.freed"];
+const _errs474 = errors;
+if(errors === _errs474){
+if(data225 && typeof data225 == "object" && !Array.isArray(data225)){
 let missing51;
-if((data223.freedBytes === undefined) && (missing51 = "freedBytes")){
+if((data225.freedBytes === undefined) && (missing51 = "freedBytes")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed",schemaPath:"#/properties/storage.freed/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
 return false;
 }
 else {
-if(data223.freedBytes !== undefined){
-let data224 = data223.freedBytes;
-const _errs475 = errors;
-if(!(((typeof data224 == "number") && (!(data224 % 1) && !isNaN(data224))) && (isFinite(data224)))){
+if(data225.freedBytes !== undefined){
+let data226 = data225.freedBytes;
+const _errs477 = errors;
+if(!(((typeof data226 == "number") && (!(data226 % 1) && !isNaN(data226))) && (isFinite(data226)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs475){
-if((typeof data224 == "number") && (isFinite(data224))){
-if(data224 < 0 || isNaN(data224)){
+if(errors === _errs477){
+if((typeof data226 == "number") && (isFinite(data226))){
+if(data226 < 0 || isNaN(data226)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
@@ -14014,29 +14146,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed"
 return false;
 }
 }
-var valid0 = _errs472 === errors;
+var valid0 = _errs474 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data225 = data["credits.granted"];
-const _errs477 = errors;
-if(errors === _errs477){
-if(data225 && typeof data225 == "object" && !Array.isArray(data225)){
+let data227 = data["credits.granted"];
+const _errs479 = errors;
+if(errors === _errs479){
+if(data227 && typeof data227 == "object" && !Array.isArray(data227)){
 let missing52;
-if((data225.amount === undefined) && (missing52 = "amount")){
+if((data227.amount === undefined) && (missing52 = "amount")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
 return false;
 }
 else {
-if(data225.amount !== undefined){
-let data226 = data225.amount;
-const _errs480 = errors;
-if(errors === _errs480){
-if(typeof data226 === "string"){
-if(!pattern_be135fba95f1.test(data226)){
+if(data227.amount !== undefined){
+let data228 = data227.amount;
+const _errs482 = errors;
+if(errors === _errs482){
+if(typeof data228 === "string"){
+if(!pattern_be135fba95f1.test(data228)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -14054,46 +14186,46 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.grante
 return false;
 }
 }
-var valid0 = _errs477 === errors;
+var valid0 = _errs479 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.changed"] !== undefined){
-let data227 = data["budget.changed"];
-const _errs482 = errors;
-if(errors === _errs482){
-if(!(data227 && typeof data227 == "object" && !Array.isArray(data227))){
+let data229 = data["budget.changed"];
+const _errs484 = errors;
+if(errors === _errs484){
+if(!(data229 && typeof data229 == "object" && !Array.isArray(data229))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs482 === errors;
+var valid0 = _errs484 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data228 = data["budget.exceeded"];
-const _errs484 = errors;
-if(errors === _errs484){
-if(data228 && typeof data228 == "object" && !Array.isArray(data228)){
+let data230 = data["budget.exceeded"];
+const _errs486 = errors;
+if(errors === _errs486){
+if(data230 && typeof data230 == "object" && !Array.isArray(data230)){
 let missing53;
-if((data228.period === undefined) && (missing53 = "period")){
+if((data230.period === undefined) && (missing53 = "period")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
 return false;
 }
 else {
-if(data228.period !== undefined){
-let data229 = data228.period;
-if(typeof data229 !== "string"){
+if(data230.period !== undefined){
+let data231 = data230.period;
+if(typeof data231 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data229 === "day") || (data229 === "month"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_199cd7f01cee.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
+if(!((data231 === "day") || (data231 === "month"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_61ef7e7544ff.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 }
@@ -14104,33 +14236,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceede
 return false;
 }
 }
-var valid0 = _errs484 === errors;
+var valid0 = _errs486 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.created"] !== undefined){
-let data230 = data["automation.created"];
-const _errs488 = errors;
-if(errors === _errs488){
-if(!(data230 && typeof data230 == "object" && !Array.isArray(data230))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs488 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.changed"] !== undefined){
-let data231 = data["automation.changed"];
+let data232 = data["automation.created"];
 const _errs490 = errors;
 if(errors === _errs490){
-if(!(data231 && typeof data231 == "object" && !Array.isArray(data231))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data232 && typeof data232 == "object" && !Array.isArray(data232))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14140,12 +14257,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.paused"] !== undefined){
-let data232 = data["automation.paused"];
+if(data["automation.changed"] !== undefined){
+let data233 = data["automation.changed"];
 const _errs492 = errors;
 if(errors === _errs492){
-if(!(data232 && typeof data232 == "object" && !Array.isArray(data232))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data233 && typeof data233 == "object" && !Array.isArray(data233))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14155,12 +14272,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.resumed"] !== undefined){
-let data233 = data["automation.resumed"];
+if(data["automation.paused"] !== undefined){
+let data234 = data["automation.paused"];
 const _errs494 = errors;
 if(errors === _errs494){
-if(!(data233 && typeof data233 == "object" && !Array.isArray(data233))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data234 && typeof data234 == "object" && !Array.isArray(data234))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14170,12 +14287,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.deleted"] !== undefined){
-let data234 = data["automation.deleted"];
+if(data["automation.resumed"] !== undefined){
+let data235 = data["automation.resumed"];
 const _errs496 = errors;
 if(errors === _errs496){
-if(!(data234 && typeof data234 == "object" && !Array.isArray(data234))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data235 && typeof data235 == "object" && !Array.isArray(data235))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14185,27 +14302,42 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.created"] !== undefined){
-let data235 = data["automation_run.created"];
+if(data["automation.deleted"] !== undefined){
+let data236 = data["automation.deleted"];
 const _errs498 = errors;
 if(errors === _errs498){
-if(data235 && typeof data235 == "object" && !Array.isArray(data235)){
+if(!(data236 && typeof data236 == "object" && !Array.isArray(data236))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs498 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.created"] !== undefined){
+let data237 = data["automation_run.created"];
+const _errs500 = errors;
+if(errors === _errs500){
+if(data237 && typeof data237 == "object" && !Array.isArray(data237)){
 let missing54;
-if(((data235.runId === undefined) && (missing54 = "runId")) || ((data235.cause === undefined) && (missing54 = "cause"))){
+if(((data237.runId === undefined) && (missing54 = "runId")) || ((data237.cause === undefined) && (missing54 = "cause"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
 return false;
 }
 else {
-if(data235.runId !== undefined){
-let data236 = data235.runId;
-const _errs500 = errors;
-const _errs501 = errors;
-if(typeof data236 === "string"){
-func_223810ecdb56(data236, data235, "runId");
+if(data237.runId !== undefined){
+let data238 = data237.runId;
+const _errs502 = errors;
+const _errs503 = errors;
+if(typeof data238 === "string"){
+func_223810ecdb56(data238, data237, "runId");
 }
-if(errors === _errs501){
-if(typeof data236 === "string"){
-if(!pattern_7048d6116204.test(data236)){
+if(errors === _errs503){
+if(typeof data238 === "string"){
+if(!pattern_7048d6116204.test(data238)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14215,24 +14347,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid125 = _errs500 === errors;
+var valid125 = _errs502 === errors;
 }
 else {
 var valid125 = true;
 }
 if(valid125){
-if(data235.cause !== undefined){
-let data237 = data235.cause;
-const _errs503 = errors;
-if(typeof data237 !== "string"){
+if(data237.cause !== undefined){
+let data239 = data237.cause;
+const _errs505 = errors;
+if(typeof data239 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((data237 === "schedule") || (data237 === "interval")) || (data237 === "event")) || (data237 === "webhook")) || (data237 === "user"))){
+if(!(((((data239 === "schedule") || (data239 === "interval")) || (data239 === "event")) || (data239 === "webhook")) || (data239 === "user"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema_1cc7928049bb.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid125 = _errs503 === errors;
+var valid125 = _errs505 === errors;
 }
 else {
 var valid125 = true;
@@ -14245,33 +14377,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs498 === errors;
+var valid0 = _errs500 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.held"] !== undefined){
-let data238 = data["automation_run.held"];
-const _errs506 = errors;
-if(errors === _errs506){
-if(data238 && typeof data238 == "object" && !Array.isArray(data238)){
+let data240 = data["automation_run.held"];
+const _errs508 = errors;
+if(errors === _errs508){
+if(data240 && typeof data240 == "object" && !Array.isArray(data240)){
 let missing55;
-if(((data238.runId === undefined) && (missing55 = "runId")) || ((data238.heldBy === undefined) && (missing55 = "heldBy"))){
+if(((data240.runId === undefined) && (missing55 = "runId")) || ((data240.heldBy === undefined) && (missing55 = "heldBy"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
 return false;
 }
 else {
-if(data238.runId !== undefined){
-let data239 = data238.runId;
-const _errs508 = errors;
-const _errs509 = errors;
-if(typeof data239 === "string"){
-func_223810ecdb56(data239, data238, "runId");
+if(data240.runId !== undefined){
+let data241 = data240.runId;
+const _errs510 = errors;
+const _errs511 = errors;
+if(typeof data241 === "string"){
+func_223810ecdb56(data241, data240, "runId");
 }
-if(errors === _errs509){
-if(typeof data239 === "string"){
-if(!pattern_7048d6116204.test(data239)){
+if(errors === _errs511){
+if(typeof data241 === "string"){
+if(!pattern_7048d6116204.test(data241)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14281,24 +14413,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid128 = _errs508 === errors;
+var valid128 = _errs510 === errors;
 }
 else {
 var valid128 = true;
 }
 if(valid128){
-if(data238.heldBy !== undefined){
-let data240 = data238.heldBy;
-const _errs511 = errors;
-if(typeof data240 !== "string"){
+if(data240.heldBy !== undefined){
+let data242 = data240.heldBy;
+const _errs513 = errors;
+if(typeof data242 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data240 === "pause") || (data240 === "dailyLimit")) || (data240 === "overload"))){
+if(!(((data242 === "pause") || (data242 === "dailyLimit")) || (data242 === "overload"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/enum",keyword:"enum",params:{allowedValues: schema_d557c4e0fc15.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid128 = _errs511 === errors;
+var valid128 = _errs513 === errors;
 }
 else {
 var valid128 = true;
@@ -14311,39 +14443,15 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs506 === errors;
+var valid0 = _errs508 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.released"] !== undefined){
-const _errs514 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs514 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.started"] !== undefined){
-const _errs515 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs515 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.waiting"] !== undefined){
 const _errs516 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
+if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
@@ -14353,27 +14461,51 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.decided"] !== undefined){
-let data244 = data["automation_run.decided"];
+if(data["automation_run.started"] !== undefined){
 const _errs517 = errors;
-if(errors === _errs517){
-if(data244 && typeof data244 == "object" && !Array.isArray(data244)){
+if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs517 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.waiting"] !== undefined){
+const _errs518 = errors;
+if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs518 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.decided"] !== undefined){
+let data246 = data["automation_run.decided"];
+const _errs519 = errors;
+if(errors === _errs519){
+if(data246 && typeof data246 == "object" && !Array.isArray(data246)){
 let missing56;
-if(((data244.runId === undefined) && (missing56 = "runId")) || ((data244.approved === undefined) && (missing56 = "approved"))){
+if(((data246.runId === undefined) && (missing56 = "runId")) || ((data246.approved === undefined) && (missing56 = "approved"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing56},message:"must have required property '"+missing56+"'"}];
 return false;
 }
 else {
-if(data244.runId !== undefined){
-let data245 = data244.runId;
-const _errs519 = errors;
-const _errs520 = errors;
-if(typeof data245 === "string"){
-func_223810ecdb56(data245, data244, "runId");
+if(data246.runId !== undefined){
+let data247 = data246.runId;
+const _errs521 = errors;
+const _errs522 = errors;
+if(typeof data247 === "string"){
+func_223810ecdb56(data247, data246, "runId");
 }
-if(errors === _errs520){
-if(typeof data245 === "string"){
-if(!pattern_7048d6116204.test(data245)){
+if(errors === _errs522){
+if(typeof data247 === "string"){
+if(!pattern_7048d6116204.test(data247)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14383,19 +14515,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid131 = _errs519 === errors;
+var valid131 = _errs521 === errors;
 }
 else {
 var valid131 = true;
 }
 if(valid131){
-if(data244.approved !== undefined){
-const _errs522 = errors;
-if(typeof data244.approved !== "boolean"){
+if(data246.approved !== undefined){
+const _errs524 = errors;
+if(typeof data246.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid131 = _errs522 === errors;
+var valid131 = _errs524 === errors;
 }
 else {
 var valid131 = true;
@@ -14408,45 +14540,45 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs517 === errors;
+var valid0 = _errs519 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.succeeded"] !== undefined){
-const _errs524 = errors;
+const _errs526 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs524 === errors;
+var valid0 = _errs526 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.posted"] !== undefined){
-let data248 = data["automation_run.posted"];
-const _errs525 = errors;
-if(errors === _errs525){
-if(data248 && typeof data248 == "object" && !Array.isArray(data248)){
+let data250 = data["automation_run.posted"];
+const _errs527 = errors;
+if(errors === _errs527){
+if(data250 && typeof data250 == "object" && !Array.isArray(data250)){
 let missing57;
-if(((data248.runId === undefined) && (missing57 = "runId")) || ((data248.url === undefined) && (missing57 = "url"))){
+if(((data250.runId === undefined) && (missing57 = "runId")) || ((data250.url === undefined) && (missing57 = "url"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing57},message:"must have required property '"+missing57+"'"}];
 return false;
 }
 else {
-if(data248.runId !== undefined){
-let data249 = data248.runId;
-const _errs527 = errors;
-const _errs528 = errors;
-if(typeof data249 === "string"){
-func_223810ecdb56(data249, data248, "runId");
+if(data250.runId !== undefined){
+let data251 = data250.runId;
+const _errs529 = errors;
+const _errs530 = errors;
+if(typeof data251 === "string"){
+func_223810ecdb56(data251, data250, "runId");
 }
-if(errors === _errs528){
-if(typeof data249 === "string"){
-if(!pattern_7048d6116204.test(data249)){
+if(errors === _errs530){
+if(typeof data251 === "string"){
+if(!pattern_7048d6116204.test(data251)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14456,18 +14588,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid133 = _errs527 === errors;
+var valid133 = _errs529 === errors;
 }
 else {
 var valid133 = true;
 }
 if(valid133){
-if(data248.url !== undefined){
-let data250 = data248.url;
-const _errs530 = errors;
-if(errors === _errs530){
-if(typeof data250 === "string"){
-if(data250.length > 2000 && func_0044e423799d(data250) > 2000){
+if(data250.url !== undefined){
+let data252 = data250.url;
+const _errs532 = errors;
+if(errors === _errs532){
+if(typeof data252 === "string"){
+if(data252.length > 2000 && func_0044e423799d(data252) > 2000){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/url",schemaPath:"#/properties/automation_run.posted/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -14477,7 +14609,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid133 = _errs530 === errors;
+var valid133 = _errs532 === errors;
 }
 else {
 var valid133 = true;
@@ -14490,33 +14622,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs525 === errors;
+var valid0 = _errs527 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
-let data251 = data["automation_run.failed"];
-const _errs532 = errors;
-if(errors === _errs532){
-if(data251 && typeof data251 == "object" && !Array.isArray(data251)){
+let data253 = data["automation_run.failed"];
+const _errs534 = errors;
+if(errors === _errs534){
+if(data253 && typeof data253 == "object" && !Array.isArray(data253)){
 let missing58;
-if(((data251.runId === undefined) && (missing58 = "runId")) || ((data251.code === undefined) && (missing58 = "code"))){
+if(((data253.runId === undefined) && (missing58 = "runId")) || ((data253.code === undefined) && (missing58 = "code"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing58},message:"must have required property '"+missing58+"'"}];
 return false;
 }
 else {
-if(data251.runId !== undefined){
-let data252 = data251.runId;
-const _errs534 = errors;
-const _errs535 = errors;
-if(typeof data252 === "string"){
-func_223810ecdb56(data252, data251, "runId");
+if(data253.runId !== undefined){
+let data254 = data253.runId;
+const _errs536 = errors;
+const _errs537 = errors;
+if(typeof data254 === "string"){
+func_223810ecdb56(data254, data253, "runId");
 }
-if(errors === _errs535){
-if(typeof data252 === "string"){
-if(!pattern_7048d6116204.test(data252)){
+if(errors === _errs537){
+if(typeof data254 === "string"){
+if(!pattern_7048d6116204.test(data254)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14526,24 +14658,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid135 = _errs534 === errors;
+var valid135 = _errs536 === errors;
 }
 else {
 var valid135 = true;
 }
 if(valid135){
-if(data251.code !== undefined){
-let data253 = data251.code;
-const _errs537 = errors;
-if(typeof data253 !== "string"){
+if(data253.code !== undefined){
+let data255 = data253.code;
+const _errs539 = errors;
+if(typeof data255 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data253 === "INVALID_JSON") || (data253 === "INVALID_MESSAGE")) || (data253 === "INVALID_REQUEST")) || (data253 === "METHOD_NOT_FOUND")) || (data253 === "REQUEST_CANCELLED")) || (data253 === "MESSAGE_TOO_LARGE")) || (data253 === "UNAUTHENTICATED")) || (data253 === "AUTH_FAILED")) || (data253 === "AUTH_TIMEOUT")) || (data253 === "AUTH_RATE_LIMITED")) || (data253 === "FORBIDDEN")) || (data253 === "STEP_UP_REQUIRED")) || (data253 === "RATE_LIMITED")) || (data253 === "PROTOCOL_VERSION_MISMATCH")) || (data253 === "SESSION_NOT_FOUND")) || (data253 === "SESSION_ARCHIVED")) || (data253 === "INVALID_STATE")) || (data253 === "TURN_IN_PROGRESS")) || (data253 === "NO_ACTIVE_TURN")) || (data253 === "QUESTION_NOT_FOUND")) || (data253 === "FILE_NOT_FOUND")) || (data253 === "ITERATION_NOT_FOUND")) || (data253 === "PATH_OUTSIDE_WORKSPACE")) || (data253 === "FILE_TOO_LARGE")) || (data253 === "RANGE_NOT_SATISFIABLE")) || (data253 === "QUOTA_EXCEEDED")) || (data253 === "UNSUPPORTED_MEDIA_TYPE")) || (data253 === "OBJECTS_UNAVAILABLE")) || (data253 === "QUEUE_FULL")) || (data253 === "TURN_NOT_QUEUED")) || (data253 === "TURN_STOPPED")) || (data253 === "TURN_TIMED_OUT")) || (data253 === "OUTPUT_INVALID")) || (data253 === "AGENT_NOT_FOUND")) || (data253 === "AGENT_UNAVAILABLE")) || (data253 === "AGENT_FAILED")) || (data253 === "UPSTREAM_TIMEOUT")) || (data253 === "GATEWAY_RESTARTED")) || (data253 === "INSUFFICIENT_CREDITS")) || (data253 === "BUDGET_EXCEEDED")) || (data253 === "ROOM_NOT_FOUND")) || (data253 === "ROOM_EXISTS")) || (data253 === "ROOM_FULL")) || (data253 === "JOIN_DENIED")) || (data253 === "EVENT_NOT_ALLOWED")) || (data253 === "VALIDATION_FAILED")) || (data253 === "MEMBER_NOT_FOUND")) || (data253 === "LAST_OWNER")) || (data253 === "TENANT_SUSPENDED")) || (data253 === "TENANT_ARCHIVED")) || (data253 === "NOT_FOUND")) || (data253 === "CONFLICT")) || (data253 === "VERSION_CONFLICT")) || (data253 === "PRECONDITION_FAILED")) || (data253 === "INTEGRATION_NOT_CONNECTED")) || (data253 === "INTEGRATION_REFUSED")) || (data253 === "INTEGRATION_UNAVAILABLE")) || (data253 === "CONFIG_UNAVAILABLE")) || (data253 === "COMPACTED")) || (data253 === "SLOW_CONSUMER")) || (data253 === "SHUTTING_DOWN")) || (data253 === "OWNER_UNAVAILABLE")) || (data253 === "OUTCOME_UNKNOWN")) || (data253 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data255 === "INVALID_JSON") || (data255 === "INVALID_MESSAGE")) || (data255 === "INVALID_REQUEST")) || (data255 === "METHOD_NOT_FOUND")) || (data255 === "REQUEST_CANCELLED")) || (data255 === "MESSAGE_TOO_LARGE")) || (data255 === "UNAUTHENTICATED")) || (data255 === "AUTH_FAILED")) || (data255 === "AUTH_TIMEOUT")) || (data255 === "AUTH_RATE_LIMITED")) || (data255 === "FORBIDDEN")) || (data255 === "STEP_UP_REQUIRED")) || (data255 === "RATE_LIMITED")) || (data255 === "PROTOCOL_VERSION_MISMATCH")) || (data255 === "SESSION_NOT_FOUND")) || (data255 === "SESSION_ARCHIVED")) || (data255 === "INVALID_STATE")) || (data255 === "TURN_IN_PROGRESS")) || (data255 === "NO_ACTIVE_TURN")) || (data255 === "QUESTION_NOT_FOUND")) || (data255 === "FILE_NOT_FOUND")) || (data255 === "ITERATION_NOT_FOUND")) || (data255 === "PATH_OUTSIDE_WORKSPACE")) || (data255 === "FILE_TOO_LARGE")) || (data255 === "RANGE_NOT_SATISFIABLE")) || (data255 === "QUOTA_EXCEEDED")) || (data255 === "UNSUPPORTED_MEDIA_TYPE")) || (data255 === "OBJECTS_UNAVAILABLE")) || (data255 === "QUEUE_FULL")) || (data255 === "TURN_NOT_QUEUED")) || (data255 === "TURN_STOPPED")) || (data255 === "TURN_TIMED_OUT")) || (data255 === "OUTPUT_INVALID")) || (data255 === "AGENT_NOT_FOUND")) || (data255 === "AGENT_UNAVAILABLE")) || (data255 === "AGENT_FAILED")) || (data255 === "UPSTREAM_TIMEOUT")) || (data255 === "GATEWAY_RESTARTED")) || (data255 === "INSUFFICIENT_CREDITS")) || (data255 === "BUDGET_EXCEEDED")) || (data255 === "ROOM_NOT_FOUND")) || (data255 === "ROOM_EXISTS")) || (data255 === "ROOM_FULL")) || (data255 === "JOIN_DENIED")) || (data255 === "EVENT_NOT_ALLOWED")) || (data255 === "VALIDATION_FAILED")) || (data255 === "MEMBER_NOT_FOUND")) || (data255 === "LAST_OWNER")) || (data255 === "TENANT_SUSPENDED")) || (data255 === "TENANT_ARCHIVED")) || (data255 === "NOT_FOUND")) || (data255 === "CONFLICT")) || (data255 === "VERSION_CONFLICT")) || (data255 === "PRECONDITION_FAILED")) || (data255 === "INTEGRATION_NOT_CONNECTED")) || (data255 === "INTEGRATION_REFUSED")) || (data255 === "INTEGRATION_UNAVAILABLE")) || (data255 === "CONFIG_UNAVAILABLE")) || (data255 === "COMPACTED")) || (data255 === "SLOW_CONSUMER")) || (data255 === "SHUTTING_DOWN")) || (data255 === "OWNER_UNAVAILABLE")) || (data255 === "OUTCOME_UNKNOWN")) || (data255 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid135 = _errs537 === errors;
+var valid135 = _errs539 === errors;
 }
 else {
 var valid135 = true;
@@ -14556,40 +14688,16 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs532 === errors;
+var valid0 = _errs534 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.cancelled"] !== undefined){
-const _errs540 = errors;
+const _errs542 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs540 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.created"] !== undefined){
-const _errs541 = errors;
-if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
-vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs541 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.completed"] !== undefined){
-const _errs542 = errors;
-if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
-vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs542 === errors;
@@ -14598,14 +14706,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["export.failed"] !== undefined){
-let data257 = data["export.failed"];
+if(data["export.created"] !== undefined){
 const _errs543 = errors;
-if(errors === _errs543){
-if(!(data257 && typeof data257 == "object" && !Array.isArray(data257))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
+vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs543 === errors;
 }
@@ -14613,27 +14718,54 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["import.created"] !== undefined){
-let data258 = data["import.created"];
+if(data["export.completed"] !== undefined){
+const _errs544 = errors;
+if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
+vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs544 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["export.failed"] !== undefined){
+let data259 = data["export.failed"];
 const _errs545 = errors;
 if(errors === _errs545){
-if(data258 && typeof data258 == "object" && !Array.isArray(data258)){
+if(!(data259 && typeof data259 == "object" && !Array.isArray(data259))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs545 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["import.created"] !== undefined){
+let data260 = data["import.created"];
+const _errs547 = errors;
+if(errors === _errs547){
+if(data260 && typeof data260 == "object" && !Array.isArray(data260)){
 let missing59;
-if(((data258.fileId === undefined) && (missing59 = "fileId")) || ((data258.dryRun === undefined) && (missing59 = "dryRun"))){
+if(((data260.fileId === undefined) && (missing59 = "fileId")) || ((data260.dryRun === undefined) && (missing59 = "dryRun"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing59},message:"must have required property '"+missing59+"'"}];
 return false;
 }
 else {
-if(data258.fileId !== undefined){
-let data259 = data258.fileId;
-const _errs547 = errors;
-const _errs548 = errors;
-if(typeof data259 === "string"){
-func_223810ecdb56(data259, data258, "fileId");
+if(data260.fileId !== undefined){
+let data261 = data260.fileId;
+const _errs549 = errors;
+const _errs550 = errors;
+if(typeof data261 === "string"){
+func_223810ecdb56(data261, data260, "fileId");
 }
-if(errors === _errs548){
-if(typeof data259 === "string"){
-if(!pattern_7048d6116204.test(data259)){
+if(errors === _errs550){
+if(typeof data261 === "string"){
+if(!pattern_7048d6116204.test(data261)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14643,19 +14775,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid138 = _errs547 === errors;
+var valid138 = _errs549 === errors;
 }
 else {
 var valid138 = true;
 }
 if(valid138){
-if(data258.dryRun !== undefined){
-const _errs550 = errors;
-if(typeof data258.dryRun !== "boolean"){
+if(data260.dryRun !== undefined){
+const _errs552 = errors;
+if(typeof data260.dryRun !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid138 = _errs550 === errors;
+var valid138 = _errs552 === errors;
 }
 else {
 var valid138 = true;
@@ -14668,37 +14800,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid0 = _errs545 === errors;
+var valid0 = _errs547 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.completed"] !== undefined){
-const _errs552 = errors;
+const _errs554 = errors;
 if(!(validate_type_TransferEntryData(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs552 === errors;
+var valid0 = _errs554 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.failed"] !== undefined){
-let data262 = data["import.failed"];
-const _errs553 = errors;
-if(errors === _errs553){
-if(!(data262 && typeof data262 == "object" && !Array.isArray(data262))){
+let data264 = data["import.failed"];
+const _errs555 = errors;
+if(errors === _errs555){
+if(!(data264 && typeof data264 == "object" && !Array.isArray(data264))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs553 === errors;
+var valid0 = _errs555 === errors;
 }
 else {
 var valid0 = true;
+}
+}
 }
 }
 }

@@ -106,6 +106,9 @@ import type {
   Guidance,
   Health,
   HoldingPage,
+  HostAndPort,
+  HostGrant,
+  HostGrantPage,
   Identity,
   Import,
   ImportPage,
@@ -164,6 +167,7 @@ import type {
   NewGithubIssue,
   NewGithubPullRequest,
   NewGrant,
+  NewHostGrant,
   NewImport,
   NewIntegration,
   NewInvitation,
@@ -251,6 +255,7 @@ import type {
   SentRoomEvent,
   Session,
   SessionFolder,
+  SessionHostAccess,
   SessionId,
   SessionPage,
   SessionPatch,
@@ -1014,6 +1019,45 @@ export interface PermissionRulesDeleteInput {
 }
 
 export type PermissionRulesDeleteResult = { status: 204 };
+
+export interface SessionHostGrantsReadInput {
+  sessionId: SessionId;
+  /** Limits the answer to this host. */
+  host?: HostAndPort;
+}
+
+export type SessionHostGrantsReadResult = { status: 200; body: SessionHostAccess };
+
+export interface SessionHostGrantsCreateInput {
+  sessionId: SessionId;
+  body: NewHostGrant;
+}
+
+export type SessionHostGrantsCreateResult = { status: 201; body: HostGrant };
+
+export interface SessionHostGrantsDeleteInput {
+  sessionId: SessionId;
+  /** ID of the grant. */
+  grantId: Uuid;
+}
+
+export type SessionHostGrantsDeleteResult = { status: 204 };
+
+export interface HostGrantsListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type HostGrantsListResult = { status: 200; body: HostGrantPage };
+
+export interface HostGrantsDeleteInput {
+  /** ID of the grant. */
+  grantId: Uuid;
+}
+
+export type HostGrantsDeleteResult = { status: 204 };
 
 export interface SessionChangesListInput {
   sessionId: SessionId;
@@ -3966,6 +4010,29 @@ export interface PermissionRulesOperations<Call> {
   readonly delete: (input: PermissionRulesDeleteInput, call: Call) => Promise<PermissionRulesDeleteResult>;
 }
 
+export interface SessionHostGrantsOperations<Call> {
+  /** Returns the host grants of a session and of its repository. */
+  readonly read: (input: SessionHostGrantsReadInput, call: Call) => Promise<SessionHostGrantsReadResult>;
+
+  /**
+   * Permits a host for the session or its repository, also for running programs. The scope `repository` also needs `integration:manage`.
+   * Fails with `FORBIDDEN` for an API key, because an agent may hold one, and with `CONFLICT` if the grant exists. Fails with
+   * `INVALID_STATE` if the operator or the restrictions of the session exclude the host, if there is no repository, and beyond `hostGrants`.
+   */
+  readonly create: (input: SessionHostGrantsCreateInput, call: Call) => Promise<SessionHostGrantsCreateResult>;
+
+  /** Revokes a host grant with the scope `session`. New connections fail at once, and open ones are closed. */
+  readonly delete: (input: SessionHostGrantsDeleteInput, call: Call) => Promise<SessionHostGrantsDeleteResult>;
+}
+
+export interface HostGrantsOperations<Call> {
+  /** Lists the host grants of all repositories. */
+  readonly list: (input: HostGrantsListInput, call: Call) => Promise<HostGrantsListResult>;
+
+  /** Revokes a host grant of a repository. New connections fail at once, and open ones are closed. */
+  readonly delete: (input: HostGrantsDeleteInput, call: Call) => Promise<HostGrantsDeleteResult>;
+}
+
 export interface SessionChangesOperations<Call> {
   /** Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first. */
   readonly list: (input: SessionChangesListInput, call: Call) => Promise<SessionChangesListResult>;
@@ -5185,6 +5252,8 @@ export interface Operations<Call> {
   readonly folders: FoldersOperations<Call>;
   readonly repositorySetups: RepositorySetupsOperations<Call>;
   readonly permissionRules: PermissionRulesOperations<Call>;
+  readonly sessionHostGrants: SessionHostGrantsOperations<Call>;
+  readonly hostGrants: HostGrantsOperations<Call>;
   readonly sessionChanges: SessionChangesOperations<Call>;
   readonly sessionCommits: SessionCommitsOperations<Call>;
   readonly sessionDrafts: SessionDraftsOperations<Call>;

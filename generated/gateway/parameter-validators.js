@@ -97,6 +97,12 @@ export const RepositorySetupsPropose_query = validate_4ae7c455af5e;
 export const RepositorySetupsStore_path = validate_0dadffe116eb;
 export const PermissionRulesList_query = validate_5e24f24b2cd1;
 export const PermissionRulesDelete_path = validate_3db02f2111b2;
+export const SessionHostGrantsRead_path = validate_cf5f523dbbaa;
+export const SessionHostGrantsRead_query = validate_1772a206196c;
+export const SessionHostGrantsCreate_path = validate_cf5f523dbbaa;
+export const SessionHostGrantsDelete_path = validate_3e1f380e9dbb;
+export const HostGrantsList_query = validate_5e24f24b2cd1;
+export const HostGrantsDelete_path = validate_65315d1696b9;
 export const SessionChangesList_path = validate_cf5f523dbbaa;
 export const SessionChangesList_query = validate_a5d7a5d7fa71;
 export const SessionChangesDiff_path = validate_cf5f523dbbaa;
@@ -1939,6 +1945,61 @@ return false;
 }
 }
 validate_16dcf7f340b7.errors = vErrors;
+return errors === 0;
+}
+
+function validate_1772a206196c(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.host !== undefined){
+let data0 = data.host;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_1772a206196c.errors = [{instancePath:instancePath+"/host",schemaPath:"spec://protocol/#/$defs/HostAndPort/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["host"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 300 && func_0044e423799d(data0) > 300){
+validate_1772a206196c.errors = [{instancePath:instancePath+"/host",schemaPath:"spec://protocol/#/$defs/HostAndPort/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 300 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_1772a206196c.errors = [{instancePath:instancePath+"/host",schemaPath:"spec://protocol/#/$defs/HostAndPort/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate_1772a206196c.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_1772a206196c.errors = vErrors;
 return errors === 0;
 }
 
@@ -4304,6 +4365,114 @@ validate_3db02f2111b2.errors = vErrors;
 return errors === 0;
 }
 
+function validate_3e1f380e9dbb(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.grantId === undefined) && (missing0 = "grantId"))){
+validate_3e1f380e9dbb.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.sessionId !== undefined){
+let data0 = data.sessionId;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_3e1f380e9dbb.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["sessionId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "sessionId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_64183f370c71.test(data0)){
+validate_3e1f380e9dbb.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.grantId !== undefined){
+let data1 = data.grantId;
+const _errs4 = errors;
+const _errs5 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate_3e1f380e9dbb.errors = [{instancePath:instancePath+"/grantId",schemaPath:"spec://protocol/#/$defs/Uuid/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["grantId"] = coerced1;
+}
+}
+}
+if(typeof data1 === "string"){
+func_223810ecdb56(data1, data, "grantId");
+}
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern_64183f370c71.test(data1)){
+validate_3e1f380e9dbb.errors = [{instancePath:instancePath+"/grantId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate_3e1f380e9dbb.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_3e1f380e9dbb.errors = vErrors;
+return errors === 0;
+}
+
 function validate_42825f21d4d1(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -6212,6 +6381,65 @@ return false;
 }
 }
 validate_5e24f24b2cd1.errors = vErrors;
+return errors === 0;
+}
+
+function validate_65315d1696b9(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.grantId === undefined) && (missing0 = "grantId")){
+validate_65315d1696b9.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.grantId !== undefined){
+let data0 = data.grantId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_65315d1696b9.errors = [{instancePath:instancePath+"/grantId",schemaPath:"spec://protocol/#/$defs/Uuid/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["grantId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "grantId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_64183f370c71.test(data0)){
+validate_65315d1696b9.errors = [{instancePath:instancePath+"/grantId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate_65315d1696b9.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_65315d1696b9.errors = vErrors;
 return errors === 0;
 }
 

@@ -110,6 +110,8 @@ export const SCALARS = {
   GithubText: { maxLength: 65536 },
   /** Title of an issue or pull request. */
   GithubTitle: { minLength: 1, maxLength: 256 },
+  /** One name or address with its port, such as `registry.example.com:443`. */
+  HostAndPort: { minLength: 1, maxLength: 300 },
   /** Entry as in `SANDBOX_HOSTS`: `public`, a name, `*.example.com`, an address or a range, each with an optional `:port`. */
   HostEntry: { minLength: 1, maxLength: 300 },
   /** ID of an item of an inbox, assigned by the gateway. */

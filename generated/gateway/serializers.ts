@@ -172,6 +172,8 @@ import type {
   HistoryToolCall,
   Holding,
   HoldingPage,
+  HostGrant,
+  HostGrantPage,
   HunkRange,
   Identity,
   Import,
@@ -321,6 +323,7 @@ import type {
   SessionCreated,
   SessionDeleted,
   SessionFolder,
+  SessionHostAccess,
   SessionList,
   SessionMode,
   SessionModes,
@@ -877,6 +880,22 @@ export function serializeSetupFile(value: SetupFile): string {
 
 export function serializePermissionRulePage(value: PermissionRulePage): string {
   return "{\"items\":" + `[${value.items.map(serializePermissionRule).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeSessionHostAccess(value: SessionHostAccess): string {
+  let json = "{\"grants\":" + `[${value.grants.map(serializeHostGrant).join(",")}]` + ",\"scopes\":" + (JSON.stringify(value.scopes) ?? "null");
+  if (value.reason !== undefined) json += ",\"reason\":" + JSON.stringify(value.reason);
+  return json + "}";
+}
+
+export function serializeHostGrant(value: HostGrant): string {
+  let json = "{\"id\":\"" + value.id + "\",\"host\":" + JSON.stringify(value.host) + ",\"scope\":\"" + value.scope + "\",\"isActive\":" + value.isActive + ",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"createdAt\":\"" + value.createdAt + "\"";
+  if (value.repositoryName !== undefined) json += ",\"repositoryName\":" + JSON.stringify(value.repositoryName);
+  return json + "}";
+}
+
+export function serializeHostGrantPage(value: HostGrantPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeHostGrant).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
 }
 
 export function serializeChangedFilePage(value: ChangedFilePage): string {
@@ -1989,6 +2008,7 @@ export function serializeProcessNotice(value: ProcessNotice): string {
   if (value.description !== undefined) json += ",\"description\":" + JSON.stringify(value.description);
   if (value.code !== undefined) json += ",\"code\":" + JSON.stringify(value.code);
   if (value.host !== undefined) json += ",\"host\":" + JSON.stringify(value.host);
+  if (value.isGrantable !== undefined) json += ",\"isGrantable\":" + value.isGrantable;
   return json + "}";
 }
 
@@ -3056,6 +3076,7 @@ function logAgentNotice(value: LogBody<AgentNotice>, head: string): string {
   if (value.description !== undefined) json += ",\"description\":" + JSON.stringify(value.description);
   if (value.code !== undefined) json += ",\"code\":" + JSON.stringify(value.code);
   if (value.host !== undefined) json += ",\"host\":" + JSON.stringify(value.host);
+  if (value.isGrantable !== undefined) json += ",\"isGrantable\":" + value.isGrantable;
   return json + "}";
 }
 

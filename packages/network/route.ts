@@ -10,6 +10,8 @@ import type { Variables } from "./variables.ts";
 
 /** Maximum time in ms until a connection or a tunnel is established. */
 const CONNECT_MS = 30_000;
+/** Interval in ms between the calls of `Route.isStillPermitted`. */
+const RECHECK_MS = 2000;
 
 /** The way to a destination. */
 export interface Route {
@@ -18,6 +20,8 @@ export interface Route {
   readonly proxy: URL | null;
   /** The only addresses that a direct connection may use. By default, the host is looked up. */
   readonly addresses?: readonly string[];
+  /** Set if the permission can end. Open connections are closed once it returns false. Must not reject. */
+  readonly isStillPermitted?: () => Promise<boolean>;
 }
 
 export type RequestOptions = Pick<https.RequestOptions, "method" | "path" | "signal" | "timeout"> & {
@@ -73,9 +77,10 @@ export function requestBy(
   agent = agentFor(url, route, {}, options.signal),
 ): ClientRequest {
   const { proxy, addresses } = route;
-  if (proxy === null || schemeOf(url) === "https") return clientOf(url).request(url, { ...options, ...pinned(addresses), agent });
+  if (proxy === null || schemeOf(url) === "https")
+    return whilePermitted(route, clientOf(url).request(url, { ...options, ...pinned(addresses), agent }));
   const path = `${url.origin}${options.path ?? url.pathname + url.search}`;
-  return requestToProxy(proxy, { ...options, path, headers: { ...options.headers, host: url.host } }, agent);
+  return whilePermitted(route, requestToProxy(proxy, { ...options, path, headers: { ...options.headers, host: url.host } }, agent));
 }
 
 /**
@@ -84,17 +89,31 @@ export function requestBy(
  * @param signal aborting it ends the attempt
  * @throws OperatorProxyError, NodeJS.ErrnoException
  */
-export async function connectBy({ endpoint, proxy, addresses }: Route, signal?: AbortSignal): Promise<Socket> {
+export async function connectBy(route: Route, signal?: AbortSignal): Promise<Socket> {
+  const { endpoint, proxy, addresses } = route;
   const limit = AbortSignal.any([AbortSignal.timeout(CONNECT_MS), ...(signal === undefined ? [] : [signal])]);
-  if (proxy !== null) return tunnel(proxy, endpoint, limit);
+  if (proxy !== null) return closeOnRevocation(route, await tunnel(proxy, endpoint, limit));
   const socket = connect({ ...endpoint, ...pinned(addresses), allowHalfOpen: true, noDelay: true });
   try {
     await once(socket, "connect", { signal: limit });
-    return socket;
+    return closeOnRevocation(route, socket);
   } catch (error) {
     socket.destroy();
     throw error;
   }
+}
+
+function whilePermitted(route: Route, request: ClientRequest): ClientRequest {
+  return request.once("socket", (socket) => closeOnRevocation(route, socket));
+}
+
+function closeOnRevocation({ isStillPermitted }: Route, socket: Socket): Socket {
+  if (isStillPermitted === undefined) return socket;
+  const timer = setInterval(async () => {
+    if (socket.destroyed) clearInterval(timer);
+    else if (!(await isStillPermitted())) socket.destroy();
+  }, RECHECK_MS).unref();
+  return socket;
 }
 
 async function tunnel(proxy: URL, endpoint: Endpoint, signal: AbortSignal): Promise<Socket> {

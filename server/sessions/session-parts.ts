@@ -7,9 +7,11 @@ import { AgentError } from "../agents/runtime/agent-runtime.ts";
 import type { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import type { CreditLedger } from "../billing/credit-ledger.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
+import type { Layout } from "../core/storage/data-folder/layout.ts";
 import type { Uploads } from "../files/uploads/uploads.ts";
 import { LaunchSettings, type LaunchSettingsSource } from "./agent/launch-settings.ts";
 import { AgentLimit } from "./agent/limit/agent-limit.ts";
+import { isScratchSession } from "./agent/scratch-sessions.ts";
 import { Approvers } from "./approvers.ts";
 import { ActivityFeed } from "./directory/activity-feed.ts";
 import { agentOutdater, type OutdateAgents } from "./directory/outdate-agents.ts";
@@ -18,6 +20,7 @@ import { SessionDirectory, SessionRecords } from "./directory/session-directory.
 import { SessionList } from "./directory/session-list.ts";
 import { Checkpoints } from "./git/checkpoints.ts";
 import { GitSandboxes } from "./git/git-sandboxes.ts";
+import { withGrants } from "./grant-files.ts";
 import { AgentHosts, type HostKeeper } from "./hosting/agent-hosts.ts";
 import { Broadcaster } from "./log/broadcaster.ts";
 import { McpServerStore } from "./mcp/mcp-server-store.ts";
@@ -90,7 +93,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
   });
   const launchSettings = new LaunchSettings(catalogues);
   // The first source, because the others depend on it.
-  launchSettings.add(isolationSource(sandboxPolicy));
+  launchSettings.add(isolationSource(sandboxPolicy, storage.layout));
   launchSettings.add(async () => ({ networks: config.webhookNetworks }));
   const hosts = new AgentHosts(storage.layout.root, hooks.onProcesses, podium, cluster?.hosts, logger);
   const sandboxes = new GitSandboxes({ layout: storage.layout, policy: sandboxPolicy, logger });
@@ -155,8 +158,9 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
 }
 
 /** Gives a session the rules of its sandbox. Nothing starts in one whose restrictions cannot be enforced. */
-function isolationSource(policy: Pick<SandboxPolicy, "isolationOf">): LaunchSettingsSource {
-  return async ({ tenantId, session: { agentType, restrictions } }) => {
+function isolationSource(policy: Pick<SandboxPolicy, "isolationOf">, layout: Layout): LaunchSettingsSource {
+  return async ({ tenantId, session, originalId: id = session.id }) => {
+    const { agentType, restrictions } = session;
     const isolation = policy.isolationOf(agentType, restrictions?.hosts, tenantId);
     if (isolation === undefined && isUntrusted({ restrictions })) {
       throw new AgentError(
@@ -164,7 +168,8 @@ function isolationSource(policy: Pick<SandboxPolicy, "isolationOf">): LaunchSett
         { isSafe: true },
       );
     }
-    if (isolation !== undefined || restrictions?.hosts === undefined) return { isolation };
+    if (isolation !== undefined || restrictions?.hosts === undefined)
+      return { isolation: isScratchSession(id) ? isolation : withGrants(isolation, layout, tenantId, { ...session, id }) };
     throw new AgentError({ code: "AGENT_UNAVAILABLE", message: UNENFORCEABLE_HOSTS }, { isSafe: true });
   };
 }

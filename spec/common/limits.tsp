@@ -245,6 +245,9 @@ enum Limit {
   /** Maximum number of permission rules of a member. A further one replaces the oldest. */
   @unit("rules") permissionRules: 500,
 
+  /** Maximum number of host grants of a session, and of all repositories of a tenant together. */
+  @unit("grants") hostGrants: 500,
+
   /**
    * Maximum amount of earlier conversation that is added to the first prompt of an agent that does not know the session. The
    * newest messages are included first, and only whole ones, unless the newest message alone exceeds the limit.

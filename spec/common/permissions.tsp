@@ -29,6 +29,9 @@ enum Permission {
   /** List and open the private sessions of others, and change who can see a session of another user. */
   sessionManage: "session:manage",
 
+  /** Permit further hosts in the sandboxes of sessions, as far as the operator allows. */
+  hostGrant: "host:grant",
+
   /** Read the tenant's members. */
   memberRead: "member:read",
 
@@ -141,6 +144,9 @@ enum LaterPermission {
 
   /** An API key does not need it itself, because no key can open a private session. */
   @needs(Permission.sessionManage) sessionManage: "session:manage",
+
+  /** Has no effect until the operator sets `SANDBOX_GRANTABLE_HOSTS`. */
+  @needs(Permission.sessionWrite) hostGrant: "host:grant",
 }
 
 /** Role of a member in a tenant. */
@@ -152,7 +158,7 @@ enum Role {
     Permission.memberRead, Permission.memberWrite, Permission.memberDelete,
     Permission.billingRead, Permission.billingWrite,
     Permission.tenantAdmin,
-    Permission.sessionDeleteOwn, Permission.billingReadOwn,
+    Permission.sessionDeleteOwn, Permission.billingReadOwn, Permission.hostGrant,
     Permission.projectRead, Permission.projectWrite, Permission.projectManage,
     Permission.automationRead, Permission.automationWrite, Permission.automationManage,
     Permission.skillRead, Permission.skillWrite, Permission.skillManage,
@@ -170,7 +176,7 @@ enum Role {
     Permission.sessionCreate, Permission.sessionRead, Permission.sessionWrite, Permission.sessionDelete, Permission.sessionArchive, Permission.sessionSteer,
     Permission.memberRead, Permission.memberWrite,
     Permission.billingRead,
-    Permission.sessionDeleteOwn, Permission.billingReadOwn,
+    Permission.sessionDeleteOwn, Permission.billingReadOwn, Permission.hostGrant,
     Permission.projectRead, Permission.projectWrite, Permission.projectManage,
     Permission.automationRead, Permission.automationWrite, Permission.automationManage,
     Permission.skillRead, Permission.skillWrite, Permission.skillManage,
@@ -187,7 +193,7 @@ enum Role {
   @grants(
     Permission.sessionCreate, Permission.sessionRead, Permission.sessionWrite, Permission.sessionArchive, Permission.sessionSteer,
     Permission.billingRead, Permission.billingWrite,
-    Permission.sessionDeleteOwn, Permission.billingReadOwn,
+    Permission.sessionDeleteOwn, Permission.billingReadOwn, Permission.hostGrant,
     Permission.projectRead, Permission.projectWrite,
     Permission.automationRead, Permission.automationWrite,
     Permission.skillRead, Permission.skillWrite,
@@ -200,7 +206,7 @@ enum Role {
   /** Works with agents: creates sessions and runs turns. */
   @grants(
     Permission.sessionCreate, Permission.sessionRead, Permission.sessionWrite, Permission.sessionArchive, Permission.sessionSteer,
-    Permission.sessionDeleteOwn, Permission.billingReadOwn,
+    Permission.sessionDeleteOwn, Permission.billingReadOwn, Permission.hostGrant,
     Permission.projectRead, Permission.projectWrite,
     Permission.automationRead, Permission.automationWrite,
     Permission.skillRead, Permission.skillWrite,

@@ -50,7 +50,7 @@ model AgentNotice {
 
   /**
    * Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-   * connection, and `description` names the setting that permits it. A turn has one such notice for each of at most five hosts, and one
+   * connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
    * without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
    * the gateway's machine.
    */
@@ -58,4 +58,7 @@ model AgentNotice {
 
   /** The destination of a rejected connection, as `host:port`. */
   host?: string;
+
+  /** True if members could permit `host` when it was rejected. The host grants of the session say whether the caller can do so now. */
+  isGrantable?: boolean;
 }

@@ -42,7 +42,7 @@ model SessionProcess {
 
 /** A notice of the sandbox in which a process runs. */
 model ProcessNotice {
-  ...PickProperties<AgentNotice, "title" | "description" | "code" | "host">;
+  ...PickProperties<AgentNotice, "title" | "description" | "code" | "host" | "isGrantable">;
 }
 
 /** Fields common to all client messages about a process. */

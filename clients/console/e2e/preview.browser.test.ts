@@ -94,16 +94,25 @@ test("Vite starts from the preview and updates a module in it, HTML is rendered,
   await page.locator(".source", { hasText: "<h1>Empty</h1>" }).waitFor();
 });
 
-test("the preview and the terminal name the host that the sandbox has rejected for a command", async () => {
-  const gateway = await startTestGateway({ catalogue: shellAgents(), env: { SANDBOX: "required", SANDBOX_HOSTS: "none" } });
+test("the preview and the terminal name the host that the sandbox has rejected for a command, and offer to permit it", async () => {
+  const gateway = await startTestGateway({
+    catalogue: shellAgents(),
+    env: { SANDBOX: "required", SANDBOX_HOSTS: "none", SANDBOX_GRANTABLE_HOSTS: "mirror.invalid" },
+  });
   const id = await (await gateway.connect()).createSession("shell");
   const { page } = await openConsole(await useBrowser(), `${gateway.url}/s/${id}/preview`);
   await page.getByText("No application is running").waitFor();
-  const command = "git ls-remote https://packages.invalid/a; sleep 600";
+  const command = "git ls-remote https://packages.invalid/a; git ls-remote https://mirror.invalid/a; sleep 600";
   await gateway.request("POST", `/api/v1/sessions/${id}/processes`, { body: { command } });
   const note = page.getByRole("alert").getByText("The operator can permit it with SANDBOX_HOSTS=packages.invalid");
   await note.waitFor();
+  await page.getByRole("button", { name: "Permit for this session" }).click();
+  await page.getByText("It is now permitted for this session.").waitFor();
   expect(await findingsInBothThemes(page)).toEqual([]);
   await page.goto(`${gateway.url}/s/${id}/terminal`);
   await note.waitFor();
+  await page.getByRole("button", { name: "More actions" }).click();
+  await page.getByRole("button", { name: "Permitted hosts" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Revoke mirror.invalid:443" }).click();
+  await page.getByText("Permit for this session").waitFor();
 });

@@ -128,6 +128,12 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   onHttp({ name: "unknown-rule-withdrawn", rule: "REST-ALLOWED-1", about: "Confirms the withdrawal of an unknown rule." }, () => ({
     answer: ({ path }, answer) => (path.startsWith("/api/v1/me/permission-rules/") && answer.status === 404 ? DELETED : answer),
   })),
+  onHttp({ name: "localhost-granted", rule: "REST-HOSTS-1", about: "Reports a port of its own machine as permitted already." }, () => ({
+    answer: ({ path }, answer) =>
+      path.endsWith("/host-grants") && answer.status === 409
+        ? { ...answer, body: { ...(answer.body as object), code: "CONFLICT" } }
+        : answer,
+  })),
   onHttp({ name: "credential-readable", rule: "REST-CREDENTIAL-1", about: "Returns the values of credentials." }, () => ({
     answer: ({ path }, answer) =>
       path === "/api/v1/credentials/GITLAB_TOKEN" && answer.status === 200

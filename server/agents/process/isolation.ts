@@ -23,6 +23,20 @@ export interface SandboxLimits {
   readonly diskReserve: number;
 }
 
+/**
+ * Absolute paths of the files with a session's host grants. They are read for each connection that needs a grant, so a change reaches every
+ * process and every gateway without a message. No sandbox contains them.
+ */
+export interface GrantFiles {
+  /** The entries of `SANDBOX_GRANTABLE_HOSTS`, separated by commas. */
+  readonly bound: string;
+  readonly session: string;
+  /** The grants of all repositories. */
+  readonly tenant: string;
+  /** Not a path: the ID of the session's repository, or `owner/name` for one of the GitHub integration. Null if it has none. */
+  readonly repository: string | null;
+}
+
 /** Rules of a session's sandbox. */
 export interface Isolation {
   readonly launcher: Launcher;
@@ -38,6 +52,8 @@ export interface Isolation {
   readonly hasOwnHosts?: boolean;
   /** The hosts to which the session is restricted. A destination has to be permitted by both lists. */
   readonly sessionHosts?: readonly string[];
+  /** Absent if members cannot permit further hosts. */
+  readonly grants?: GrantFiles;
   /** Whether `SANDBOX` is `required`. Sessions then share no folder that an entry names in place of a home. */
   readonly isRequired?: boolean;
   readonly limits: SandboxLimits;

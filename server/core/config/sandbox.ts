@@ -1,5 +1,6 @@
 import { isAbsolute } from "node:path";
-import { hostRuleProblems } from "./host-entries.ts";
+import { isLoopbackHost } from "../../../packages/network/public-address.ts";
+import { hostRuleProblems, parseHostRule } from "./host-entries.ts";
 import { parseSize } from "./sizes.ts";
 import { VARIABLES } from "./variable-definitions.ts";
 import { list, oneOf, type Variables, valueOrDefault } from "./variables.ts";
@@ -36,6 +37,8 @@ export interface SandboxConfig {
   readonly command: readonly string[] | null;
   /** Valid settings. The defaults of `hosts` and `diskReserve` depend on the installation. */
   readonly settings: SandboxSettings & { readonly processes: number; readonly memory: string };
+  /** Valid entries of `SANDBOX_GRANTABLE_HOSTS`. Absent if members can permit nothing. */
+  readonly grantableHosts?: readonly string[];
   /** Names of the variables that differ from their defaults. */
   readonly changed: readonly string[];
 }
@@ -55,12 +58,26 @@ export function readSandbox(env: Variables, devMode: boolean, problems: string[]
     diskReserve: env["SANDBOX_DISK_RESERVE"] || undefined,
   };
   for (const [setting, problem] of settingProblems(settings)) problems.push(`${SETTING_VARIABLES[setting]}: ${problem}.`);
-  const given = (["SANDBOX_COMMAND", ...Object.values(SETTING_VARIABLES)] as const).filter((name) => env[name]);
+  const grantable = list(env, "SANDBOX_GRANTABLE_HOSTS");
+  for (const problem of grantableProblems(grantable, settings.hosts)) problems.push(`SANDBOX_GRANTABLE_HOSTS: ${problem}.`);
+  const given = (["SANDBOX_COMMAND", "SANDBOX_GRANTABLE_HOSTS", ...Object.values(SETTING_VARIABLES)] as const).filter((name) => env[name]);
   if (mode === "off") {
     const off = env["SANDBOX"] ? "SANDBOX=off" : "SANDBOX=off, the default in dev mode";
     for (const name of given) problems.push(`${name}: must not be set with ${off}. Remove it, or set SANDBOX to auto or required.`);
   }
-  return { mode, command, settings, changed: given.filter((name) => env[name] !== VARIABLES[name].default) };
+  const changed = given.filter((name) => env[name] !== VARIABLES[name].default);
+  return { mode, command, settings, changed, ...(grantable.some((entry) => entry !== "none") && { grantableHosts: grantable }) };
+}
+
+/** Returns what is wrong with the entries of `SANDBOX_GRANTABLE_HOSTS`, as texts that follow its name. */
+function grantableProblems(entries: readonly string[], hosts: readonly string[] = []): string[] {
+  if (hosts.includes("host") && entries.some((entry) => entry !== "none"))
+    return ["must not be set with SANDBOX_HOSTS=host, which permits every host"];
+  const own = entries.find((entry) => {
+    const rule = parseHostRule(entry);
+    return entry === "host" || (rule?.kind === "range" && !entry.includes("/0") && isLoopbackHost(rule.first));
+  });
+  return own === undefined ? hostRuleProblems(entries) : [`must not have "${own}": only SANDBOX_HOSTS can permit the gateway's machine`];
 }
 
 /** Returns the invalid settings, each with a text that follows its name. */

@@ -192,6 +192,10 @@ const SANDBOX = {
     about:
       "hosts that sessions may reach, separated by commas: `public`, names, `*.example.com`, addresses and ranges, each with an optional `:port`. `none` permits none, and `host` shares the machine's network",
   },
+  SANDBOX_GRANTABLE_HOSTS: {
+    default: "none",
+    about: "further hosts that members may permit for a session or a repository, written as in `SANDBOX_HOSTS`",
+  },
   SANDBOX_READ: { about: "further files and folders that sessions may read, as absolute paths separated by commas" },
   SANDBOX_PROCESSES: { default: "1024", about: "maximum number of processes and threads of a session" },
   SANDBOX_MEMORY: { default: "4GiB", about: "maximum memory of a session" },

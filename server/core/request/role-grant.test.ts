@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { customGrant, isPredefined, neededToGrant, predefinedGrant } from "./role-grant.ts";
 
 test("a custom role of an earlier version with all that an admin had counts as admin, without the later permissions", () => {
-  const later = ["session:manage", "session:delete_own", "billing:read_own"];
+  const later = ["session:manage", "session:delete_own", "billing:read_own", "host:grant"];
   const grant = customGrant(
     "deputy",
     [...predefinedGrant("admin").permissions].filter((permission) => !later.includes(permission)),

@@ -55,6 +55,11 @@ export class HostRules {
     });
   }
 
+  /** Whether an address or a range is permitted at a port. */
+  hasRangeAt(port: number): boolean {
+    return this.#at(port).some(({ kind }) => kind === "range");
+  }
+
   #at(port: number): HostRule[] {
     return this.#rules.filter((rule) => rule.port === null || rule.port === port);
   }

@@ -15,6 +15,8 @@ import { DiscardsOperations } from "./discards/discards-operations.ts";
 import { type DraftHooks, DraftsOperations } from "./drafts/drafts-operations.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
+import { HostGrantStore } from "./host-grants/host-grant-store.ts";
+import { HostGrantsOperations, SessionHostGrantsOperations } from "./host-grants/host-grants-operations.ts";
 import { deleteRulesOf, PermissionRules } from "./permission-rules/permission-rules.ts";
 import { PreparedClones, provisionalBranch } from "./prepared-clones.ts";
 import { pullRequestParts } from "./pull-requests/pull-requests-parts.ts";
@@ -58,6 +60,8 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const questions = new SideQuestions({ ...context, ...parts });
   const registration = new Registration(folders, config.integrationNetworks);
   const permissionRules = new PermissionRules(context);
+  const hostGrants = new HostGrantStore(context);
+  const grantParts = { ...context, ...parts, hostGrants, repositories: store };
 
   const clones = createClones(context, parts, {
     store,
@@ -85,6 +89,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
         remotes,
         mirrors,
         removal,
+        hostGrants,
         credentials,
         catalogues: parts.catalogues,
         now,
@@ -93,6 +98,8 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
       repositorySetups: new SetupOperations({ config, store, remotes, mirrors }),
       folders: new FoldersOperations(folders),
       permissionRules,
+      hostGrants: new HostGrantsOperations(grantParts),
+      sessionHostGrants: new SessionHostGrantsOperations(grantParts),
       sessionChanges: changes.operations,
       sessionCommits: commits,
       sessionDiscards: new DiscardsOperations(context.storage, parts.git),
@@ -107,6 +114,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     async sweep(tenantIds) {
       for (const tenantId of tenantIds) await removal.removeUnused(tenantId);
     },
+    start: () => hostGrants.setBound(config.sandbox.grantableHosts ?? []),
     async stop() {
       questions.stop();
       await clones.stop();

@@ -21,6 +21,7 @@ import { GitError } from "../../sessions/git/git.ts";
 import type { Credentials } from "../credentials/credentials.ts";
 import { listUncommitted } from "./folders/folder-git.ts";
 import { folderServers } from "./folders/folder-servers.ts";
+import type { HostGrantStore } from "./host-grants/host-grant-store.ts";
 import { ownLoginFor } from "./pull-requests/hosts/own-login.ts";
 import { checkSettings, defaultName, presentCloneSettings, type Registration, storedCloneSettings } from "./registration.ts";
 import { isSameRepository } from "./remotes/git-address.ts";
@@ -38,6 +39,7 @@ export interface RepositoriesOptions extends Pick<ModuleContext, "now"> {
   readonly remotes: Remotes;
   readonly mirrors: Mirrors;
   readonly removal: Pick<MirrorRemoval, "removeUnused">;
+  readonly hostGrants: Pick<HostGrantStore, "deleteOfRepository">;
   readonly credentials: Pick<Credentials, "find">;
   readonly catalogues: Catalogues;
   readonly devMode: boolean;
@@ -127,13 +129,14 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
   }
 
   async delete({ repositoryId, ...preconditions }: rest.RepositoriesDeleteInput, call: Call) {
-    const { store, mirrors, removal } = this.#options;
+    const { store, mirrors, removal, hostGrants } = this.#options;
     const { tenantId } = call.membership;
     await retryOnConflict(async () => {
       const repository = await this.#find(repositoryId, call);
       checkPreconditions(preconditions, repository.version, "repository");
       await store.delete(tenantId, repository, call.actor);
     });
+    await hostGrants.deleteOfRepository(tenantId, repositoryId);
     await mirrors.stop(({ id }) => id === repositoryId);
     await waitAtMost(removal.removeUnused(tenantId), WAIT_MS);
     return { status: 204 } as const;

@@ -8,6 +8,8 @@ import type { SessionRecord } from "../session-record.ts";
 export interface StartingSession {
   readonly tenantId: string;
   readonly session: Readonly<SessionRecord>;
+  /** For a scratch session: the session whose host grants apply. */
+  readonly originalId?: string;
   /** Set by `LaunchSettings` if the tenant has added the agent: the catalogue that has it. All sources of one start see the same. */
   readonly tenantCatalogue?: AgentCatalogue;
   /** Absolute path of the workspace. It exists. */

@@ -19,6 +19,10 @@ export function scratchSessionId(group?: string): string {
   return prefix + randomUUID().slice(prefix.length);
 }
 
+export function isScratchSession(id: string): boolean {
+  return id.startsWith(PREFIX);
+}
+
 /** Lists the folders of a group, including those that an earlier process has left. */
 export async function scratchFolders(layout: Layout, group: string): Promise<string[]> {
   const prefix = groupPrefix(group);
@@ -39,7 +43,7 @@ function groupPrefix(group: string): string {
 
 /** Removes the folders of such IDs that killed gateways have left. They can contain a sign-in. */
 export async function removeScratchSessions(layout: Layout, now: number): Promise<void> {
-  for (const id of (await namesIn(layout.sessions)).filter((name) => name.startsWith(PREFIX))) {
+  for (const id of (await namesIn(layout.sessions)).filter(isScratchSession)) {
     const facts = await stat(layout.session(id)).catch(nullIfAbsent);
     if (facts !== null && now - facts.mtimeMs > MAX_USE_MS) await removeSessionFiles(layout, id);
   }

@@ -14,6 +14,7 @@ import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { namesIn, nullIfAbsent } from "../../core/util/files.ts";
 import { createWorkspace } from "../../files/workspace/workspace.ts";
 import { reportAsLines } from "../agent/sandbox-reports.ts";
+import { withGrants } from "../grant-files.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { workspaceOf } from "../session-record.ts";
 import { globalIgnoreRules } from "./global-ignore-rules.ts";
@@ -149,7 +150,8 @@ export class GitSandboxes {
     const [own, workspace] = [resolve(layout.workspace(session.id)), resolve(workspaceOf(layout, session))];
     await createWorkspace(layout, session.id);
     const { agentType, restrictions } = session;
-    const rules = policy.isolationOf(agentType, restrictions?.hosts, tenantId) ?? policy.isolationOf(agentType, undefined, tenantId);
+    const ofAgent = policy.isolationOf(agentType, restrictions?.hosts, tenantId) ?? policy.isolationOf(agentType, undefined, tenantId);
+    const rules = withGrants(ofAgent, layout, tenantId, session);
     const isolation = rules !== undefined && session.inPlaceFolder !== null ? { ...rules, inPlace: { supportFolder: own } } : rules;
     const mirror = rules === undefined || mountsOtherFolders(rules.launcher) ? await existingMirror(layout, tenantId, session) : null;
     const ignoreRules = await globalIgnoreRules(session);

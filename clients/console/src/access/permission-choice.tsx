@@ -5,6 +5,7 @@ import { Button } from "../ui/button.tsx";
 
 const SUBJECT_TITLES: Record<Subject, string> = {
   session: "Sessions",
+  host: "Hosts of sandboxes",
   member: "Members",
   billing: "Billing",
   tenant: "Tenant",

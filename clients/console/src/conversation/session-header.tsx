@@ -26,6 +26,7 @@ import { Elapsed } from "./turn.tsx";
 const loadSkills = async () => (await import("../skills/session-skills.tsx")).SessionSkills;
 const loadSharing = async () => (await import("../sharing/sharing-dialog.tsx")).SharingDialog;
 const EditorItems = lazy(async () => (await import("../content/editor-items.tsx")).EditorItems, true);
+const loadHosts = async () => (await import("../hosts/hosts-dialog.tsx")).HostsDialog;
 const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
 
 interface HeaderProps {
@@ -40,8 +41,10 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
   const [isRenaming, setRenaming] = useState(false);
   const [isShowingSkills, setShowingSkills] = useState(false);
   const [isShowingMcp, setShowingMcp] = useState(false);
+  const [isShowingHosts, setShowingHosts] = useState(false);
   const [isSharing, setSharing] = useState(false);
   const { id: sessionId, name, agentType, archived } = session;
+  const agent = agents.value?.find((one) => one.agentType === agentType);
   return (
     <header class="page-header">
       <Link to={{ page: "home" }} class="icon-button back" aria-label="Back to all sessions">
@@ -95,9 +98,8 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
         {!archived && may("session:write") && (
           <MenuItem onClick={() => attempt(resetSettings(session))}>Reset the agent's settings</MenuItem>
         )}
-        {usesMcp(agents.value?.find((agent) => agent.agentType === agentType)) && (
-          <MenuItem onClick={() => setShowingMcp(true)}>MCP servers</MenuItem>
-        )}
+        {usesMcp(agent) && <MenuItem onClick={() => setShowingMcp(true)}>MCP servers</MenuItem>}
+        {agent?.sandbox?.state === "active" && <MenuItem onClick={() => setShowingHosts(true)}>Permitted hosts</MenuItem>}
         <MenuItem onClick={() => attempt(saveExport(session))}>Save as a file</MenuItem>
         {may("session:archive") && (
           <MenuItem onClick={() => attempt(archived ? client.unarchiveSession({ sessionId }) : client.archiveSession({ sessionId }))}>
@@ -122,6 +124,7 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
       </Button>
       {isShowingSkills && <Lazy load={loadSkills} properties={{ sessionId, onClose: () => setShowingSkills(false) }} />}
       {isSharing && <Lazy load={loadSharing} properties={{ session, onClose: () => setSharing(false) }} />}
+      {isShowingHosts && <Lazy load={loadHosts} properties={{ sessionId, onClose: () => setShowingHosts(false) }} />}
       {isShowingMcp && <Lazy load={loadMcp} properties={{ owner: { sessionId }, onClose: () => setShowingMcp(false) }} />}
     </header>
   );

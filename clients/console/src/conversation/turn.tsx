@@ -13,6 +13,7 @@ import { Terminal } from "../content/terminal.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { displayName, nameInSentence } from "../gateway/names.ts";
+import { HostOffer } from "../hosts/lazy-host-offer.ts";
 import { now } from "../page/clock.ts";
 import { clockTime, countdown, counted, duration, number } from "../page/format.ts";
 import { GATEWAY_USER_ID } from "../requests/answer-of-others.ts";
@@ -218,6 +219,17 @@ function Note({ event }: { event: NoteEvent }): JSX.Element | null {
       <div class="guidance">
         <span class="soft">Guidance by {nameInSentence(event.userId)}</span>
         <p dir="auto">{visibleText(event.content)}</p>
+      </div>
+    );
+  }
+  if (event.type === "agent.notice" && event.isGrantable && event.host !== undefined) {
+    return (
+      <div class="note">
+        <Icon name="alert" />
+        <div>
+          {visibleText(event.title)}
+          <HostOffer sessionId={event.sessionId} host={event.host} />
+        </div>
       </div>
     );
   }

@@ -4,6 +4,7 @@ import { autoReviewText } from "../../../shared/review-terms.ts";
 import { agentTitle } from "../gateway/agents.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { RepositoryHosts } from "../hosts/repository-hosts.tsx";
 import { open } from "../page/router.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
@@ -74,6 +75,7 @@ export function RepositoriesPage(): JSX.Element {
           <p>Its folder or server is not changed. Its sessions keep their files, but can no longer fetch, push or deliver.</p>
         </ConfirmDialog>
       )}
+      <RepositoryHosts />
     </SettingsFrame>
   );
 }

@@ -97,7 +97,7 @@ function Terminals({ sessionId }: { sessionId: string }): JSX.Element {
       </div>
       {failure !== null && <Failure message={failure} onRetry={reload} />}
       {typeof opening === "object" && <Failure message={opening.failure} onRetry={open} />}
-      {shown !== undefined && <ProcessNotices processes={[shown]} />}
+      {shown !== undefined && <ProcessNotices sessionId={sessionId} processes={[shown]} />}
       {processes?.length === 0 && typeof opening === "boolean" && (
         <div class="terminal-empty">
           <p class="soft" role="status">

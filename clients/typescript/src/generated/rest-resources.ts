@@ -117,6 +117,9 @@ import type {
   HistoryMessage,
   Holding,
   HoldingPage,
+  HostAndPort,
+  HostGrant,
+  HostGrantPage,
   Identity,
   Import,
   ImportPage,
@@ -178,6 +181,7 @@ import type {
   NewGithubIssue,
   NewGithubPullRequest,
   NewGrant,
+  NewHostGrant,
   NewImport,
   NewIntegration,
   NewInvitation,
@@ -273,6 +277,7 @@ import type {
   Session,
   SessionActivity,
   SessionFolder,
+  SessionHostAccess,
   SessionId,
   SessionPage,
   SessionPatch,
@@ -892,6 +897,35 @@ export interface PermissionRulesListParams {
 export interface PermissionRulesDeleteParams {
   /** ID of the rule. */
   readonly ruleId: Uuid;
+}
+
+export interface SessionHostGrantsReadParams {
+  readonly sessionId: SessionId;
+  /** Limits the answer to this host. */
+  readonly host?: HostAndPort;
+}
+
+export interface SessionHostGrantsCreateParams {
+  readonly sessionId: SessionId;
+  readonly body: NewHostGrant;
+}
+
+export interface SessionHostGrantsDeleteParams {
+  readonly sessionId: SessionId;
+  /** ID of the grant. */
+  readonly grantId: Uuid;
+}
+
+export interface HostGrantsListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface HostGrantsDeleteParams {
+  /** ID of the grant. */
+  readonly grantId: Uuid;
 }
 
 export interface SessionChangesListParams {
@@ -3705,6 +3739,69 @@ export class PermissionRulesRest {
    */
   delete(input: PermissionRulesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
     return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/permission-rules/{ruleId}","body":"none","statuses":[204]}, input, options);
+  }
+}
+
+export class SessionHostGrantsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Returns the host grants of a session and of its repository.
+   *
+   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/host-grants`.
+   */
+  read(input: SessionHostGrantsReadParams, options?: RequestOptions): Promise<Answer<SessionHostAccess>> {
+    return this.#rest.request<SessionHostAccess>({"method":"GET","path":"/api/v1/sessions/{sessionId}/host-grants","body":"json","query":["host"]}, input, options);
+  }
+
+  /**
+   * Permits a host for the session or its repository, also for running programs. The scope `repository` also needs `integration:manage`.
+   * Fails with `FORBIDDEN` for an API key, because an agent may hold one, and with `CONFLICT` if the grant exists. Fails with
+   * `INVALID_STATE` if the operator or the restrictions of the session exclude the host, if there is no repository, and beyond `hostGrants`.
+   *
+   * Requires `session:write` and `host:grant`. `POST /api/v1/sessions/{sessionId}/host-grants`.
+   */
+  create(input: SessionHostGrantsCreateParams, options?: RequestOptions): Promise<Answer<HostGrant>> {
+    return this.#rest.request<HostGrant>({"method":"POST","path":"/api/v1/sessions/{sessionId}/host-grants","body":"json","statuses":[201]}, input, options);
+  }
+
+  /**
+   * Revokes a host grant with the scope `session`. New connections fail at once, and open ones are closed.
+   *
+   * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/host-grants/{grantId}`.
+   */
+  delete(input: SessionHostGrantsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/host-grants/{grantId}","body":"none","statuses":[204]}, input, options);
+  }
+}
+
+export class HostGrantsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the host grants of all repositories.
+   *
+   * Requires `session:read`. `GET /api/v1/host-grants`.
+   */
+  list(input: HostGrantsListParams = {}, options?: RequestOptions): RestPages<HostGrantPage, HostGrant> {
+    return this.#rest.pages<HostGrantPage, HostGrant>({"method":"GET","path":"/api/v1/host-grants","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Revokes a host grant of a repository. New connections fail at once, and open ones are closed.
+   *
+   * Requires `integration:manage`. `DELETE /api/v1/host-grants/{grantId}`.
+   */
+  delete(input: HostGrantsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/host-grants/{grantId}","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -6626,6 +6723,8 @@ export class RestResources {
   readonly folders: FoldersRest;
   readonly repositorySetups: RepositorySetupsRest;
   readonly permissionRules: PermissionRulesRest;
+  readonly sessionHostGrants: SessionHostGrantsRest;
+  readonly hostGrants: HostGrantsRest;
   readonly sessionChanges: SessionChangesRest;
   readonly sessionCommits: SessionCommitsRest;
   readonly sessionDrafts: SessionDraftsRest;
@@ -6707,6 +6806,8 @@ export class RestResources {
     this.folders = new FoldersRest(rest);
     this.repositorySetups = new RepositorySetupsRest(rest);
     this.permissionRules = new PermissionRulesRest(rest);
+    this.sessionHostGrants = new SessionHostGrantsRest(rest);
+    this.hostGrants = new HostGrantsRest(rest);
     this.sessionChanges = new SessionChangesRest(rest);
     this.sessionCommits = new SessionCommitsRest(rest);
     this.sessionDrafts = new SessionDraftsRest(rest);

@@ -320,13 +320,15 @@ export interface AgentNotice {
   description?: string;
   /**
    * Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-   * connection, and `description` names the setting that permits it. A turn has one such notice for each of at most five hosts, and one
+   * connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
    * without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
    * the gateway's machine.
    */
   code?: string;
   /** The destination of a rejected connection, as `host:port`. */
   host?: string;
+  /** True if members could permit `host` when it was rejected. The host grants of the session say whether the caller can do so now. */
+  isGrantable?: boolean;
 }
 
 /** A page of the agent catalogue, sorted by agent type. */
@@ -3324,8 +3326,46 @@ export interface HoldingPage {
   nextCursor: Cursor | null;
 }
 
+/** One name or address with its port, such as `registry.example.com:443`. */
+export type HostAndPort = string;
+
 /** Entry as in `SANDBOX_HOSTS`: `public`, a name, `*.example.com`, an address or a range, each with an optional `:port`. */
 export type HostEntry = string;
+
+/** A host that a member has permitted in sandboxes. It outlasts the membership, and is neither forked nor exported. */
+export interface HostGrant {
+  /** ID of the grant. */
+  id: Uuid;
+  host: HostAndPort;
+  scope: HostGrantScope;
+  /** With the scope `repository`: its name when the host was permitted. */
+  repositoryName?: string;
+  /** False while the operator's settings, or the restrictions of the session, exclude the host. */
+  isActive: boolean;
+  /** The member who has permitted the host. */
+  createdBy: UserId;
+  /** Time at which the host was permitted. */
+  createdAt: Instant;
+}
+
+/** A host grant in the journal. Auditors also see the host of a private session, because data can leave by it. */
+export interface HostGrantEntry {
+  /** ID of the grant. */
+  grantId: Uuid;
+  host: HostAndPort;
+  scope: HostGrantScope;
+}
+
+/** A page of host grants, ordered by host. */
+export interface HostGrantPage {
+  /** Items of this page. */
+  items: HostGrant[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/** Extent of a host grant: one session, or all sessions of a repository. */
+export type HostGrantScope = "session" | "repository";
 
 /** Position of a hunk in the two versions of a file. */
 export interface HunkRange {
@@ -4048,6 +4088,10 @@ export interface JournalData {
   "permission_rule.deleted": {
     ruleId: Uuid;
   };
+  /** A member has permitted a host. */
+  "host_grant.created": HostGrantEntry;
+  /** A member has revoked a host grant. */
+  "host_grant.deleted": HostGrantEntry;
   /** A commit was proposed in the session's pull request. */
   "pull_request.proposed": {
     /** Number of the pull request within its repository. */
@@ -5104,6 +5148,12 @@ export interface NewGrant {
   note?: string;
 }
 
+/** Request body for permitting a host. */
+export interface NewHostGrant {
+  host: HostAndPort;
+  scope: HostGrantScope;
+}
+
 /** Request body for an import. */
 export interface NewImport {
   /**
@@ -5537,7 +5587,7 @@ export type PathQuery = string;
 export type PendingRequest = QuestionRequested | PermissionRequested;
 
 /** Permissions that roles grant to the members of a tenant. */
-export type Permission = "session:create" | "session:read" | "session:write" | "session:delete" | "session:delete_own" | "session:archive" | "session:steer" | "session:manage" | "member:read" | "member:write" | "member:delete" | "billing:read" | "billing:read_own" | "billing:write" | "tenant:admin" | "project:read" | "project:write" | "project:manage" | "automation:read" | "automation:write" | "automation:manage" | "skill:read" | "skill:write" | "skill:manage" | "file:read" | "file:write" | "file:manage" | "room:read" | "room:write" | "room:create" | "room:manage" | "credential:read" | "credential:manage" | "integration:manage" | "config:read" | "config:write" | "config:manage" | "audit:read";
+export type Permission = "session:create" | "session:read" | "session:write" | "session:delete" | "session:delete_own" | "session:archive" | "session:steer" | "session:manage" | "host:grant" | "member:read" | "member:write" | "member:delete" | "billing:read" | "billing:read_own" | "billing:write" | "tenant:admin" | "project:read" | "project:write" | "project:manage" | "automation:read" | "automation:write" | "automation:manage" | "skill:read" | "skill:write" | "skill:manage" | "file:read" | "file:write" | "file:manage" | "room:read" | "room:write" | "room:create" | "room:manage" | "credential:read" | "credential:manage" | "integration:manage" | "config:read" | "config:write" | "config:manage" | "audit:read";
 
 /** A decision that a user can make about a permission request. */
 export interface PermissionOption {
@@ -5757,13 +5807,15 @@ export interface ProcessNotice {
   description?: string;
   /**
    * Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-   * connection, and `description` names the setting that permits it. A turn has one such notice for each of at most five hosts, and one
+   * connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
    * without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
    * the gateway's machine.
    */
   code?: string;
   /** The destination of a rejected connection, as `host:port`. */
   host?: string;
+  /** True if members could permit `host` when it was rejected. The host grants of the session say whether the caller can do so now. */
+  isGrantable?: boolean;
 }
 
 /** Output of a running command, without secrets. */
@@ -7460,6 +7512,16 @@ export interface SessionFolder {
    * gateway in development mode, and while the workspace does not exist.
    */
   path: string | null;
+}
+
+/** The host grants of a session, and the caller's means to add one. */
+export interface SessionHostAccess {
+  /** The grants of the session, then those of its repository, each oldest first. */
+  grants: HostGrant[];
+  /** The scopes in which the caller can permit the given host, or hosts in general. */
+  scopes: HostGrantScope[];
+  /** The reason why `scopes` is empty, in plain text. */
+  reason?: string;
 }
 
 /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */

@@ -93,6 +93,8 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "sign_in_provider.created": "set up the single sign-on provider",
   "sign_in_provider.changed": "changed the single sign-on provider",
   "sign_in_provider.deleted": "deleted the single sign-on provider",
+  "host_grant.created": "permitted a host for",
+  "host_grant.deleted": "revoked a host of",
   "permission_rule.created": "always allowed something in a repository.",
   "permission_rule.applied": "allowed a request by a rule in the session",
   "permission_rule.deleted": "withdrew a permission rule.",

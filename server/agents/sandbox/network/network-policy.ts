@@ -1,6 +1,7 @@
 import { lookup } from "node:dns/promises";
 import { isIP } from "node:net";
 import { networkInterfaces } from "node:os";
+import { isDeepStrictEqual } from "node:util";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import { AddressRanges, canonicalAddress } from "../../../../packages/network/address-ranges.ts";
@@ -12,12 +13,16 @@ import type { Variables } from "../../../../packages/network/variables.ts";
 import { HostRules } from "../../../core/security/host-rules.ts";
 import { PROXIED_LOOKUP_MS, type Resolve } from "../../../core/security/proxied-lookup.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
+import type { GrantFiles } from "../../process/isolation.ts";
+import { type GrantedHosts, isWithinBound, readGrantedHosts } from "./granted-hosts.ts";
 import { HostRejectedError, type HostsSetting } from "./rejected-host.ts";
 
 /** Maximum number of names that wait for their look-up. */
 const MAX_WAITING_LOOKUPS = 64;
 /** Time in ms after which callers no longer wait for a name, so that its look-up does not begin. */
 export const LOOKUP_MS = 30_000;
+/** Time in ms for which open connections share a reading of the grants. */
+const SHARED_READING_MS = 500;
 
 export interface NetworkPolicyOptions extends HostsSetting {
   /** Destinations that the agent's entry names. They are permitted unless they are on the internet, for which only `hosts` count. */
@@ -27,6 +32,7 @@ export interface NetworkPolicyOptions extends HostsSetting {
   readonly networks?: readonly string[] | undefined;
   /** Only `hosts` can permit this port of the machine. */
   readonly gatewayPort?: number | undefined;
+  readonly grants?: GrantFiles | undefined;
   /** See `proxyVariable`. */
   readonly proxySources: readonly Variables[];
   readonly resolve?: Resolve | undefined;
@@ -40,6 +46,8 @@ export class NetworkPolicy {
   readonly #networks: AddressRanges;
   readonly #servers: readonly Endpoint[];
   readonly #lookup: HostLookup;
+  /** The latest reading of the grants. */
+  #recent: { readonly at: number; readonly granted: Promise<GrantedHosts> } | undefined;
 
   constructor(options: NetworkPolicyOptions) {
     const { hosts, sessionHosts, servers, networks = [], resolve } = options;
@@ -64,7 +72,10 @@ export class NetworkPolicy {
 
   /** Returns the addresses of a name; undefined if it may not be looked up, or if the operator's proxy may know it. */
   async addressesOf(host: string): Promise<string[] | undefined> {
-    if (!this.#rules.every((rules) => rules.permitsName({ host }))) return undefined;
+    if (!this.#rules.every((rules) => rules.permitsName({ host }))) {
+      const { endpoints, bound } = await this.#readGrants();
+      if (!endpoints.some((endpoint) => endpoint.host === host && bound.permitsName(endpoint))) return undefined;
+    }
     const { proxySources } = this.#options;
     const proxy =
       operatorProxyFor(proxySources, "https", { host, port: 443 }) ?? operatorProxyFor(proxySources, "http", { host, port: 80 });
@@ -82,22 +93,53 @@ export class NetworkPolicy {
     const fixed = fixedAddresses(endpoint.host);
     const isListed = this.#rules.every((rules) => rules.permitsName(endpoint));
     const isService = includes(named, endpoint) || includes(this.#servers, endpoint);
-    if (fixed === null && !isListed && !isService) throw new HostRejectedError(this.#options, endpoint);
+    if (fixed === null && !isListed && !isService) {
+      const { endpoints, bound } = await this.#readGrants();
+      const isGrantable = bound.permitsName(endpoint);
+      if (!isGrantable || !includes(endpoints, endpoint)) throw new HostRejectedError(this.#options, endpoint, undefined, isGrantable);
+    }
     const proxy = operatorProxyFor(proxySources, scheme, endpoint);
     const limitMs = proxy === null ? LOOKUP_MS : PROXIED_LOOKUP_MS;
     const found = fixed ?? (await waitAtMost(this.#lookup.addressesOf(endpoint.host), limitMs)) ?? [];
-    if (found.length === 0) {
-      if (proxy === null) throw Object.assign(new Error(`${endpoint.host} is unknown.`), { code: "ENOTFOUND" });
-      if (!isListed) throw new HostRejectedError(this.#options, endpoint);
-      return { endpoint, proxy };
-    }
-    const addresses = this.#permitted(endpoint, found, fixed !== null || isListed);
+    if (found.length === 0 && proxy === null) throw Object.assign(new Error(`${endpoint.host} is unknown.`), { code: "ENOTFOUND" });
     // Services in the operator's own network are reached directly.
     const isDirect = proxy === null || found.every(isLoopbackHost) || (isService && !found.some(isPublicAddress));
-    // The operator's proxy chooses an address by itself.
-    if (addresses.length >= (isDirect ? 1 : found.length)) return { endpoint, proxy: isDirect ? null : proxy, addresses };
-    const rejected = found.find((address) => !addresses.includes(address));
-    throw new HostRejectedError(this.#options, endpoint, fixed !== null || isListed ? rejected : undefined);
+    const routeTo = (addresses: readonly string[], isNamePermitted: boolean): Route | null => {
+      if (found.length === 0) return isNamePermitted ? { endpoint, proxy } : null;
+      // The operator's proxy chooses an address by itself.
+      return addresses.length >= (isDirect ? 1 : found.length) ? { endpoint, proxy: isDirect ? null : proxy, addresses } : null;
+    };
+    const permitted = this.#permitted(endpoint, found, fixed !== null || isListed);
+    const route = routeTo(permitted, isListed);
+    if (route !== null) return route;
+
+    const routeWithin = (bound: HostRules) =>
+      routeTo([...new Set([...permitted, ...this.#grantable(endpoint, found, bound)])], bound.permitsName(endpoint));
+    const { endpoints, bound } = await this.#readGrants();
+    const [byGrant, isGranted] = [routeWithin(bound), includes(endpoints, endpoint)];
+    if (byGrant === null || !isGranted) {
+      const rejected = fixed !== null || isListed || isGranted ? found.find((address) => !permitted.includes(address)) : undefined;
+      throw new HostRejectedError(this.#options, endpoint, rejected, byGrant !== null);
+    }
+    const isStillPermitted = async () => {
+      const current = await this.#readGrants(SHARED_READING_MS);
+      return includes(current.endpoints, endpoint) && isDeepStrictEqual(routeWithin(current.bound), byGrant);
+    };
+    return { ...byGrant, isStillPermitted };
+  }
+
+  #readGrants(maxAgeMs = 0): Promise<GrantedHosts> {
+    const at = performance.now();
+    if (this.#recent === undefined || at - this.#recent.at >= maxAgeMs)
+      this.#recent = { at, granted: readGrantedHosts(this.#options.grants) };
+    return this.#recent.granted;
+  }
+
+  /** Returns the addresses that a grant can permit. Those of this machine are never among them. */
+  #grantable(endpoint: Endpoint, addresses: readonly string[], bound: HostRules): string[] {
+    if (!this.#rules.every((rules) => isWithinBound(endpoint, bound, rules))) return [];
+    const own = ownAddresses();
+    return addresses.filter((address) => !isLoopbackHost(address) && !own.includes(address) && bound.permitsAddress(endpoint, address));
   }
 
   /** @param isListed false for a name that `hosts` do not permit, so that their ranges do not apply to it */

@@ -15,24 +15,36 @@ export interface HostsSetting {
   readonly sessionHosts?: readonly string[] | undefined;
 }
 
-/** The rules of a sandbox reject a destination. The message names the setting that permits it. */
+/** The rules of a sandbox reject a destination. The message says how it can be permitted. */
 export class HostRejectedError extends Error {
   override readonly name = "HostRejectedError";
   readonly endpoint: Endpoint;
   readonly notice: Extract<AgentEvent, { type: "agent.notice" }>;
 
-  /** @param address the address that was rejected; undefined if the name was */
-  constructor(setting: HostsSetting, endpoint: Endpoint, address?: string) {
+  /**
+   * @param address the address that was rejected; undefined if the name was
+   * @param isGrantable whether a host grant would permit the destination
+   */
+  constructor(setting: HostsSetting, endpoint: Endpoint, address?: string, isGrantable = false) {
     const host = formatEndpoint(endpoint);
     const title = `A connection to ${host} was rejected by the sandbox.`;
     const entry = entryFor(endpoint, address);
     const advice = isBeyondSession(setting, endpoint, address)
       ? `The session is restricted to the hosts of its automation. To permit it in later runs, add ${entry} to policy.hosts.`
       : `The operator can permit it ${remedy(setting, entry)}`;
-    const description = cautionFor(address) + advice;
+    const grant = `A member with host:grant can permit it under "Permitted hosts" in the session's menu, or with: diminuendo hosts permit SESSION ${host}`;
+    const description = cautionFor(address) + (isGrantable ? grant : advice);
     super(`${title} ${description}`);
     this.endpoint = endpoint;
-    this.notice = { type: "agent.notice", severity: "warning", code: "HOST_NOT_PERMITTED", host, title, description };
+    this.notice = {
+      type: "agent.notice",
+      severity: "warning",
+      code: "HOST_NOT_PERMITTED",
+      host,
+      title,
+      description,
+      ...(isGrantable && { isGrantable }),
+    };
   }
 }
 

@@ -49,6 +49,7 @@ const RULES: readonly FolderRule[] = [
   { ...COPIED, paths: below("sessions/*", "home", "home.json", "agent.json", "key-placeholder", "no-sign-in", "transcripts") },
   { ...COPIED, paths: below("sessions/*", "failed-push.json", "settings-checkpoint.json", "skills.json", "usage.json") },
   { ...COPIED, paths: below("sessions/*", "reduced.json", "reducing", "setup-files.json") },
+  { ...COPIED, paths: ["sessions/*/host-grants.json", "tenants/*/host-grants.json"] },
   // Work that the next gateway completes.
   { ...COPIED, paths: below("sessions/*", "importing", "pending-setup", "restoring", "rewind.json", "setup.json", "uncommitted") },
 
@@ -74,12 +75,12 @@ const RULES: readonly FolderRule[] = [
   // Of the running process, or created again by the next one.
   { ...OMITTED, paths: ["process", "stopped-process", "restart-rejected", "open-logs", "hosts", "incoming", "trash", "authorities.pem"] },
   { ...OMITTED, paths: ["git-proxy", "owner-key", "owner-key.new", "concordance-keys.json", "cluster-id*", "tenants/*/search.db*"] },
-  { ...OMITTED, paths: ["sessions/*/.claude", "handover", "upgrade", "upgrade.new", "before-upgrade"] },
+  { ...OMITTED, paths: ["sessions/*/.claude", "grantable-hosts", "handover", "upgrade", "upgrade.new", "before-upgrade"] },
   // Unfinished files, which may contain a key.
   { ...OMITTED, paths: ["encryption-keys", "api-keys/secret", "sandbox-defaults"].map((path) => `${path}.${ANY_UUID}`) },
   { ...OMITTED, paths: ["assistant.json.new", "concordance-keys.json.new", "git-proxy.new", "identity/*.new", "sessions/*/*.new"] },
   { ...OMITTED, paths: ["audiences.json.new", "authorities.pem.new", "open-logs.new", "process.new", "restart-rejected.new"] },
-  { ...OMITTED, paths: ["sandbox-switch.*"] },
+  { ...OMITTED, paths: ["sandbox-switch.*", "grantable-hosts.new", "tenants/*/host-grants.json.new"] },
   // Scratch space, and copies of the accounts from before an upgrade.
   { ...OMITTED, paths: [...below("sessions/*", "delivery", "git-*", "lfs-push"), "tenants/*/configuration.part*"] },
   { ...OMITTED, paths: ["identity/identity.db.before-*"] },

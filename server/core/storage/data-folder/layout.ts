@@ -109,6 +109,21 @@ export class Layout {
     return join(this.root, this.hasCopies ? ".." : "", "git-proxy");
   }
 
+  /** This gateway's `SANDBOX_GRANTABLE_HOSTS`. Like `gitProxy`, it is beside the copies. */
+  get grantableHosts(): string {
+    return join(this.root, this.hasCopies ? ".." : "", "grantable-hosts");
+  }
+
+  /** Hosts that members have permitted for the repositories of a tenant. */
+  repositoryHostGrants(tenantId: string): string {
+    return join(this.tenantFiles(tenantId), "host-grants.json");
+  }
+
+  /** Hosts that members have permitted for a session. */
+  sessionHostGrants(sessionId: string): string {
+    return join(this.session(sessionId), "host-grants.json");
+  }
+
   /** Key by which a browser passes `OWNER_ONLY` if its user is unknown. */
   get ownerKey(): string {
     return join(this.root, "owner-key");

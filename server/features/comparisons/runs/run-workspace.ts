@@ -136,7 +136,8 @@ export class RunWorkspace {
     const { launchSettings, catalogues, logger } = this.#services;
     const [tenantId, session, workspace] = [this.#tenantId, this.#session, this.#workspace];
     const filesPlaced = async () => undefined;
-    const given = await launchSettings.collect({ tenantId, session, workspace, filesPlaced, signal: command.signal, isTerminal: true });
+    const starting = { tenantId, session, originalId: this.#originalId, workspace, filesPlaced };
+    const given = await launchSettings.collect({ ...starting, signal: command.signal, isTerminal: true });
     const environment = { ...given.environment, npm_config_update_notifier: "false", ...(command.name === "test" && TEST_ENVIRONMENT) };
     // An agent may have written its key to a file.
     const secrets = [

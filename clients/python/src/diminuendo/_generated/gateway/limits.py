@@ -242,6 +242,9 @@ PERSONAL_CREDENTIALS: Final = 100
 PERMISSION_RULES: Final = 500
 """Maximum number of permission rules of a member. A further one replaces the oldest. In rules."""
 
+HOST_GRANTS: Final = 500
+"""Maximum number of host grants of a session, and of all repositories of a tenant together. In grants."""
+
 RETOLD_BYTES: Final = 262144
 """Maximum amount of earlier conversation that is added to the first prompt of an agent that does not know the session. The
 newest messages are included first, and only whole ones, unless the newest message alone exceeds the limit. In bytes.

@@ -170,6 +170,10 @@ from .types import (
     HistoryMessage,
     Holding,
     HoldingPage,
+    HostAndPort,
+    HostGrant,
+    HostGrantPage,
+    HostGrantScope,
     HunkRange,
     Identity,
     Import,
@@ -308,6 +312,7 @@ from .types import (
     Session,
     SessionActivity,
     SessionFolder,
+    SessionHostAccess,
     SessionId,
     SessionInstructions,
     SessionName,
@@ -3508,6 +3513,172 @@ class PermissionRulesOperations:
             "/api/v1/me/permission-rules/{ruleId}",
             path_parameters={
                 "ruleId": rule_id,
+            },
+            statuses=[204],
+        )
+        await self._requester.request(request)
+
+
+class SessionHostGrantsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def read(
+        self,
+        *,
+        session_id: SessionId,
+        host: Optional[HostAndPort] = None,
+    ) -> SessionHostAccess:
+        """Returns the host grants of a session and of its repository.
+
+        `GET /api/v1/sessions/{sessionId}/host-grants`. Requires `session:read`.
+
+        Arguments:
+
+        - host: Limits the answer to this host.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/host-grants",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "host": host,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: SessionHostAccess = answer.body
+        return body
+
+    async def create(
+        self,
+        *,
+        session_id: SessionId,
+        host: HostAndPort,
+        scope: HostGrantScope,
+    ) -> HostGrant:
+        """Permits a host for the session or its repository, also for running programs. The scope `repository` also needs `integration:manage`.
+        Fails with `FORBIDDEN` for an API key, because an agent may hold one, and with `CONFLICT` if the grant exists. Fails with
+        `INVALID_STATE` if the operator or the restrictions of the session exclude the host, if there is no repository, and beyond `hostGrants`.
+
+        `POST /api/v1/sessions/{sessionId}/host-grants`. Requires `session:write` and `host:grant`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/host-grants",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            statuses=[201],
+            body={
+                "host": host,
+                "scope": scope,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: HostGrant = answer.body
+        return body
+
+    async def delete(
+        self,
+        *,
+        session_id: SessionId,
+        grant_id: Uuid,
+    ) -> None:
+        """Revokes a host grant with the scope `session`. New connections fail at once, and open ones are closed.
+
+        `DELETE /api/v1/sessions/{sessionId}/host-grants/{grantId}`. Requires `session:write`.
+
+        Arguments:
+
+        - grant_id: ID of the grant.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/sessions/{sessionId}/host-grants/{grantId}",
+            path_parameters={
+                "sessionId": session_id,
+                "grantId": grant_id,
+            },
+            statuses=[204],
+        )
+        await self._requester.request(request)
+
+
+class HostGrantsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> HostGrantPage:
+        """Lists the host grants of all repositories.
+
+        `GET /api/v1/host-grants`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/host-grants",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: HostGrantPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[HostGrant]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/host-grants",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def delete(
+        self,
+        *,
+        grant_id: Uuid,
+    ) -> None:
+        """Revokes a host grant of a repository. New connections fail at once, and open ones are closed.
+
+        `DELETE /api/v1/host-grants/{grantId}`. Requires `integration:manage`.
+
+        Arguments:
+
+        - grant_id: ID of the grant.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/host-grants/{grantId}",
+            path_parameters={
+                "grantId": grant_id,
             },
             statuses=[204],
         )
@@ -13724,6 +13895,8 @@ class GatewayOperations:
         self.folders = FoldersOperations(requester)
         self.repository_setups = RepositorySetupsOperations(requester)
         self.permission_rules = PermissionRulesOperations(requester)
+        self.session_host_grants = SessionHostGrantsOperations(requester)
+        self.host_grants = HostGrantsOperations(requester)
         self.session_changes = SessionChangesOperations(requester)
         self.session_commits = SessionCommitsOperations(requester)
         self.session_drafts = SessionDraftsOperations(requester)

@@ -10,6 +10,7 @@
 - `session:archive`: Archive and unarchive sessions.
 - `session:steer`: Send guidance to a running turn.
 - `session:manage`: List and open the private sessions of others, and change who can see a session of another user.
+- `host:grant`: Permit further hosts in the sandboxes of sessions, as far as the operator allows.
 - `member:read`: Read the tenant's members.
 - `member:write`: Add members and change their roles.
 - `member:delete`: Remove members.
@@ -72,6 +73,7 @@ PERMISSIONS_OF: Mapping[Role, frozenset[Permission]] = {
             "tenant:admin",
             "session:delete_own",
             "billing:read_own",
+            "host:grant",
             "project:read",
             "project:write",
             "project:manage",
@@ -111,6 +113,7 @@ PERMISSIONS_OF: Mapping[Role, frozenset[Permission]] = {
             "billing:read",
             "session:delete_own",
             "billing:read_own",
+            "host:grant",
             "project:read",
             "project:write",
             "project:manage",
@@ -148,6 +151,7 @@ PERMISSIONS_OF: Mapping[Role, frozenset[Permission]] = {
             "billing:write",
             "session:delete_own",
             "billing:read_own",
+            "host:grant",
             "project:read",
             "project:write",
             "automation:read",
@@ -172,6 +176,7 @@ PERMISSIONS_OF: Mapping[Role, frozenset[Permission]] = {
             "session:steer",
             "session:delete_own",
             "billing:read_own",
+            "host:grant",
             "project:read",
             "project:write",
             "automation:read",

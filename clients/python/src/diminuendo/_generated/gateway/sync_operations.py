@@ -169,6 +169,10 @@ from .types import (
     HistoryMessage,
     Holding,
     HoldingPage,
+    HostAndPort,
+    HostGrant,
+    HostGrantPage,
+    HostGrantScope,
     HunkRange,
     Identity,
     Import,
@@ -307,6 +311,7 @@ from .types import (
     Session,
     SessionActivity,
     SessionFolder,
+    SessionHostAccess,
     SessionId,
     SessionInstructions,
     SessionName,
@@ -3507,6 +3512,172 @@ class SyncPermissionRulesOperations:
             "/api/v1/me/permission-rules/{ruleId}",
             path_parameters={
                 "ruleId": rule_id,
+            },
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncSessionHostGrantsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def read(
+        self,
+        *,
+        session_id: SessionId,
+        host: Optional[HostAndPort] = None,
+    ) -> SessionHostAccess:
+        """Returns the host grants of a session and of its repository.
+
+        `GET /api/v1/sessions/{sessionId}/host-grants`. Requires `session:read`.
+
+        Arguments:
+
+        - host: Limits the answer to this host.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/host-grants",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "host": host,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: SessionHostAccess = answer.body
+        return body
+
+    def create(
+        self,
+        *,
+        session_id: SessionId,
+        host: HostAndPort,
+        scope: HostGrantScope,
+    ) -> HostGrant:
+        """Permits a host for the session or its repository, also for running programs. The scope `repository` also needs `integration:manage`.
+        Fails with `FORBIDDEN` for an API key, because an agent may hold one, and with `CONFLICT` if the grant exists. Fails with
+        `INVALID_STATE` if the operator or the restrictions of the session exclude the host, if there is no repository, and beyond `hostGrants`.
+
+        `POST /api/v1/sessions/{sessionId}/host-grants`. Requires `session:write` and `host:grant`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/host-grants",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            statuses=[201],
+            body={
+                "host": host,
+                "scope": scope,
+            },
+        )
+        answer = self._requester.request(request)
+        body: HostGrant = answer.body
+        return body
+
+    def delete(
+        self,
+        *,
+        session_id: SessionId,
+        grant_id: Uuid,
+    ) -> None:
+        """Revokes a host grant with the scope `session`. New connections fail at once, and open ones are closed.
+
+        `DELETE /api/v1/sessions/{sessionId}/host-grants/{grantId}`. Requires `session:write`.
+
+        Arguments:
+
+        - grant_id: ID of the grant.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/sessions/{sessionId}/host-grants/{grantId}",
+            path_parameters={
+                "sessionId": session_id,
+                "grantId": grant_id,
+            },
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncHostGrantsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> HostGrantPage:
+        """Lists the host grants of all repositories.
+
+        `GET /api/v1/host-grants`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/host-grants",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: HostGrantPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[HostGrant, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/host-grants",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def delete(
+        self,
+        *,
+        grant_id: Uuid,
+    ) -> None:
+        """Revokes a host grant of a repository. New connections fail at once, and open ones are closed.
+
+        `DELETE /api/v1/host-grants/{grantId}`. Requires `integration:manage`.
+
+        Arguments:
+
+        - grant_id: ID of the grant.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/host-grants/{grantId}",
+            path_parameters={
+                "grantId": grant_id,
             },
             statuses=[204],
         )
@@ -13723,6 +13894,8 @@ class SyncGatewayOperations:
         self.folders = SyncFoldersOperations(requester)
         self.repository_setups = SyncRepositorySetupsOperations(requester)
         self.permission_rules = SyncPermissionRulesOperations(requester)
+        self.session_host_grants = SyncSessionHostGrantsOperations(requester)
+        self.host_grants = SyncHostGrantsOperations(requester)
         self.session_changes = SyncSessionChangesOperations(requester)
         self.session_commits = SyncSessionCommitsOperations(requester)
         self.session_drafts = SyncSessionDraftsOperations(requester)

@@ -1286,12 +1286,14 @@ class AgentNotice(TypedDict):
     """Details or advice in plain text."""
     code: NotRequired[str]
     """Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-    connection, and `description` names the setting that permits it. A turn has one such notice for each of at most five hosts, and one
+    connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
     without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
     the gateway's machine.
     """
     host: NotRequired[str]
     """The destination of a rejected connection, as `host:port`."""
+    isGrantable: NotRequired[bool]
+    """True if members could permit `host` when it was rejected. The host grants of the session say whether the caller can do so now."""
 
 
 class AgentPage(TypedDict):
@@ -1543,6 +1545,7 @@ Permission: TypeAlias = Literal[
     "session:archive",
     "session:steer",
     "session:manage",
+    "host:grant",
     "member:read",
     "member:write",
     "member:delete",
@@ -5757,6 +5760,42 @@ class HoldingPage(TypedDict):
     """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
+HostAndPort: TypeAlias = str
+"""One name or address with its port, such as `registry.example.com:443`."""
+
+HostGrantScope: TypeAlias = Literal[
+    "session",
+    "repository",
+]
+"""Extent of a host grant: one session, or all sessions of a repository."""
+
+
+class HostGrant(TypedDict):
+    """A host that a member has permitted in sandboxes. It outlasts the membership, and is neither forked nor exported."""
+
+    id: Uuid
+    """ID of the grant."""
+    host: HostAndPort
+    scope: HostGrantScope
+    repositoryName: NotRequired[str]
+    """With the scope `repository`: its name when the host was permitted."""
+    isActive: bool
+    """False while the operator's settings, or the restrictions of the session, exclude the host."""
+    createdBy: UserId
+    """The member who has permitted the host."""
+    createdAt: Instant
+    """Time at which the host was permitted."""
+
+
+class HostGrantPage(TypedDict):
+    """A page of host grants, ordered by host."""
+
+    items: list[HostGrant]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
 ImportFormat: TypeAlias = Union[
     str,
     Literal["diminuendo"],
@@ -6814,6 +6853,13 @@ class NewGrant(TypedDict):
     """Reason of the grant, for example the number of an invoice."""
 
 
+class NewHostGrant(TypedDict):
+    """Request body for permitting a host."""
+
+    host: HostAndPort
+    scope: HostGrantScope
+
+
 class NewImport(TypedDict):
     """Request body for an import."""
 
@@ -7550,12 +7596,14 @@ class ProcessNotice(TypedDict):
     """Details or advice in plain text."""
     code: NotRequired[str]
     """Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-    connection, and `description` names the setting that permits it. A turn has one such notice for each of at most five hosts, and one
+    connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
     without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
     the gateway's machine.
     """
     host: NotRequired[str]
     """The destination of a rejected connection, as `host:port`."""
+    isGrantable: NotRequired[bool]
+    """True if members could permit `host` when it was rejected. The host grants of the session say whether the caller can do so now."""
 
 
 class ProcessScreen(TypedDict):
@@ -8652,6 +8700,17 @@ class SessionFolder(TypedDict):
     """Absolute path of the workspace, for an editor on the gateway's machine. Null unless that is the caller's own, as it is for a single
     gateway in development mode, and while the workspace does not exist.
     """
+
+
+class SessionHostAccess(TypedDict):
+    """The host grants of a session, and the caller's means to add one."""
+
+    grants: list[HostGrant]
+    """The grants of the session, then those of its repository, each oldest first."""
+    scopes: list[HostGrantScope]
+    """The scopes in which the caller can permit the given host, or hosts in general."""
+    reason: NotRequired[str]
+    """The reason why `scopes` is empty, in plain text."""
 
 
 class SessionList(TypedDict):
