@@ -18,7 +18,7 @@ import { joinCluster } from "./core.ts";
 import { recordProcess, recordRejectedRestart } from "./gateway-process.ts";
 import { HANDS_OVER } from "./handover/channel.ts";
 import { prepareHolder } from "./handover/start-holder.ts";
-import { checkSandboxSettings, checkSandboxSupport } from "./sandbox-setup.ts";
+import { checkSandboxSettings, checkSandboxSupport, prepareCgroups } from "./sandbox-setup.ts";
 import { entriesOf, installationOf, OWN_ROOT } from "./versions/installation.ts";
 import { EXIT_RESTART, replaceProcess } from "./versions/replace-process.ts";
 
@@ -43,6 +43,7 @@ export async function main({ config, listener }: Bootstrap, onBuilt?: () => Prom
   const catalogue = new AgentCatalogue(agents, podium, !config.devMode);
   const predefinedRooms = await orExit(() => configuredRooms(config));
   await orExit(() => checkSandboxSettings(config, agents));
+  prepareCgroups(config, logger);
   const sandboxSupport = orExit(() => checkSandboxSupport(config));
   // The test runs beside the rest of the start, unless its failure ends the process.
   if (config.sandbox.mode === "required") await sandboxSupport;

@@ -2,12 +2,14 @@ import { statfs } from "node:fs/promises";
 import type { AgentsFile } from "../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import { isMachineRoot, ROOT_RISK } from "../agents/sandbox/launchers/root-gateway.ts";
+import { claimSubtree } from "../agents/sandbox/limits/cgroup-subtree.ts";
 import { sandboxConfigProblems } from "../agents/sandbox/policy/config-problems.ts";
 import { isEarlierInstallation, recordInstallation } from "../agents/sandbox/policy/earlier-installation.ts";
 import { hasHiddenProgram, startsContainers } from "../agents/sandbox/policy/entry-programs.ts";
 import { groupExceptions, SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import { type SandboxSupport, testSandboxSupport } from "../agents/sandbox/policy/sandbox-support.ts";
 import { type Config, ConfigError } from "../core/config/environment.ts";
+import type { Logger } from "../core/observability/logger.ts";
 import { Layout } from "../core/storage/data-folder/layout.ts";
 import { agentsSignedInForAll } from "../features/credentials/sign-in-store.ts";
 import type { Core } from "./core.ts";
@@ -17,6 +19,15 @@ import { hiddenPaths } from "./hidden-paths.ts";
 export async function checkSandboxSettings(config: Config, agents: AgentsFile): Promise<void> {
   const problems = sandboxConfigProblems(config.sandbox, agents, await hiddenPaths(config));
   if (problems.length > 0) throw new ConfigError(problems);
+}
+
+/** Lets sandboxes have cgroups if that of the gateway is delegated to it. Call it before the first sandbox starts. */
+export function prepareCgroups({ sandbox }: Config, logger: Logger): void {
+  try {
+    if (sandbox.mode !== "off" && sandbox.command === null) claimSubtree();
+  } catch (error) {
+    logger.warn({ error }, "preparing the delegated cgroup failed");
+  }
 }
 
 /** Tests whether the machine can start sandboxes. @throws ConfigError if it cannot, and they are required */

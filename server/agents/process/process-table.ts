@@ -204,14 +204,14 @@ export function bytesIn(text: string, ...names: string[]): number {
   return names.reduce((sum, name) => sum + (numberAfter(text, `${name}:`) ?? 0), 0) * 1024;
 }
 
-/** Returns the open files of a process that no folder lists, and whose former path has a prefix. */
-export function unlinkedFiles(path: string, prefix: string): Stats[] {
+/** Returns the open files of a process that no folder lists. */
+export function unlinkedFiles(path: string): Stats[] {
   return listProc(`${path}/fd`, MAX_DESCRIPTORS)
     .flatMap((name) =>
       orElse(() => {
         const link = `/proc/${path}/fd/${name}`;
         const target = readlinkSync(link);
-        return target.startsWith(prefix) && target.endsWith(" (deleted)") ? [statSync(link)] : [];
+        return target.endsWith(" (deleted)") ? [statSync(link)] : [];
       }, []),
     )
     .filter(({ nlink }) => nlink === 0);

@@ -10,8 +10,8 @@ const NAMESPACES = "--unshare-all --unshare-user --uid 1000 --gid 1000 --cap-dro
 
 export interface BubblewrapArguments {
   readonly args: readonly string[];
-  /** Contents of the descriptors from 3 on. */
-  readonly inputs: readonly string[];
+  /** Contents of the descriptors from 3 on, in the order in which bubblewrap reads them. */
+  readonly inputs: readonly (string | Uint8Array)[];
 }
 
 /** Returns the arguments of `bwrap` that run a program on an empty root. Options are an input, because programs inside see the arguments. */
@@ -19,12 +19,14 @@ export function bubblewrapArguments(
   { sharesNetwork, limits }: Pick<Isolation, "sharesNetwork" | "limits">,
   steps: readonly MountStep[],
   program: readonly string[],
+  filter: Uint8Array | undefined,
 ): BubblewrapArguments {
   const options = [...NAMESPACES, ...(sharesNetwork ? ["--share-net"] : []), "--proc", "/proc", ...kernelProtection(), "--dev", "/dev"];
   // Programs look up their host's name, and connect to it. This one resolves, and bypasses the proxy.
   options.push("--hostname", "localhost");
   for (const folder of ["/tmp", "/dev/shm"]) options.push("--perms", "1777", "--size", String(limits.memory), "--tmpfs", folder);
-  const files: string[] = [];
+  const files: (string | Uint8Array)[] = [];
+  if (filter !== undefined) options.push("--seccomp", String(FIRST_INPUT + files.push(filter)));
   const readOnly = ["/dev", "/"];
   for (const [index, step] of steps.entries()) {
     const { target } = step;
@@ -32,7 +34,7 @@ export function bubblewrapArguments(
     else if (step.kind === "link") options.push("--symlink", step.linksTo, target);
     else if (step.kind === "file") {
       // A copy where possible: a nested sandbox cannot mount a file of `--ro-bind-data`.
-      const option = steps.slice(0, index).some((earlier) => covers(earlier, target)) ? "--ro-bind-data" : "--file";
+      const option = steps.slice(0, index).findLast((earlier) => covers(earlier, target))?.kind === "bind" ? "--ro-bind-data" : "--file";
       options.push("--perms", "0644", option, String(FIRST_INPUT + files.push(step.content)), target);
     } else if (step.isFolder) {
       options.push("--tmpfs", target);

@@ -3,11 +3,15 @@ import { AUTHORITY_BUNDLE } from "../../../../packages/network/variables.ts";
 import type { Isolation, PrivateHome } from "../../process/isolation.ts";
 import { minimalEnvironment } from "../../process/process-environment.ts";
 import type { Command } from "../../process/process-group.ts";
+import { readProc } from "../../process/process-table.ts";
+import { SandboxCgroup } from "../limits/sandbox-cgroup.ts";
+import { visibleLimit } from "../limits/visible-limit.ts";
 import { bubblewrapMounts } from "../mounts/bubblewrap-mounts.ts";
 import { containerMounts } from "../mounts/container-mounts.ts";
 import { ptyFiles, RUNNER, RUNNER_FILES, RUNNER_OPTIONS } from "../runner/program-paths.ts";
 import { bubblewrapArguments } from "./bubblewrap.ts";
 import { expandCommand } from "./command-words.ts";
+import { machineFilter } from "./seccomp-filter.ts";
 
 /** Variables by which container engines find their configuration and their daemon. */
 const ENGINE_VARIABLES = [
@@ -27,17 +31,21 @@ export interface LaunchPlan {
 }
 
 /** Returns the command that starts the runner in a sandbox, and the contents of its descriptors from 3 on. */
-export async function launchCommand(plan: LaunchPlan): Promise<{ command: Command; inputs: readonly string[] }> {
+export async function launchCommand(plan: LaunchPlan): Promise<{ command: Command; inputs: readonly (string | Uint8Array)[] }> {
   const { id, isolation, workspace, home } = plan;
   const { launcher, limits } = isolation;
   const place = { cwd: "/", shell: false };
   if (launcher.kind === "bubblewrap") {
+    const cgroup = SandboxCgroup.create(id, limits);
+    const memory = Math.min(limits.memory, process.constrainedMemory() || limits.memory);
+    const limit = visibleLimit(memory, cgroup?.folder, readProc("self/cgroup"));
     // The bundle is in the data folder, which is hidden.
     const programs = [...sandboxPrograms(plan), ...[process.env[AUTHORITY_BUNDLE] || []].flat()];
-    const steps = await bubblewrapMounts({ ...plan, env: process.env, programs });
-    const { args, inputs } = bubblewrapArguments(isolation, steps, [process.execPath, ...RUNNER_OPTIONS, RUNNER]);
+    const steps = [...limit, ...(await bubblewrapMounts({ ...plan, env: process.env, programs }))];
+    const { args, inputs } = bubblewrapArguments(isolation, steps, [process.execPath, ...RUNNER_OPTIONS, RUNNER], machineFilter());
     // Programs inside can read this environment.
-    return { command: { ...place, command: launcher.program, args, env: { PATH: process.env["PATH"] ?? "" } }, inputs };
+    const command = { ...place, command: launcher.program, args, env: { PATH: process.env["PATH"] ?? "" } };
+    return { command: cgroup?.enter(command) ?? command, inputs };
   }
   const rules = { network: isolation.sharesNetwork ? "host" : "none", memory: String(limits.memory), processes: String(limits.processes) };
   const values = { id, runner: RUNNER, node: process.execPath, workspace, home: home.path, ...rules };

@@ -53,7 +53,7 @@ export function sampleOf(tree: readonly TreeProcess[]): Sample {
 export async function holdersOfDeletedFiles(tree: readonly TreeProcess[], device: number, since: number): Promise<TreeProcess[]> {
   const holders: TreeProcess[] = [];
   for (const process of tree) {
-    const files = unlinkedFiles(process.path, "/").filter((file) => file.dev === device && file.ctimeMs >= since - CLOCK_LAG_MS);
+    const files = unlinkedFiles(process.path).filter((file) => file.dev === device && file.ctimeMs >= since - CLOCK_LAG_MS);
     if (files.reduce((sum, { blocks }) => sum + blocks * 512, 0) >= ALLOWANCE.bytes) holders.push(process);
     // All descriptors of a sandbox can take seconds.
     await nextTick();

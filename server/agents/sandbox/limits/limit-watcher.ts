@@ -12,8 +12,6 @@ export interface MachineCounters {
   readonly started: number;
   /** Bytes of memory that were allocated since the boot. */
   readonly allocated: number;
-  /** Bytes that are now in shared memory and in files in memory. */
-  readonly shared: number;
 }
 
 let pageSize: number | undefined;
@@ -25,7 +23,6 @@ function readMachineCounters(): MachineCounters {
   return {
     started: numberAfter(readProc("stat"), "processes") || Number.NaN,
     allocated: (zones.reduce((sum, [, pages]) => sum + Number(pages), 0) || Number.NaN) * pageSize,
-    shared: (numberAfter(memory, "nr_shmem ") ?? Number.NaN) * pageSize,
   };
 }
 

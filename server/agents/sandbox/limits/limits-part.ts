@@ -9,11 +9,13 @@ import type { Command } from "../../process/process-group.ts";
 import { listProc, orElse } from "../../process/process-table.ts";
 import type { AgentContext, AgentEvent } from "../../runtime/agent-runtime.ts";
 import type { OpenSandbox, SandboxPart } from "../sandbox-part.ts";
+import { cgroupOf, subtreeOf } from "./cgroup-subtree.ts";
 import { DiskCheck } from "./disk-check.ts";
 import { exceededLimit, type LimitOutcome } from "./exceeded-limit.ts";
 import { limitWatcher } from "./limit-watcher.ts";
 import { MemoryMeter } from "./memory-meter.ts";
 import { isNamespaceInit, readTree } from "./process-tree.ts";
+import { SandboxCgroup } from "./sandbox-cgroup.ts";
 import { UsageCheck } from "./usage-check.ts";
 import { WatchedSandbox } from "./watched-sandbox.ts";
 
@@ -23,6 +25,8 @@ const MAX_NICE = 19;
 /** Makes the kernel kill these processes before all others when the machine runs out of memory. */
 const OOM_SCORE = "1000";
 const PRLIMIT_MS = 5_000;
+/** Share of the memory that a Go program aims to stay within. Go does not read the limit of a cgroup. */
+const GO_SHARE = 0.75;
 
 interface LimitsOptions extends Pick<AgentContext, "workspace" | "launchSettings" | "warn"> {
   /** The agent's entry in the catalogue; undefined for programs of the gateway itself. */
@@ -35,7 +39,7 @@ export class LimitsPart implements SandboxPart {
   readonly isShared = true;
   readonly #isolation: Pick<Isolation, "launcher" | "limits">;
   readonly #options: LimitsOptions;
-  #release: (() => void) | undefined;
+  #release: (() => Promise<void>) | undefined;
 
   constructor(isolation: Pick<Isolation, "launcher" | "limits">, options: LimitsOptions) {
     this.#isolation = isolation;
@@ -57,28 +61,33 @@ export class LimitsPart implements SandboxPart {
       warn: (error) => warn("checking the limits of a sandbox failed", { error: String(error) }),
     });
     for (const { pid } of own) lowerPriority(pid);
+    const cgroup = SandboxCgroup.of(opened.pid, limits);
     // Other launchers need not create a user namespace.
-    if (launcher.kind === "bubblewrap") await limitThreads(runner.pid, sandbox.maxThreads);
+    const needsBound = launcher.kind === "bubblewrap" && cgroup === undefined;
+    if (needsBound && subtreeOf(cgroupOf(process.pid)) !== undefined) warn("creating the cgroup of a sandbox failed", { ...limits });
+    const bounded = needsBound ? limitThreads(runner.pid, sandbox.maxThreads) : undefined;
     const { home } = launchSettings;
     const shared = (home?.mounts ?? []).filter((mount) => mount.isWritable).map((mount) => mount.source);
     const disks = await DiskCheck.forFolders(sandbox, home === undefined ? [workspace] : [workspace, home.path], shared);
-    const meter = new MemoryMeter(runner.pid);
+    const meter = new MemoryMeter(runner.pid, cgroup);
     const checks = [new UsageCheck(sandbox, meter), ...disks];
     for (const check of checks) limitWatcher.add(check);
-    this.#release = () => {
+    this.#release = async () => {
       for (const check of checks) limitWatcher.delete(check);
       sandbox.close();
       meter.close();
+      await cgroup?.remove();
     };
+    await bounded;
   }
 
   adapt(command: Command): Command {
     limitWatcher.hurry();
-    return command;
+    return { ...command, env: { GOMEMLIMIT: String(Math.floor(this.#isolation.limits.memory * GO_SHARE)), ...command.env } };
   }
 
   async close(): Promise<void> {
-    this.#release?.();
+    await this.#release?.();
     this.#release = undefined;
   }
 

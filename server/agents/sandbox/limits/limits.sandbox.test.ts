@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { readdir, writeFile } from "node:fs/promises";
-import { getPriority } from "node:os";
+import { constants, getPriority } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { eventually } from "../../../../scripts/test/eventually.ts";
@@ -57,12 +57,16 @@ test("pages that forks share count once", async () => {
   expect((await box.sandbox.processes()).length).toBeGreaterThanOrEqual(8);
 });
 
-test.each([
-  ["/tmp and /dev/shm", "head -c 70M /dev/zero >/tmp/a; head -c 70M /dev/zero >/dev/shm/a; sleep 60"],
-  ["a nested sandbox", "unshare -Urm sh -c 'mount -t tmpfs none /tmp; head -c 140M /dev/zero >/tmp/a; sleep 60'"],
-])("files in %s count as memory, and end with the sandbox", async (_, script) => {
+test("programs see their limit, and cannot use the kernel's keyring", async () => {
+  const { run } = await limited({ memory: 128 * MIB });
+  const keyctl = `perl -e 'syscall(${process.arch === "arm64" ? 219 : 250}, -1); print $! + 0'`;
+  const { stdout } = await run(`${process.execPath} -p 'process.constrainedMemory()'; echo $GOMEMLIMIT; ${keyctl}`);
+  expect(stdout.split("\n").map(Number)).toEqual([128 * MIB, 96 * MIB, constants.errno.ENOSYS]);
+});
+
+test("files in /tmp and /dev/shm count as memory, and end with the sandbox", async () => {
   const box = await limited({ memory: 128 * MIB });
-  await (await box.start(script)).ended;
+  await (await box.start("head -c 70M /dev/zero >/tmp/a; head -c 70M /dev/zero >/dev/shm/a; sleep 60")).ended;
   expect(box.events).toMatchObject([{ resource: "memory", killed: "sandbox" }]);
   expect((await box.run("ls /tmp/a /dev/shm/a")).stdout).toBe("");
 });

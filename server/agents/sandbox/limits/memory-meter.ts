@@ -1,18 +1,13 @@
 import { closeSync, constants, openSync, readlinkSync, statfsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { setImmediate as nextTick } from "node:timers/promises";
-import { bytesIn, memoryMountsOf, orElse, unlinkedFiles } from "../../process/process-table.ts";
+import { bytesIn, memoryMountsOf, orElse } from "../../process/process-table.ts";
 import type { TreeProcess } from "./process-tree.ts";
-
-/** Result of `statfs` for a tmpfs. */
-const TMPFS = 0x01021994;
-/** Maximum number of file systems that are examined in a nested sandbox. */
-const MAX_NESTED_MOUNTS = 256;
+import type { SandboxCgroup } from "./sandbox-cgroup.ts";
 
 export interface MemoryUse {
   /** Bytes in all. Exact if it exceeds the limit, else an upper bound. */
   readonly total: number;
-  /** Bytes in files, which killing a process does not release. */
+  /** Bytes in files and in the kernel, which killing a process does not release. */
   readonly files: number;
   /** Bytes by process ID. Empty within the limit. */
   readonly byProcess: ReadonlyMap<number, number>;
@@ -22,33 +17,23 @@ export interface MemoryUse {
 export class MemoryMeter {
   /** Descriptors of the sandbox's own file systems in memory. A program could redirect their paths. */
   readonly #folders: number[];
-  /** Devices of those and of the machine's. */
-  readonly #devices: Set<string>;
-  readonly #namespace: string;
+  readonly #cgroup: SandboxCgroup | undefined;
 
   /** @param runner ID of a process in the sandbox, in which no program has started yet */
-  constructor(runner: number) {
-    const path = String(runner);
-    this.#devices = new Set(memoryMountsOf("self").map(({ device }) => device));
-    this.#folders = memoryFolders(path, this.#devices).flatMap((folder) => orElse(() => [openSync(folder, constants.O_DIRECTORY)], []));
-    this.#namespace = mountNamespaceOf(path);
+  constructor(runner: number, cgroup: SandboxCgroup | undefined) {
+    const known = new Set(memoryMountsOf("self").map(({ device }) => device));
+    const own = memoryMountsOf(String(runner)).filter(({ device }) => !known.has(device) && known.add(device));
+    this.#folders = own.flatMap(({ folder }) => orElse(() => [openSync(folder, constants.O_DIRECTORY)], []));
+    this.#cgroup = cgroup;
   }
 
-  /**
-   * Measures in up to three steps. Each is more exact and more expensive, and runs only if the one before exceeds the limit.
-   *
-   * @param machineShared see `MachineCounters.shared`
-   */
-  async measure(tree: readonly TreeProcess[], limit: number, machineShared: number): Promise<MemoryUse> {
-    const privateBytes = sum(tree.map((process) => process.privateBytes));
-    const ownFiles = sum(this.#folders.map((descriptor) => usedBytes(`/proc/self/fd/${descriptor}`)));
-    const rough = privateBytes + Math.max(ownFiles, machineShared);
-    if (rough <= limit) return { total: rough, files: ownFiles, byProcess: new Map() };
-
-    const { nestedFiles, memfds } = await this.#otherFiles(tree);
-    const files = ownFiles + nestedFiles;
-    const allFiles = files + sum([...memfds.values()]);
-    const bound = privateBytes + Math.max(allFiles, sum(tree.map((process) => process.sharedBytes)));
+  /** Measures a cheap upper bound, and the share of each process only if that exceeds the limit. */
+  async measure(tree: readonly TreeProcess[], limit: number): Promise<MemoryUse> {
+    if (this.#cgroup?.isExhausted) return { total: Number.POSITIVE_INFINITY, files: 0, byProcess: new Map() };
+    const counted = this.#cgroup?.memory() ?? { total: Number.POSITIVE_INFINITY, shared: 0 };
+    const files = sum(this.#folders.map(usedBytes));
+    const sharedBound = Math.max(files, counted.shared, sum(tree.map((process) => process.sharedBytes)));
+    const bound = Math.min(counted.total, sum(tree.map((process) => process.privateBytes)) + sharedBound);
     if (bound <= limit) return { total: bound, files, byProcess: new Map() };
 
     const byProcess = new Map<number, number>();
@@ -58,52 +43,27 @@ export class MemoryMeter {
       const share = await proportionalShare(process);
       unshared += share.privateBytes;
       mapped += share.sharedBytes;
-      byProcess.set(process.pid, share.privateBytes + Math.max(share.sharedBytes, memfds.get(process.pid) ?? 0));
+      byProcess.set(process.pid, share.privateBytes + share.sharedBytes);
     }
+    // Read again: a process that has exited meanwhile has released its part.
+    const shared = Math.min(counted.shared, this.#cgroup?.memory().shared ?? 0);
     // Shared memory is usually a mapped file, which must not count twice.
-    return { total: unshared + Math.max(allFiles, mapped), files, byProcess };
+    return { total: unshared + Math.max(files, shared, mapped), files: Math.max(files, shared - mapped), byProcess };
   }
 
   close(): void {
     for (const descriptor of this.#folders.splice(0)) closeSync(descriptor);
   }
-
-  /** Returns the bytes in file systems that programs have mounted, and those of `memfd_create` by process ID. */
-  async #otherFiles(tree: readonly TreeProcess[]): Promise<{ nestedFiles: number; memfds: Map<number, number> }> {
-    const namespaces = new Set([this.#namespace, mountNamespaceOf("self"), ""]);
-    const devices = new Set(this.#devices);
-    const inodes = new Set<number>();
-    const memfds = new Map<number, number>();
-    let nestedFiles = 0;
-    for (const { pid, path } of tree) {
-      const namespace = mountNamespaceOf(path);
-      if (!namespaces.has(namespace)) nestedFiles += sum(memoryFolders(path, devices).slice(0, MAX_NESTED_MOUNTS).map(usedBytes));
-      namespaces.add(namespace);
-      for (const { ino, blocks } of unlinkedFiles(path, "/memfd:")) {
-        if (!inodes.has(ino)) memfds.set(pid, (memfds.get(pid) ?? 0) + blocks * 512);
-        inodes.add(ino);
-      }
-      await nextTick();
-    }
-    return { nestedFiles, memfds };
-  }
-}
-
-/** Returns a path for each tmpfs of a process whose device is not known, and adds the devices. */
-function memoryFolders(path: string, known: Set<string>): string[] {
-  return memoryMountsOf(path)
-    .filter(({ device }) => !known.has(device) && known.add(device))
-    .map(({ folder }) => folder);
 }
 
 function mountNamespaceOf(path: string): string {
   return orElse(() => readlinkSync(`/proc/${path}/ns/mnt`), "");
 }
 
-function usedBytes(folder: string): number {
+function usedBytes(descriptor: number): number {
   return orElse(() => {
-    const { type, blocks, bfree, bsize } = statfsSync(folder);
-    return type === TMPFS ? (blocks - bfree) * bsize : 0;
+    const { blocks, bfree, bsize } = statfsSync(`/proc/self/fd/${descriptor}`);
+    return (blocks - bfree) * bsize;
   }, 0);
 }
 

@@ -40,7 +40,7 @@ export class UsageCheck implements LimitCheck {
 
   async #check(counters: MachineCounters): Promise<void> {
     const { limits } = this.#sandbox;
-    const usage = await this.#task.run(() => this.#measure(counters));
+    const usage = await this.#task.run(() => this.#measure());
     const { threads, memory } = usage;
     const bytes = memory?.total ?? 0;
     if (threads > this.#last.threads || bytes - this.#last.bytes > limits.memory * ACTIVE_GROWTH) limitWatcher.hurry();
@@ -53,11 +53,11 @@ export class UsageCheck implements LimitCheck {
     });
   }
 
-  async #measure({ shared }: MachineCounters): Promise<Usage> {
+  async #measure(): Promise<Usage> {
     const { limits } = this.#sandbox;
     const tree = await this.#sandbox.tree();
     const threads = tree.reduce((sum, process) => sum + process.threads, 0);
-    return { tree, threads, memory: threads > limits.processes ? null : await this.#meter.measure(tree, limits.memory, shared) };
+    return { tree, threads, memory: threads > limits.processes ? null : await this.#meter.measure(tree, limits.memory) };
   }
 
   async #stop({ tree, threads, memory }: Usage): Promise<void> {

@@ -9,6 +9,14 @@ const MAX_INCIDENTS = { count: 3, withinMs: 10_000 };
 /** Smallest distance between the limit of processes and `maxThreads`. */
 const MIN_THREAD_MARGIN = 512;
 
+/**
+ * Returns the number of threads at which the kernel rejects more. It lies above the limit: the kernel reports a rejection to nobody else, so
+ * the watcher has to notice first for the session to learn the reason.
+ */
+export function maxThreadsOf({ processes }: SandboxLimits): number {
+  return processes + Math.max(processes, MIN_THREAD_MARGIN);
+}
+
 export interface WatchedSandboxOptions {
   /** The processes that it had before its first program, parents first. */
   readonly own: readonly TreeProcess[];
@@ -22,10 +30,6 @@ export interface WatchedSandboxOptions {
 /** The processes of one open sandbox, as the checks of its limits see and kill them. */
 export class WatchedSandbox {
   readonly limits: SandboxLimits;
-  /**
-   * Number of threads at which the kernel rejects more. It lies above the limit: the kernel reports a rejection to nobody else, so the
-   * watcher has to notice first for the session to learn the reason.
-   */
   readonly maxThreads: number;
   readonly #options: WatchedSandboxOptions;
   readonly #own: number[];
@@ -36,7 +40,7 @@ export class WatchedSandbox {
     const { own, limits } = options;
     this.#options = options;
     this.limits = limits;
-    this.maxThreads = limits.processes + Math.max(limits.processes, MIN_THREAD_MARGIN);
+    this.maxThreads = maxThreadsOf(limits);
     this.#own = own.map(({ pid }) => pid);
   }
 

@@ -1,6 +1,8 @@
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
 import { ASSISTANT, assistant } from "../../../agents/default-assistant.ts";
+import { groupOf } from "../../../agents/process/process-table.ts";
 import { isMachineRoot, ROOT_RISK } from "../../../agents/sandbox/launchers/root-gateway.ts";
+import { cgroupOf, subtreeOf } from "../../../agents/sandbox/limits/cgroup-subtree.ts";
 import { isEarlierInstallation } from "../../../agents/sandbox/policy/earlier-installation.ts";
 import { OFF } from "../../../agents/sandbox/policy/explanations.ts";
 import type { SandboxPolicy } from "../../../agents/sandbox/policy/sandbox-policy.ts";
@@ -10,9 +12,15 @@ import { type Config, ConfigError } from "../../../core/config/environment.ts";
 import type { Finding } from "../../../core/observability/finding.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { configuredAgents, configuredAssistant } from "../../configured-files.ts";
+import { readProcess } from "../../gateway-process.ts";
 import { checkSandboxSettings, sandboxPolicyOf } from "../../sandbox-setup.ts";
 
 const check = "sandbox";
+const LIMITS = {
+  cgroups: "Each sandbox has a cgroup, which bounds its memory and processes.",
+  watcher: "Only a watcher limits sandboxes, because the gateway has no delegated cgroup v2. The systemd unit provides one.",
+  stopped: "A watcher limits sandboxes. Run this again while the gateway is running to see whether they also have cgroups.",
+};
 
 /** Starts a sandbox, and names each exception. */
 export async function checkSandbox(config: Config): Promise<Finding[]> {
@@ -35,7 +43,15 @@ export async function checkSandbox(config: Config): Promise<Finding[]> {
   });
   const isRoot = support.launcher?.kind === "bubblewrap" && isMachineRoot();
   const ofRoot: Finding[] = isRoot ? [{ check, status: "warning", message: ROOT_RISK.cause, remedy: ROOT_RISK.remedy }] : [];
-  return [supportFinding(policy, config), ...exceptions, ...ofRoot];
+  const mechanisms = support.launcher?.kind === "bubblewrap" ? [await limitsFinding(config)] : [];
+  return [supportFinding(policy, config), ...mechanisms, ...exceptions, ...ofRoot];
+}
+
+/** Examines the running gateway, because this command is not in its cgroup. */
+async function limitsFinding({ dataDir }: Config): Promise<Finding> {
+  const pid = Number.parseInt((await readProcess(dataDir).catch(() => null)) ?? "", 10);
+  if ((await groupOf(pid)) === null) return { check, status: "ok", message: LIMITS.stopped };
+  return { check, status: "ok", message: subtreeOf(cgroupOf(pid)) === undefined ? LIMITS.watcher : LIMITS.cgroups };
 }
 
 function supportFinding(policy: SandboxPolicy, { sandbox, devMode }: Config): Finding {
