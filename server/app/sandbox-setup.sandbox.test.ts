@@ -49,7 +49,8 @@ test("an earlier installation keeps its network, gets sandboxes at the next turn
   expect(items.at(-1)?.sandbox).toMatchObject({ state: "active", exceptions: [{ kind: "network" }, { kind: "home_files" }] });
   expect(gateway.output.filter((line) => line.includes("sandboxes have an exception"))).toHaveLength(2);
   const findings = await checkSandbox(readConfig({ ...env, DATA_DIR: dataDir }));
-  expect(findings.map(({ status }) => status)).toEqual(["ok", "warning", "warning", ...(isMachineRoot() ? ["warning"] : [])]);
+  expect(findings.map(({ status }) => status)).toEqual(["ok", "ok", "warning", "warning", ...(isMachineRoot() ? ["warning"] : [])]);
+  expect(findings[1]?.message).toContain("no delegated cgroup");
 
   await writeFile(join(tools, "bwrap"), "#!/bin/sh\nexit 1\n");
   expect(await read(layout.journal, await (await TestClient.connect(gateway.url)).createSession("reader"))).toBe("turn_error");

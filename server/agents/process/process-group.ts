@@ -86,7 +86,7 @@ export class ProcessGroup implements RunningProcess {
    */
   static async start(
     { command, args, cwd, env, shell, plainInput }: Command,
-    inputs?: readonly (string | Promise<string>)[],
+    inputs?: readonly (string | Uint8Array | Promise<string | Uint8Array>)[],
   ): Promise<ProcessGroup> {
     const spawn = await prepareSpawn(plainInput === undefined && inputs === undefined);
     const guard = workGuard();

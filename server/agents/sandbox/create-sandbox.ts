@@ -28,6 +28,8 @@ export interface SandboxOptions
   readonly startUnisolated?: Sandbox["start"] | undefined;
   /** Set if the agent and the terminals of the session can share the sandbox. */
   readonly share?: SandboxShare | undefined;
+  /** Opened after the usual parts. */
+  readonly extraPart?: SandboxPart;
   /** Shows an event in the running turn, else at the start of the next one. */
   readonly report: (event: AgentEvent) => void;
 }
@@ -50,6 +52,7 @@ function createIsolated(options: SandboxOptions, isolation: Isolation): RunnerSa
   if (isolation.sharesNetwork) parts.push(hostNetwork(isolation, process.env));
   else parts.push(new SessionNetwork({ ...options, isolation, isReplaced, proxiedHosts: proxiedHosts(keys) }));
   if (share?.role !== "terminals" && hasModelKeys(keys)) parts.push(new KeyProxy(keys));
+  if (options.extraPart !== undefined) parts.push(options.extraPart);
   return new RunnerSandbox({ ...options, entry: mountedEntry(options), isolation, home: options.launchSettings.home, parts }, share);
 }
 

@@ -26,7 +26,8 @@ export interface SandboxFailure extends Explanation {
 
 /** Result of the test at startup. Both fields are null with `SANDBOX=off`. */
 export type SandboxSupport =
-  | { readonly launcher: Launcher; readonly failure: null }
+  /** `proxyReason` is set if the network of sandboxes needs proxy variables. */
+  | { readonly launcher: Launcher; readonly failure: null; readonly proxyReason?: string | undefined }
   | { readonly launcher: null; readonly failure: SandboxFailure | null };
 
 /** The machine that is tested. */
@@ -47,8 +48,15 @@ export async function testSandboxSupport(config: SandboxConfig, { platform, env 
   } else launcher = { kind: "command", words: config.command };
   const hosts = sharesNetwork(config.settings.hosts ?? []) ? ["host"] : ["none"];
   try {
-    await runProgram({ launcher, read: [], hidden: [], hosts, sharesNetwork: sharesNetwork(hosts), limits: TEST_LIMITS });
-    return { launcher, failure: null };
+    const proxyReason = await runProgram({
+      launcher,
+      read: [],
+      hidden: [],
+      hosts,
+      sharesNetwork: sharesNetwork(hosts),
+      limits: TEST_LIMITS,
+    });
+    return { launcher, failure: null, proxyReason };
   } catch (error) {
     const detail = error instanceof SandboxOpenError ? error.detail : (error as Error).message;
     return failed(launcher.kind === "command" ? FAILURES.command : explainBubblewrap(detail, await hasSeccomp()), detail);
@@ -59,7 +67,9 @@ function failed(explanation: Explanation, detail = ""): SandboxSupport {
   return { launcher: null, failure: { ...explanation, detail: detail.replace(/\s+/g, " ").slice(-MAX_DETAIL_LENGTH) } };
 }
 
-async function runProgram(isolation: Isolation): Promise<void> {
+/** Returns the reason why the sandbox had no transparent network. */
+async function runProgram(isolation: Isolation): Promise<string | undefined> {
+  let proxyReason: string | undefined;
   const workspace = await mkdtemp(join(tmpdir(), "diminuendo-test-"));
   const ignore = () => undefined;
   const sandbox = createSandbox({
@@ -68,6 +78,12 @@ async function runProgram(isolation: Isolation): Promise<void> {
     workspace,
     report: ignore,
     warn: ignore,
+    extraPart: {
+      open: async ({ network }) => {
+        if (typeof network === "string") proxyReason = network;
+      },
+      close: async () => undefined,
+    },
   });
   try {
     const command = { command: ": > written", args: [], shell: true, cwd: workspace, env: minimalEnvironment(process.env) };
@@ -79,6 +95,7 @@ async function runProgram(isolation: Isolation): Promise<void> {
     const ms = TEST_MS[isolation.launcher.kind];
     await withTimeout(ended, ms, () => new Error(`The sandbox has not run a program within ${ms / 1000} s.`));
     if (!existsSync(join(workspace, "written"))) throw new Error("A program in the sandbox cannot write to its workspace.");
+    return proxyReason;
   } finally {
     await sandbox.close();
     await rm(workspace, { recursive: true, force: true });

@@ -1,5 +1,6 @@
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
 import { ASSISTANT, assistant } from "../../../agents/default-assistant.ts";
+import type { Launcher } from "../../../agents/process/isolation.ts";
 import { groupOf } from "../../../agents/process/process-table.ts";
 import { isMachineRoot, ROOT_RISK } from "../../../agents/sandbox/launchers/root-gateway.ts";
 import { cgroupOf, subtreeOf } from "../../../agents/sandbox/limits/cgroup-subtree.ts";
@@ -10,6 +11,7 @@ import { groupExceptions } from "../../../agents/sandbox/policy/sandbox-policy.t
 import { testSandboxSupport } from "../../../agents/sandbox/policy/sandbox-support.ts";
 import { type Config, ConfigError } from "../../../core/config/environment.ts";
 import type { Finding } from "../../../core/observability/finding.ts";
+import { sharesNetwork } from "../../../core/security/host-rules.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { configuredAgents, configuredAssistant } from "../../configured-files.ts";
 import { readProcess } from "../../gateway-process.ts";
@@ -44,7 +46,18 @@ export async function checkSandbox(config: Config): Promise<Finding[]> {
   const isRoot = support.launcher?.kind === "bubblewrap" && isMachineRoot();
   const ofRoot: Finding[] = isRoot ? [{ check, status: "warning", message: ROOT_RISK.cause, remedy: ROOT_RISK.remedy }] : [];
   const mechanisms = support.launcher?.kind === "bubblewrap" ? [await limitsFinding(config)] : [];
+  const { hosts = policy.isEarlierInstallation ? ["host"] : [] } = config.sandbox.settings;
+  // The machine's network is among the exceptions.
+  if (support.launcher !== null && !sharesNetwork(hosts)) mechanisms.push(networkFinding(support.launcher, support.proxyReason));
   return [supportFinding(policy, config), ...mechanisms, ...exceptions, ...ofRoot];
+}
+
+function networkFinding({ kind }: Launcher, proxyReason: string | undefined): Finding {
+  if (proxyReason === undefined) return { check, status: "ok", message: "Sandboxes reach permitted hosts without proxy variables." };
+  const message = "Sandboxes reach permitted hosts only through proxy variables.";
+  if (kind === "command") return { check, status: "ok", message };
+  const remedy = "Install nsenter (util-linux) and perl, and use a kernel that has NAT for nftables.";
+  return { check, status: "warning", message: `${message} The error is: ${proxyReason}`, remedy };
 }
 
 /** Examines the running gateway, because this command is not in its cgroup. */
