@@ -1,13 +1,13 @@
-import { execFile } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { getPriority, release, setPriority } from "node:os";
-import { promisify } from "node:util";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
+import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 import type { Isolation, SandboxLimits } from "../../process/isolation.ts";
 import type { Command } from "../../process/process-group.ts";
 import { listProc, orElse } from "../../process/process-table.ts";
 import type { AgentContext, AgentEvent } from "../../runtime/agent-runtime.ts";
+import { startBySpawner } from "../runner/spawner.ts";
 import type { OpenSandbox, SandboxPart } from "../sandbox-part.ts";
 import { cgroupOf, subtreeOf } from "./cgroup-subtree.ts";
 import { DiskCheck } from "./disk-check.ts";
@@ -114,7 +114,11 @@ function lowerPriority(pid: number): void {
 async function limitThreads(pid: number, threads: number): Promise<void> {
   const [major = 0, minor = 0] = release().split(".").map(Number);
   if (process.getuid?.() === 0 || major < 5 || (major === 5 && minor < 14)) return;
-  const options = { env: { PATH: "/usr/bin:/bin" }, timeout: PRLIMIT_MS };
-  // It also fails if the gateway's own limit is lower, which then applies.
-  await promisify(execFile)("prlimit", [`--pid=${pid}`, `--nproc=${threads}`], options).catch(() => undefined);
+  const args = [`--pid=${pid}`, `--nproc=${threads}`];
+  const command = { command: "prlimit", args, cwd: "/", env: { PATH: "/usr/bin:/bin" }, shell: false, plainInput: "" };
+  const program = await startBySpawner(command).catch(() => undefined);
+  if (program === undefined) return;
+  for (const output of [program.stdout, program.stderr]) output.resume();
+  // It fails if the gateway's own limit is lower, which then applies.
+  await waitAtMost(program.ended, PRLIMIT_MS);
 }
