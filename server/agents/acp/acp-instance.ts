@@ -173,7 +173,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
       entry,
       setup: this.#setup,
       isPersonal: context.launchSettings.isPersonal,
-      sharedHomeEnvironment: context.launchSettings.home === undefined ? ofAgent : undefined,
+      sharedHomeEnvironment:
+        context.launchSettings.home === undefined || context.launchSettings.home.mountsGatewayHome ? ofAgent : undefined,
     });
     const [connection, authentication] = [this.#connection, this.#authentication];
     this.#prompts = new AgentPrompts({

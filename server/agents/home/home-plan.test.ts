@@ -47,12 +47,13 @@ test("an agent behind a wrapper stores a tenant's key in the private home, altho
 
 test.each<[Partial<AcpAgent>, boolean]>([
   [{ passEnv: ["HOME"] }, false],
-  [{ passEnv: ["CODEX_HOME"] }, true],
+  [{ passEnv: ["CODEX_HOME"] }, false],
+  [{ passEnv: ["XDG_DATA_HOME"] }, true],
   [{ env: { XDG_CACHE_HOME: "/named" } }, false],
   [{ env: { CODEX_HOME: "/named" }, credentials: ["OPENAI_API_KEY"] }, false],
   [{ env: { HOME: "/named" }, credentials: ["OPENAI_API_KEY"] }, true],
-])("tenants share a folder of the entry %j: %s", (fields, shares) => {
-  expect(sharesNamedFolder({ ...CODEX, ...fields })).toBe(shares);
+])("tenants share a folder of an unknown program's entry %j: %s", (fields, shares) => {
+  expect(sharesNamedFolder({ ...CODEX, command: "wrapper", ...fields })).toBe(shares);
 });
 
 test("an entry names folders by absolute paths in env, and by passEnv", () => {
@@ -73,9 +74,9 @@ test("no folder is mounted that a session of any entry could replace by a link",
   expect(outermostFolders(["/a/b", "/a", "/c/d/e"], ["/c/d", "/c", "/f"])).toEqual(["/a", "/c"]);
 });
 
-test("no session writes to the settings of an agent whose key the proxy holds", () => {
+test("no sandbox writes to the settings or the sign-in of a known agent", () => {
   const folders = { HOME: "/a", CODEX_HOME: "/b" };
   expect(withoutSettingsFolders(CODEX, folders)).toEqual({});
   expect(withoutSettingsFolders({ runtime: "acp", command: "wrapper" }, folders)).toEqual({ HOME: "/a" });
-  expect(sharesNamedFolder({ ...CODEX, env: folders }, true)).toBe(false);
+  expect(sharesNamedFolder({ ...CODEX, env: folders })).toBe(false);
 });

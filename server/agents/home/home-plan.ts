@@ -78,20 +78,20 @@ export function shareableFolders(named: Readonly<Environment>, closed: readonly 
 }
 
 /**
- * Omits the folders with settings that decide where the key proxy sends a key, so that no session can change those. An unknown program keeps
- * the folders that other programs use too. Pure.
+ * Omits the folders with sign-ins, and with settings that decide where a key is sent, so that no session can change those. An unknown
+ * program keeps the folders that other programs use too. Pure.
  */
 export function withoutSettingsFolders(entry: AgentConfig, folders: Readonly<Environment>): Environment {
   const isGeneral = (name: string) => name === "HOME" || name.startsWith("XDG_");
   return knownAgentOf(entry) === undefined ? Object.fromEntries(Object.entries(folders).filter(([name]) => isGeneral(name))) : {};
 }
 
-/** Whether sessions of an entry without a personal key or sign-in write to a folder that it names. Pure. */
-export function sharesNamedFolder(entry: AgentConfig, hasProxiedKey = false): boolean {
+/** Whether sandboxes of an entry without a personal key or sign-in write to a folder that it names. Pure. */
+export function sharesNamedFolder(entry: AgentConfig): boolean {
   // Other gateways of a cluster may have a variable that this one lacks.
   const named = namedFolders(entry, Object.fromEntries(Object.keys(FOLDERS).map((name) => [name, "/"])));
   const replaced = (entry.credentials ?? []).some(isModelKey) ? homeFactsOf(entry).map(({ variable }) => variable) : [];
-  const usable = hasProxiedKey ? withoutSettingsFolders(entry, named) : named;
+  const usable = withoutSettingsFolders(entry, named);
   return Object.keys(shareableFolders(usable, [])).some((name) => !replaced.includes(name));
 }
 

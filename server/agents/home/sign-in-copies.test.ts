@@ -10,13 +10,13 @@ const signIn = (accessToken: string) => JSON.stringify({ accessToken });
 
 async function opened(folder: string, home: string) {
   const errors: unknown[] = [];
-  const copies = new SignInCopies(home, [{ path, source: { folder, path } }], (error) => errors.push(error));
+  const copies = new SignInCopies(home, [{ path, source: { folder, path }, isOwn: true }], (error) => errors.push(error));
   onTestFinished(() => copies.close());
   await copies.open();
   return { copies, errors };
 }
 
-test("a refreshed token reaches the original and other sessions, and no key or token stays in a home", async () => {
+test("a refreshed token of an own sign-in reaches the original and other sessions, and no key or token stays in a home", async () => {
   const folder = await folderWith({ [path]: signIn("old") });
   const [one, other] = await Promise.all([folderWith({ ".codex/auth.json": "replaced key" }), folderWith()]);
   const [{ copies }] = await Promise.all([opened(folder, one), opened(folder, other)]);

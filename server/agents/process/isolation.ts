@@ -69,6 +69,14 @@ export interface HomeFile {
   readonly source: { readonly folder: string; readonly path: string };
 }
 
+/** A file of a sign-in. */
+export interface SignInFile extends HomeFile {
+  /** Whether the tokens that the session refreshes go back to the original. Otherwise the gateway refreshes that. */
+  readonly isOwn?: boolean;
+  /** Endpoint at which the gateway does so, in place of the provider's. */
+  readonly tokenUrl?: string;
+}
+
 /** Something that a hook or an MCP server of the user needs in a sandbox. */
 export interface HookNeed {
   /** Event, origin and script of the hook, for messages. */
@@ -94,7 +102,7 @@ export interface PrivateHome {
   /** The agent starts only if its sandbox meets the needs of its hooks. */
   readonly hookNeeds?: readonly HookNeed[];
   /** Sign-in files that it has while programs run, in place of those that known agents have stored. Absent if it stays as it is. */
-  readonly signIns?: readonly HomeFile[];
+  readonly signIns?: readonly SignInFile[];
   /** Whether `HOME` may name the gateway's home folder, because `mounts` contains it or parts of it. */
   readonly mountsGatewayHome?: boolean;
   /** Settings files of which it has copies, and whose originals no session can change. */

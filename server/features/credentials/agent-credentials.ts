@@ -2,6 +2,7 @@ import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { headerSecrets } from "../../agents/entry-secrets.ts";
 import { readHomeFile } from "../../agents/home/home-files.ts";
 import { hasModelKey } from "../../agents/home/home-plan.ts";
+import { tenantCopyOf } from "../../agents/home/shared-sign-ins.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
@@ -64,7 +65,9 @@ export function agentCredentials({ credentials, personal, signIns, claim, ...opt
       ...Object.values(environment).filter((value) => value !== ""),
       ...headerSecrets({}, Object.values(headerCredentials)),
       ...(apiKey === null ? [] : [apiKey]),
-      ...(signInFolder === undefined ? [] : await signInSecrets(signInFolder)),
+      ...(signInFolder === undefined
+        ? []
+        : (await Promise.all([signInFolder, tenantCopyOf(signInFolder, tenantId)].map(signInSecrets))).flat()),
     ];
     return {
       environment,

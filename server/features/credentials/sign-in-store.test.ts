@@ -21,7 +21,8 @@ async function open() {
 test("the newest complete sign-in counts, and a new one replaces only those of its agent, also if the clock is behind", async () => {
   const { layout, store } = await open();
   expect(agentsSignedInForAll(layout)).toEqual([]);
-  for (const name of ["a@9", "a@10", "a@11.new", "b@1", "c@1.new"]) await mkdir(join(layout.signIns, name), { recursive: true });
+  for (const name of ["a@9", "a@10", "a@10.tenants", "a@11.new", "b@1", "c@1.new"])
+    await mkdir(join(layout.signIns, name), { recursive: true });
   expect(await store.list(null)).toMatchObject([{ agentType: "b" }, { agentType: "a", signedInAt: 10 }]);
   expect([(await store.find(null, "a"))?.signedInAt, await store.find(BOB, "a")]).toEqual([10, null]);
   await store.write(null, "a", FILES);

@@ -18,8 +18,8 @@ export interface StoredSignIn {
   readonly folder: string;
 }
 
-/** Name of a sign-in's folder: the agent type, the time, and a suffix while it is being written. */
-const FOLDER_NAME = /^(.+)@(\d+)(\.new)?$/;
+/** Name of a sign-in's folder: the agent type, the time, and a suffix while it is being written, or for the copies of `tenantCopyOf`. */
+const FOLDER_NAME = /^(.+)@(\d+)(\.new|\.tenants)?$/;
 
 /**
  * The sign-ins of members and of the gateway. They are plain files, because agents rewrite them when they refresh a token. Each sign-in has
@@ -72,7 +72,7 @@ export class SignInStore {
     for (const { signedInAt, folder } of await this.#folders(person)) if (signedInAt <= time) await removeTree(folder);
   }
 
-  /** Returns all folders, oldest first, including those that a crash has left. */
+  /** Returns all folders, oldest first, including the copies of tenants and those that a crash has left. */
   async #folders(owner: Person | null): Promise<(StoredSignIn & { readonly isComplete: boolean })[]> {
     const root = this.#rootOf(owner);
     if (await isMissing(this.#layout.hasLocalFiles, root)) return [];
@@ -93,7 +93,10 @@ export class SignInStore {
 /** Returns the types of the agents that are signed in for all tenants; none if the folder cannot be read. */
 export function agentsSignedInForAll(layout: Layout): string[] {
   try {
-    return readdirSync(layout.signIns).flatMap((name) => FOLDER_NAME.exec(name)?.[1] ?? []);
+    return readdirSync(layout.signIns).flatMap((name) => {
+      const [, agentType = [], , suffix] = FOLDER_NAME.exec(name) ?? [];
+      return suffix === undefined ? agentType : [];
+    });
   } catch {
     return [];
   }

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
-import type { AgentConfig } from "../../../generated/gateway/types.ts";
+import type { AcpAgent, AgentConfig } from "../../../generated/gateway/types.ts";
 import { isProgram } from "../../agents/agent-problems.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { removeFromHome } from "../../agents/home/home-files.ts";
@@ -19,11 +19,13 @@ import {
 import { findHomeSources, formerAgentFolders } from "../../agents/home/home-sources.ts";
 import { cacheEnvironment, PackageCaches } from "../../agents/home/package-caches.ts";
 import { findPackageMirrors, NO_MIRRORS, type PackageMirrors } from "../../agents/home/package-mirrors.ts";
+import { shareSignIn } from "../../agents/home/shared-sign-ins.ts";
 import { knownAgentNamed, knownAgentOf } from "../../agents/known-agents.ts";
+import type { SignInFile } from "../../agents/process/isolation.ts";
 import { type Environment, isOwnMachine, minimalEnvironment } from "../../agents/process/process-environment.ts";
 import type { AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
 import { prefersSignIn } from "../../agents/sandbox/keys/inherited-config.ts";
-import { hasProxiedKey, operatorEnvironment } from "../../agents/sandbox/keys/key-plan.ts";
+import { operatorEnvironment } from "../../agents/sandbox/keys/key-plan.ts";
 import { mountsOtherFolders } from "../../agents/sandbox/launchers/command-words.ts";
 import { resolvePath } from "../../agents/sandbox/mounts/resolve-path.ts";
 import { EXCEPTIONS } from "../../agents/sandbox/policy/explanations.ts";
@@ -110,7 +112,9 @@ export class SessionHomes {
         mounts: [...folders.map((path) => ({ source: path, target: path, isWritable: true })), ...wrappers],
         ...(readable.length > 0 && { readable }),
         ...(setup.needs.length > 0 && { hookNeeds: setup.needs }),
-        ...(entry.runtime === "acp" && deletesIn === undefined ? { signIns: plan.signIns, operatorSettings, otherSettings } : {}),
+        ...(entry.runtime === "acp" && deletesIn === undefined
+          ? { signIns: await this.#signIns(entry, plan, starting, earlier), operatorSettings, otherSettings }
+          : {}),
         ...(deletesIn === "shared" && hasMounts && isOfOperator ? { mountsGatewayHome: true } : {}),
       },
     };
@@ -196,7 +200,19 @@ export class SessionHomes {
     if (!mountsOtherFolders(isolation.launcher) || (isolation.isRequired && deletesIn !== "shared")) return {};
     // A sandbox contains neither the gateway's home as a whole, nor its data.
     const folders = shareableFolders(named, [this.#gatewayHome, ...isolation.hidden]);
-    return deletesIn !== "shared" && hasProxiedKey(entry, this.#options.env, null) ? withoutSettingsFolders(entry, folders) : folders;
+    return deletesIn === "shared" ? folders : withoutSettingsFolders(entry, folders);
+  }
+
+  /** A session may refresh only the personal sign-in of its creator, or the one in the home of the developer for whom it works. */
+  async #signIns(
+    entry: AcpAgent,
+    { signIns }: HomePlan,
+    { tenantId }: StartingSession,
+    { signInFolder }: AgentLaunchSettings,
+  ): Promise<SignInFile[]> {
+    const { layout, developerTenant } = this.#options;
+    const isOwn = signInFolder === undefined ? tenantId === developerTenant : isWithin(layout.tenantFiles(tenantId), signInFolder);
+    return Promise.all(signIns.map((file) => (isOwn ? { ...file, isOwn } : shareSignIn(file, entry, tenantId))));
   }
 
   /** Whether a session works for the gateway's user. Only then does it receive that user's mirrors, MCP servers and memory. */

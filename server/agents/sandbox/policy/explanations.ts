@@ -46,7 +46,7 @@ export const EXCEPTIONS = {
   },
   sharedSignIn: {
     kind: "shared_sign_in",
-    cause: "Sessions of all tenants can read and replace the tokens of the sign-in that an operator has stored for the agent.",
+    cause: "Sessions of all tenants can read and use the tokens of the sign-in that an operator has stored for the agent.",
     remedy: "Give tenants or people their own keys or sign-ins, and run: diminuendo agents sign-out AGENT",
   },
   exemptAgent: {

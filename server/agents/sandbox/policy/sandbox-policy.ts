@@ -7,7 +7,6 @@ import { sharesNetwork } from "../../../core/security/host-rules.ts";
 import { sandboxSettings, startsPrograms } from "../../entry-sandbox.ts";
 import { sharesNamedFolder } from "../../home/home-plan.ts";
 import type { Isolation } from "../../process/isolation.ts";
-import { hasProxiedKey } from "../keys/key-plan.ts";
 import { EXCEPTIONS, EXEMPTIONS, type Explanation, OFF } from "./explanations.ts";
 import type { SandboxSupport } from "./sandbox-support.ts";
 
@@ -123,10 +122,7 @@ export class SandboxPolicy {
       this.isEarlierInstallation && hosts === undefined && EXCEPTIONS.earlierNetwork,
       sharesNetwork(hosts ?? []) && EXCEPTIONS.chosenNetwork,
       this.isEarlierInstallation && EXCEPTIONS.homeFiles,
-      config.mode !== "required" &&
-        entry !== undefined &&
-        sharesNamedFolder(entry, hasProxiedKey(entry, process.env, null)) &&
-        EXCEPTIONS.agentFolder,
+      config.mode !== "required" && entry !== undefined && sharesNamedFolder(entry) && EXCEPTIONS.agentFolder,
       signedInAgents().includes(agentType) && EXCEPTIONS.sharedSignIn,
     ].filter((exception) => exception !== false);
   }
