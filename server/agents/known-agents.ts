@@ -77,6 +77,8 @@ export interface KnownAgent {
   readonly resumedModelNotice?: string;
   /** Whether it may discard the rest of a prompt that starts with a slash command. */
   readonly discardsCommandContext?: boolean;
+  /** Whether it discards the images and audio of a prompt that also has an embedded resource. */
+  readonly discardsMediaBesideResources?: boolean;
   /** Whether it runs a slash command only if that is the last block of a prompt. */
   readonly readsCommandLast?: boolean;
   /** Slash commands with which it starts a conversation that it cannot reopen. The gateway rejects them. */
@@ -346,6 +348,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     readsErrorsAsTextUntil: "0.72.0",
     holdsGuidance: true,
     forgetsCancelledPrompt: true,
+    discardsMediaBesideResources: true,
     home: {
       variable: "GEMINI_CLI_HOME",
       variableFolder: "",

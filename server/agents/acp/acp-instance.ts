@@ -28,7 +28,7 @@ import { ConfiguredSecrets } from "./program/configured-secrets.ts";
 import { LastOutput } from "./program/last-output.ts";
 import { MAX_STDERR_LINE_UNITS, readStderr } from "./program/run-program.ts";
 import { StartProgress } from "./program/start-progress.ts";
-import { promptContent, rejectClearCommand, slashCommandOf, withCommandLast } from "./prompt-content.ts";
+import { promptContent, rejectClearCommand, slashCommandOf, withCommandLast, withMediaKept } from "./prompt-content.ts";
 import { connectToAgent, isSlowRequest, type RequestContext } from "./requests/client-connection.ts";
 import { HostedTerminals } from "./requests/hosted-terminals.ts";
 import { TerminalRequests } from "./requests/terminal-requests.ts";
@@ -392,7 +392,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
       this.#lacking = null;
     }
     this.#reports.passTo(turn.output);
-    return isCommand && this.known?.readsCommandLast === true ? withCommandLast(completed) : completed;
+    return isCommand && this.known?.readsCommandLast === true ? withCommandLast(completed) : withMediaKept(completed, this.known);
   }
 
   #update(params: unknown): void {

@@ -8,7 +8,7 @@ import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { knownAgentNamed } from "../known-agents.ts";
 import type { TurnInput } from "../runtime/agent-runtime.ts";
 import { RecordingOutput } from "../testing/recording-output.ts";
-import { promptContent, rejectClearCommand, slashCommandOf, withCommandLast } from "./prompt-content.ts";
+import { promptContent, rejectClearCommand, slashCommandOf, withCommandLast, withMediaKept } from "./prompt-content.ts";
 
 const base64 = (bytes: string | Buffer) => Buffer.from(bytes).toString("base64");
 const PNG: InlineAttachment = { name: "a.png", mimeType: "image/png", data: base64(Buffer.from([0x89, 0x50, 0])) };
@@ -147,4 +147,13 @@ test("a command moves behind its attachments and instructions, which become text
     { type: "text", text: '<context ref="file:///a.txt">\nBe brief.\n</context>' },
     command,
   ]);
+});
+
+test("Gemini CLI receives resources beside an image as text", () => {
+  const image = { type: "image", mimeType: "image/png", data: "" } as const;
+  const resource = { type: "resource", resource: { uri: "file:///a.txt", text: "Be brief." } } as const;
+  const [gemini, codex] = ["gemini", "codex"].map(knownAgentNamed);
+  expect(withMediaKept([image, resource], gemini)).toEqual([image, { type: "text", text: expect.stringContaining("Be brief.") }]);
+  expect(withMediaKept([resource], gemini)).toEqual([resource]);
+  expect(withMediaKept([image, resource], codex)).toEqual([image, resource]);
 });

@@ -102,7 +102,17 @@ export function slashCommandOf(text: string): string | undefined {
 
 /** Moves the command at the start of a prompt to its end. Resources become text, because an agent would append them. Pure. */
 export function withCommandLast(prompt: readonly ContentBlock[]): ContentBlock[] {
-  return [...prompt.slice(1), ...prompt.slice(0, 1)].map((block) =>
+  return withResourcesAsText([...prompt.slice(1), ...prompt.slice(0, 1)]);
+}
+
+/** Converts the resources of a prompt to text, if the agent would otherwise discard its images and audio. Pure. */
+export function withMediaKept(prompt: ContentBlock[], known: KnownAgent | undefined): ContentBlock[] {
+  const hasMedia = prompt.some(({ type }) => type === "image" || type === "audio");
+  return hasMedia && known?.discardsMediaBesideResources ? withResourcesAsText(prompt) : prompt;
+}
+
+function withResourcesAsText(prompt: readonly ContentBlock[]): ContentBlock[] {
+  return prompt.map((block) =>
     block.type === "resource" && "text" in block.resource
       ? { type: "text", text: `<context ref="${block.resource.uri}">\n${block.resource.text}\n</context>` }
       : block,
