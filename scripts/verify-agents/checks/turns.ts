@@ -25,6 +25,14 @@ export const TURN_CHECKS: Checks = {
     assert.match(thoughts.join(""), /pondering/);
   },
 
+  async "tells its model about the sandbox"(session, { isSandboxed }) {
+    for (const turn of [await session.run(), await session.run()]) {
+      for (const text of ["Your commands run in a sandbox.", "sudo, apt and Docker", "its network reaches"]) {
+        assert.equal(wasSent(turn, text), isSandboxed, `The model's request ${isSandboxed ? "lacks" : "has"} "${text}".`);
+      }
+    }
+  },
+
   async "creates a file"(session) {
     const { events } = await session.run([{ write: session.path("new.txt"), text: "one\n" }]);
     assert(session.has("new.txt"), `The file is missing: ${events.find((event) => event.type === "tool_error")?.message}`);

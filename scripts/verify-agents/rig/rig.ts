@@ -43,10 +43,12 @@ export class Rig {
   readonly model: ScriptedModel;
   readonly gateway: GatewayProcess;
   readonly client: DiminuendoClient;
+  readonly isSandboxed: boolean;
   readonly #agent: AgentName;
   readonly #setup: AgentSetup;
 
-  private constructor(agent: AgentName, setup: AgentSetup, model: ScriptedModel, gateway: GatewayProcess) {
+  private constructor(agent: AgentName, setup: AgentSetup, model: ScriptedModel, gateway: GatewayProcess, isSandboxed: boolean) {
+    this.isSandboxed = isSandboxed;
     this.#agent = agent;
     this.#setup = setup;
     this.model = model;
@@ -86,7 +88,7 @@ export class Rig {
       JSON.stringify({ [agent]: entry, [SHORT_IDLE_AGENT]: { ...entry, idleMs: IDLE_MS }, [SECOND_AGENT]: second }),
     );
     const gateway = await GatewayProcess.startWithoutEnd({ dataDir: join(folder, "data"), env: { ...env, AGENTS_FILE: agentsFile } });
-    const rig = new Rig(agent, setup, model, gateway);
+    const rig = new Rig(agent, setup, model, gateway, isSandboxed);
     await rig.client.connect();
     return rig;
   }
