@@ -129,8 +129,8 @@ return errors === 0;
 
 export const NewSessionRequest = validate18;
 const schema20 = {"$id":"acp://export/NewSessionRequest","$ref":"acp://schema/#/$defs/NewSessionRequest"};
-const schema21 = {"description":"Request parameters for creating a new session.\n\nSee protocol docs: [Creating a Session](https://agentclientprotocol.com/protocol/v1/session-setup#creating-a-session)","type":"object","properties":{"cwd":{"description":"The working directory for this session. Must be an absolute path.","type":"string"},"additionalDirectories":{"anyOf":[{"type":"null"},{"description":"Additional workspace roots for this session. Each path must be absolute.\n\nThese expand the session's filesystem scope without changing `cwd`, which\nremains the base for relative paths. When omitted or empty, no\nadditional roots are activated for the new session.","type":"array","items":{"type":"string"},"x-deserialize-default-on-null":true}]},"mcpServers":{"anyOf":[{"type":"null"},{"description":"List of MCP (Model Context Protocol) servers the agent should connect to.","type":"array","items":{"$ref":"acp://schema/#/$defs/McpServer"},"x-deserialize-default-on-null":true}]},"_meta":{}},"required":["cwd","mcpServers"],"x-side":"agent","x-method":"session/new"};
-const schema22 = {"description":"Configuration for connecting to an MCP (Model Context Protocol) server.\n\nMCP servers provide tools and context that the agent can use when\nprocessing prompts.\n\nSee protocol docs: [MCP Servers](https://agentclientprotocol.com/protocol/v1/session-setup#mcp-servers)","anyOf":[{"description":"HTTP transport configuration\n\nOnly available when the Agent capabilities indicate `mcp_capabilities.http` is `true`.","type":"object","properties":{"type":{"type":"string","const":"http"}},"required":["type"],"allOf":[{"$ref":"acp://schema/#/$defs/McpServerHttp"}]},{"description":"SSE transport configuration\n\nOnly available when the Agent capabilities indicate `mcp_capabilities.sse` is `true`.","type":"object","properties":{"type":{"type":"string","const":"sse"}},"required":["type"],"allOf":[{"$ref":"acp://schema/#/$defs/McpServerSse"}]},{"title":"stdio","description":"Stdio transport configuration\n\nAll Agents MUST support this transport.","allOf":[{"$ref":"acp://schema/#/$defs/McpServerStdio"}]}]};
+const schema21 = {"description":"Request parameters for creating a new session.\n\nSee protocol docs: [Creating a Session](https://agentclientprotocol.com/protocol/v1/session-setup#creating-a-session)","type":"object","properties":{"cwd":{"description":"The working directory for this session. Must be an absolute path.","type":"string"},"additionalDirectories":{"anyOf":[{"type":"null"},{"description":"Additional workspace roots for this session. Each path MUST be absolute.\n\nThese expand the session's filesystem scope without changing `cwd`, which\nremains the base for relative paths. When omitted or empty, no\nadditional roots are activated for the new session.","type":"array","items":{"type":"string"},"x-deserialize-default-on-null":true}]},"mcpServers":{"anyOf":[{"type":"null"},{"description":"List of MCP (Model Context Protocol) servers the agent should connect to.","type":"array","items":{"$ref":"acp://schema/#/$defs/McpServer"},"x-deserialize-default-on-null":true}]},"systemPrompt":{"description":"System-level instructions for the new session.\n\nOptional. Omitted and `null` are equivalent and mean the Agent uses its\nown default instructions. Clients MUST only send this when the Agent\nadvertises `sessionCapabilities.systemPrompt`.","anyOf":[{"$ref":"acp://schema/#/$defs/SystemPrompt"},{"type":"null"}]},"_meta":{}},"required":["cwd","mcpServers"],"x-side":"agent","x-method":"session/new"};
+const schema22 = {"description":"Configuration for connecting to an MCP (Model Context Protocol) server.\n\nMCP servers provide tools and context that the agent can use when\nprocessing prompts.\n\nSee protocol docs: [MCP Servers](https://agentclientprotocol.com/protocol/v1/session-setup#mcp-servers)","anyOf":[{"description":"HTTP transport configuration\n\nOnly available when the Agent capabilities indicate `mcpCapabilities.http` is `true`.","type":"object","properties":{"type":{"type":"string","const":"http"}},"required":["type"],"allOf":[{"$ref":"acp://schema/#/$defs/McpServerHttp"}]},{"description":"SSE transport configuration\n\nOnly available when the Agent capabilities indicate `mcpCapabilities.sse` is `true`.","type":"object","properties":{"type":{"type":"string","const":"sse"}},"required":["type"],"allOf":[{"$ref":"acp://schema/#/$defs/McpServerSse"}]},{"title":"stdio","description":"Stdio transport configuration\n\nAll Agents MUST support this transport.","allOf":[{"$ref":"acp://schema/#/$defs/McpServerStdio"}]}]};
 const schema23 = {"description":"HTTP transport configuration for MCP.","type":"object","properties":{"name":{"description":"Human-readable name identifying this MCP server.","type":"string"},"url":{"description":"URL to the MCP server.","type":"string"},"headers":{"anyOf":[{"type":"null"},{"description":"HTTP headers to set when making requests to the MCP server.","type":"array","items":{"$ref":"acp://schema/#/$defs/HttpHeader"},"x-deserialize-default-on-null":true}]},"_meta":{}},"required":["name","url","headers"]};
 const schema24 = {"description":"An HTTP header to set when making requests to the MCP server.","type":"object","properties":{"name":{"description":"The name of the HTTP header.","type":"string"},"value":{"description":"The value to set for the HTTP header.","type":"string"},"_meta":{}},"required":["name","value"]};
 
@@ -944,1104 +944,19 @@ validate20.errors = vErrors;
 return errors === 0;
 }
 
+const schema29 = {"description":"Client-provided system-level instructions for a session.\n\nClients MUST only send this when the Agent advertises\n`sessionCapabilities.systemPrompt`. Agents that cannot apply it, for example\nbecause of an unadvertised mode or an unsupported content block type, MUST\nreturn an error instead of creating, loading, or resuming the session.","type":"object","properties":{"mode":{"description":"How the Agent combines `content` with its own instructions.\n\nRequired. Agents MUST return an error for a mode they do not support rather than\ntreating it as `append` or `override`.","allOf":[{"$ref":"acp://schema/#/$defs/SystemPromptMode"}]},"content":{"description":"The system prompt content.\n\nAgents advertising the capability MUST accept `text` content blocks.\nClients MUST NOT send other content block types until a future\ncapability allows them, and Agents MUST return an error for content\nblocks they do not support.\n\nClients MUST NOT send an empty array. Agents MAY reject one with\n`-32602` without creating, loading, or resuming the session.","type":"array","items":{"$ref":"acp://schema/#/$defs/ContentBlock"}},"_meta":{}},"required":["mode","content"]};
+const schema30 = {"description":"How the Agent combines a client-provided system prompt with its own instructions.\n\nUnknown modes are preserved so they can be stored,\nproxied, or forwarded. An Agent MUST return an error for a mode it does not\nsupport rather than treating it as `append` or `override`.","anyOf":[{"description":"Add the content to the Agent's own instructions rather than replacing them.\n\nEvery Agent that advertises `sessionCapabilities.systemPrompt` supports this mode.\nAgents SHOULD give the content system-level precedence, for example in the\nmodel's system prompt or developer instructions rather than in user-turn\ncontent. Where it is placed and how it is formatted is implementation-defined.","type":"string","const":"append"},{"description":"Replace the Agent's built-in default instructions with the content.\n\nThis does not change tool availability, MCP servers, permissions, or session\nconfiguration. Context the Agent supplies from the workspace or environment\nMAY still be included. Clients that use this mode take responsibility for any\ntool guidance or safety instructions the Agent's default instructions\nprovided, and MUST only use it when the Agent advertises\n`sessionCapabilities.systemPrompt.mode.override`.","type":"string","const":"override"},{"title":"other","description":"Custom or future system prompt mode.\n\nValues beginning with `_` are reserved for implementation-specific\nextensions. Unknown values that do not begin with `_` are reserved for\nfuture ACP variants.","type":"string"}]};
+const schema31 = {"description":"Content blocks represent displayable information in the Agent Client Protocol.\n\nContent blocks appear in:\n- User prompts sent via `session/prompt`\n- Language model output streamed through `session/update` notifications\n- Progress updates and results from tool calls\n\nThis structure is compatible with the Model Context Protocol (MCP), so agents can\nforward content from MCP tool outputs without transformation.\n\nSee protocol docs: [Content](https://agentclientprotocol.com/protocol/v1/content)","oneOf":[{"description":"Text content. May be plain text or formatted with Markdown.\n\nAll agents MUST support text content blocks in prompts.\nClients SHOULD render this text as Markdown.","type":"object","properties":{"type":{"type":"string","const":"text"}},"required":["type"],"allOf":[{"$ref":"acp://schema/#/$defs/TextContent"}]},{"description":"Images for visual context or analysis.\n\nRequires the `image` prompt capability when included in prompts.","type":"object","properties":{"type":{"type":"string","const":"image"}},"required":["type"],"allOf":[{"$ref":"acp://schema/#/$defs/ImageContent"}]},{"description":"Audio data for transcription or analysis.\n\nRequires the `audio` prompt capability when included in prompts.","type":"object","properties":{"type":{"type":"string","const":"audio"}},"required":["type"],"allOf":[{"$ref":"acp://schema/#/$defs/AudioContent"}]},{"description":"References to resources that the agent can access.\n\nAll agents MUST support resource links in prompts.","type":"object","properties":{"type":{"type":"string","const":"resource_link"}},"required":["type"],"allOf":[{"$ref":"acp://schema/#/$defs/ResourceLink"}]},{"description":"Complete resource contents embedded directly in the message.\n\nPreferred for including context as it avoids extra round-trips.\n\nRequires the `embeddedContext` prompt capability when included in prompts.","type":"object","properties":{"type":{"type":"string","const":"resource"}},"required":["type"],"allOf":[{"$ref":"acp://schema/#/$defs/EmbeddedResource"}]}],"discriminator":{"propertyName":"type"}};
+const schema32 = {"description":"Text provided to or from an LLM.","type":"object","properties":{"annotations":{},"text":{"description":"Text payload carried by this content block.","type":"string"},"_meta":{}},"required":["text"]};
+const schema33 = {"description":"An image provided to or from an LLM.","type":"object","properties":{"annotations":{},"data":{"description":"Base64-encoded media payload.","type":"string"},"mimeType":{"description":"MIME type describing the encoded media payload.","type":"string"},"uri":{},"_meta":{}},"required":["data","mimeType"]};
+const schema34 = {"description":"Audio provided to or from an LLM.","type":"object","properties":{"annotations":{},"data":{"description":"Base64-encoded media payload.","type":"string"},"mimeType":{"description":"MIME type describing the encoded media payload.","type":"string"},"_meta":{}},"required":["data","mimeType"]};
+const schema35 = {"description":"A resource that the server is capable of reading, included in a prompt or tool call result.","type":"object","properties":{"annotations":{},"description":{},"mimeType":{},"name":{"description":"Human-readable name shown for this protocol object.","type":"string"},"size":{},"title":{},"uri":{"description":"URI associated with this resource or media payload.","type":"string"},"_meta":{}},"required":["name","uri"]};
+const schema36 = {"description":"The contents of a resource, embedded into a prompt or tool call result.","type":"object","properties":{"annotations":{},"resource":{"description":"Embedded resource payload, either text or binary data.","allOf":[{"$ref":"acp://schema/#/$defs/EmbeddedResourceResource"}]},"_meta":{}},"required":["resource"]};
+const schema37 = {"description":"Resource content that can be embedded in a message.","anyOf":[{"title":"TextResourceContents","description":"Text resource contents embedded directly in the message.","allOf":[{"$ref":"acp://schema/#/$defs/TextResourceContents"}]},{"title":"BlobResourceContents","description":"Binary resource contents embedded directly in the message.","allOf":[{"$ref":"acp://schema/#/$defs/BlobResourceContents"}]}]};
+const schema38 = {"description":"Text-based resource contents.","type":"object","properties":{"mimeType":{},"text":{"description":"Text payload carried by this content block.","type":"string"},"uri":{"description":"URI associated with this resource or media payload.","type":"string"},"_meta":{}},"required":["text","uri"]};
+const schema39 = {"description":"Binary resource contents.","type":"object","properties":{"blob":{"description":"Base64-encoded bytes for a binary resource payload.","type":"string"},"mimeType":{},"uri":{"description":"URI associated with this resource or media payload.","type":"string"},"_meta":{}},"required":["blob","uri"]};
 
-function validate19(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if(((data.cwd === undefined) && (missing0 = "cwd")) || ((data.mcpServers === undefined) && (missing0 = "mcpServers"))){
-validate19.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.cwd !== undefined){
-const _errs1 = errors;
-if(typeof data.cwd !== "string"){
-validate19.errors = [{instancePath:instancePath+"/cwd",schemaPath:"#/properties/cwd/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.additionalDirectories !== undefined){
-let data1 = data.additionalDirectories;
-const _errs3 = errors;
-const _errs4 = errors;
-let valid1 = false;
-const _errs5 = errors;
-if(data1 !== null){
-const err0 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf/0/type",keyword:"type",params:{type: "null"},message:"must be null"};
-if(vErrors === null){
-vErrors = [err0];
-}
-else {
-vErrors.push(err0);
-}
-errors++;
-}
-var _valid0 = _errs5 === errors;
-valid1 = valid1 || _valid0;
-if(!valid1){
-const _errs7 = errors;
-if(errors === _errs7){
-if(Array.isArray(data1)){
-var valid2 = true;
-const len0 = data1.length;
-for(let i0=0; i0<len0; i0++){
-const _errs9 = errors;
-if(typeof data1[i0] !== "string"){
-const err1 = {instancePath:instancePath+"/additionalDirectories/" + i0,schemaPath:"#/properties/additionalDirectories/anyOf/1/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
-if(vErrors === null){
-vErrors = [err1];
-}
-else {
-vErrors.push(err1);
-}
-errors++;
-}
-var valid2 = _errs9 === errors;
-if(!valid2){
-break;
-}
-}
-}
-else {
-const err2 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf/1/type",keyword:"type",params:{type: "array"},message:"must be array"};
-if(vErrors === null){
-vErrors = [err2];
-}
-else {
-vErrors.push(err2);
-}
-errors++;
-}
-}
-var _valid0 = _errs7 === errors;
-valid1 = valid1 || _valid0;
-}
-if(!valid1){
-const err3 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
-if(vErrors === null){
-vErrors = [err3];
-}
-else {
-vErrors.push(err3);
-}
-errors++;
-validate19.errors = vErrors;
-return false;
-}
-else {
-errors = _errs4;
-if(vErrors !== null){
-if(_errs4){
-vErrors.length = _errs4;
-}
-else {
-vErrors = null;
-}
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.mcpServers !== undefined){
-let data3 = data.mcpServers;
-const _errs11 = errors;
-const _errs12 = errors;
-let valid3 = false;
-const _errs13 = errors;
-if(data3 !== null){
-const err4 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf/0/type",keyword:"type",params:{type: "null"},message:"must be null"};
-if(vErrors === null){
-vErrors = [err4];
-}
-else {
-vErrors.push(err4);
-}
-errors++;
-}
-var _valid1 = _errs13 === errors;
-valid3 = valid3 || _valid1;
-if(!valid3){
-const _errs15 = errors;
-if(errors === _errs15){
-if(Array.isArray(data3)){
-var valid4 = true;
-const len1 = data3.length;
-for(let i1=0; i1<len1; i1++){
-const _errs17 = errors;
-if(!(validate20(data3[i1], {instancePath:instancePath+"/mcpServers/" + i1,parentData:data3,parentDataProperty:i1,rootData}))){
-vErrors = vErrors === null ? validate20.errors : vErrors.concat(validate20.errors);
-errors = vErrors.length;
-}
-var valid4 = _errs17 === errors;
-if(!valid4){
-break;
-}
-}
-}
-else {
-const err5 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf/1/type",keyword:"type",params:{type: "array"},message:"must be array"};
-if(vErrors === null){
-vErrors = [err5];
-}
-else {
-vErrors.push(err5);
-}
-errors++;
-}
-}
-var _valid1 = _errs15 === errors;
-valid3 = valid3 || _valid1;
-}
-if(!valid3){
-const err6 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
-if(vErrors === null){
-vErrors = [err6];
-}
-else {
-vErrors.push(err6);
-}
-errors++;
-validate19.errors = vErrors;
-return false;
-}
-else {
-errors = _errs12;
-if(vErrors !== null){
-if(_errs12){
-vErrors.length = _errs12;
-}
-else {
-vErrors = null;
-}
-}
-}
-var valid0 = _errs11 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-else {
-validate19.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate19.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate18(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="acp://export/NewSessionRequest" */;
-let vErrors = null;
-let errors = 0;
-if(!(validate19(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate19.errors : vErrors.concat(validate19.errors);
-errors = vErrors.length;
-}
-validate18.errors = vErrors;
-return errors === 0;
-}
-
-export const LoadSessionRequest = validate29;
-const schema29 = {"$id":"acp://export/LoadSessionRequest","$ref":"acp://schema/#/$defs/LoadSessionRequest"};
-const schema30 = {"description":"Request parameters for loading an existing session.\n\nOnly available if the Agent supports the `loadSession` capability.\n\nSee protocol docs: [Loading Sessions](https://agentclientprotocol.com/protocol/v1/session-setup#loading-sessions)","type":"object","properties":{"mcpServers":{"anyOf":[{"type":"null"},{"description":"List of MCP servers to connect to for this session.","type":"array","items":{"$ref":"acp://schema/#/$defs/McpServer"},"x-deserialize-default-on-null":true}]},"cwd":{"description":"The working directory for this session. Must be an absolute path.","type":"string"},"additionalDirectories":{"anyOf":[{"type":"null"},{"description":"Additional workspace roots to activate for this session. Each path must be absolute.\n\nWhen omitted or empty, no additional roots are activated. When non-empty,\nthis is the complete resulting additional-root list for the loaded\nsession. It may differ from any previously used or reported list as long as\nthe request `cwd` matches the session's `cwd`.","type":"array","items":{"type":"string"},"x-deserialize-default-on-null":true}]},"sessionId":{"description":"The ID of the session to load.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"_meta":{}},"required":["mcpServers","cwd","sessionId"],"x-side":"agent","x-method":"session/load"};
-const schema31 = {"description":"A unique identifier for a conversation session between a client and agent.\n\nEach session has its own context, conversation history, and state, so one\nagent can run several independent sessions.\n\nSee protocol docs: [Session ID](https://agentclientprotocol.com/protocol/v1/session-setup#session-id)","type":"string"};
-
-function validate30(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((((data.mcpServers === undefined) && (missing0 = "mcpServers")) || ((data.cwd === undefined) && (missing0 = "cwd"))) || ((data.sessionId === undefined) && (missing0 = "sessionId"))){
-validate30.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.mcpServers !== undefined){
-let data0 = data.mcpServers;
-const _errs1 = errors;
-const _errs2 = errors;
-let valid1 = false;
-const _errs3 = errors;
-if(data0 !== null){
-const err0 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf/0/type",keyword:"type",params:{type: "null"},message:"must be null"};
-if(vErrors === null){
-vErrors = [err0];
-}
-else {
-vErrors.push(err0);
-}
-errors++;
-}
-var _valid0 = _errs3 === errors;
-valid1 = valid1 || _valid0;
-if(!valid1){
-const _errs5 = errors;
-if(errors === _errs5){
-if(Array.isArray(data0)){
-var valid2 = true;
-const len0 = data0.length;
-for(let i0=0; i0<len0; i0++){
-const _errs7 = errors;
-if(!(validate20(data0[i0], {instancePath:instancePath+"/mcpServers/" + i0,parentData:data0,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate20.errors : vErrors.concat(validate20.errors);
-errors = vErrors.length;
-}
-var valid2 = _errs7 === errors;
-if(!valid2){
-break;
-}
-}
-}
-else {
-const err1 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf/1/type",keyword:"type",params:{type: "array"},message:"must be array"};
-if(vErrors === null){
-vErrors = [err1];
-}
-else {
-vErrors.push(err1);
-}
-errors++;
-}
-}
-var _valid0 = _errs5 === errors;
-valid1 = valid1 || _valid0;
-}
-if(!valid1){
-const err2 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
-if(vErrors === null){
-vErrors = [err2];
-}
-else {
-vErrors.push(err2);
-}
-errors++;
-validate30.errors = vErrors;
-return false;
-}
-else {
-errors = _errs2;
-if(vErrors !== null){
-if(_errs2){
-vErrors.length = _errs2;
-}
-else {
-vErrors = null;
-}
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.cwd !== undefined){
-const _errs8 = errors;
-if(typeof data.cwd !== "string"){
-validate30.errors = [{instancePath:instancePath+"/cwd",schemaPath:"#/properties/cwd/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.additionalDirectories !== undefined){
-let data3 = data.additionalDirectories;
-const _errs10 = errors;
-const _errs11 = errors;
-let valid3 = false;
-const _errs12 = errors;
-if(data3 !== null){
-const err3 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf/0/type",keyword:"type",params:{type: "null"},message:"must be null"};
-if(vErrors === null){
-vErrors = [err3];
-}
-else {
-vErrors.push(err3);
-}
-errors++;
-}
-var _valid1 = _errs12 === errors;
-valid3 = valid3 || _valid1;
-if(!valid3){
-const _errs14 = errors;
-if(errors === _errs14){
-if(Array.isArray(data3)){
-var valid4 = true;
-const len1 = data3.length;
-for(let i1=0; i1<len1; i1++){
-const _errs16 = errors;
-if(typeof data3[i1] !== "string"){
-const err4 = {instancePath:instancePath+"/additionalDirectories/" + i1,schemaPath:"#/properties/additionalDirectories/anyOf/1/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
-if(vErrors === null){
-vErrors = [err4];
-}
-else {
-vErrors.push(err4);
-}
-errors++;
-}
-var valid4 = _errs16 === errors;
-if(!valid4){
-break;
-}
-}
-}
-else {
-const err5 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf/1/type",keyword:"type",params:{type: "array"},message:"must be array"};
-if(vErrors === null){
-vErrors = [err5];
-}
-else {
-vErrors.push(err5);
-}
-errors++;
-}
-}
-var _valid1 = _errs14 === errors;
-valid3 = valid3 || _valid1;
-}
-if(!valid3){
-const err6 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
-if(vErrors === null){
-vErrors = [err6];
-}
-else {
-vErrors.push(err6);
-}
-errors++;
-validate30.errors = vErrors;
-return false;
-}
-else {
-errors = _errs11;
-if(vErrors !== null){
-if(_errs11){
-vErrors.length = _errs11;
-}
-else {
-vErrors = null;
-}
-}
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.sessionId !== undefined){
-const _errs18 = errors;
-if(typeof data.sessionId !== "string"){
-validate30.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid0 = _errs18 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-else {
-validate30.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate30.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate29(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="acp://export/LoadSessionRequest" */;
-let vErrors = null;
-let errors = 0;
-if(!(validate30(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate30.errors : vErrors.concat(validate30.errors);
-errors = vErrors.length;
-}
-validate29.errors = vErrors;
-return errors === 0;
-}
-
-export const ListSessionsRequest = validate33;
-const schema32 = {"$id":"acp://export/ListSessionsRequest","$ref":"acp://schema/#/$defs/ListSessionsRequest"};
-const schema33 = {"description":"Request parameters for listing existing sessions.\n\nOnly available if the Agent supports the `sessionCapabilities.list` capability.","type":"object","properties":{"cwd":{"description":"Filter sessions by working directory. Must be an absolute path.","type":["string","null"]},"cursor":{"description":"Opaque cursor token from a previous response's nextCursor field for cursor-based pagination","type":["string","null"]},"_meta":{}},"x-side":"agent","x-method":"session/list"};
-
-function validate33(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="acp://export/ListSessionsRequest" */;
-let vErrors = null;
-let errors = 0;
-const _errs0 = errors;
-if(errors === _errs0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.cwd !== undefined){
-let data0 = data.cwd;
-const _errs2 = errors;
-if((typeof data0 !== "string") && (data0 !== null)){
-validate33.errors = [{instancePath:instancePath+"/cwd",schemaPath:"acp://schema/#/$defs/ListSessionsRequest/properties/cwd/type",keyword:"type",params:{type: schema33.properties.cwd.type},message:"must be string,null"}];
-return false;
-}
-var valid1 = _errs2 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data.cursor !== undefined){
-let data1 = data.cursor;
-const _errs4 = errors;
-if((typeof data1 !== "string") && (data1 !== null)){
-validate33.errors = [{instancePath:instancePath+"/cursor",schemaPath:"acp://schema/#/$defs/ListSessionsRequest/properties/cursor/type",keyword:"type",params:{type: schema33.properties.cursor.type},message:"must be string,null"}];
-return false;
-}
-var valid1 = _errs4 === errors;
-}
-else {
-var valid1 = true;
-}
-}
-}
-else {
-validate33.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ListSessionsRequest/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate33.errors = vErrors;
-return errors === 0;
-}
-
-export const DeleteSessionRequest = validate34;
-const schema34 = {"$id":"acp://export/DeleteSessionRequest","$ref":"acp://schema/#/$defs/DeleteSessionRequest"};
-const schema35 = {"description":"Request parameters for deleting an existing session from `session/list`.\n\nOnly available if the Agent supports the `sessionCapabilities.delete` capability.","type":"object","properties":{"sessionId":{"description":"The ID of the session to delete.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"_meta":{}},"required":["sessionId"],"x-side":"agent","x-method":"session/delete"};
-
-function validate35(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.sessionId === undefined) && (missing0 = "sessionId")){
-validate35.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.sessionId !== undefined){
-if(typeof data.sessionId !== "string"){
-validate35.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-}
-}
-else {
-validate35.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate35.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate34(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="acp://export/DeleteSessionRequest" */;
-let vErrors = null;
-let errors = 0;
-if(!(validate35(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate35.errors : vErrors.concat(validate35.errors);
-errors = vErrors.length;
-}
-validate34.errors = vErrors;
-return errors === 0;
-}
-
-export const ResumeSessionRequest = validate37;
-const schema37 = {"$id":"acp://export/ResumeSessionRequest","$ref":"acp://schema/#/$defs/ResumeSessionRequest"};
-const schema38 = {"description":"Request parameters for resuming an existing session.\n\nResumes an existing session without returning previous messages (unlike `session/load`).\nThis is useful for agents that can resume sessions but don't implement full session loading.\n\nOnly available if the Agent supports the `sessionCapabilities.resume` capability.","type":"object","properties":{"sessionId":{"description":"The ID of the session to resume.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"cwd":{"description":"The working directory for this session. Must be an absolute path.","type":"string"},"additionalDirectories":{"anyOf":[{"type":"null"},{"description":"Additional workspace roots to activate for this session. Each path must be absolute.\n\nWhen omitted or empty, no additional roots are activated. When non-empty,\nthis is the complete resulting additional-root list for the resumed\nsession. It may differ from any previously used or reported list as long as\nthe request `cwd` matches the session's `cwd`.","type":"array","items":{"type":"string"},"x-deserialize-default-on-null":true}]},"mcpServers":{"anyOf":[{"type":"null"},{"description":"List of MCP servers to connect to for this session.","type":"array","items":{"$ref":"acp://schema/#/$defs/McpServer"},"x-deserialize-default-on-null":true}]},"_meta":{}},"required":["sessionId","cwd"],"x-side":"agent","x-method":"session/resume"};
-
-function validate38(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.cwd === undefined) && (missing0 = "cwd"))){
-validate38.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.sessionId !== undefined){
-const _errs1 = errors;
-if(typeof data.sessionId !== "string"){
-validate38.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.cwd !== undefined){
-const _errs5 = errors;
-if(typeof data.cwd !== "string"){
-validate38.errors = [{instancePath:instancePath+"/cwd",schemaPath:"#/properties/cwd/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid0 = _errs5 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.additionalDirectories !== undefined){
-let data2 = data.additionalDirectories;
-const _errs7 = errors;
-const _errs8 = errors;
-let valid3 = false;
-const _errs9 = errors;
-if(data2 !== null){
-const err0 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf/0/type",keyword:"type",params:{type: "null"},message:"must be null"};
-if(vErrors === null){
-vErrors = [err0];
-}
-else {
-vErrors.push(err0);
-}
-errors++;
-}
-var _valid0 = _errs9 === errors;
-valid3 = valid3 || _valid0;
-if(!valid3){
-const _errs11 = errors;
-if(errors === _errs11){
-if(Array.isArray(data2)){
-var valid4 = true;
-const len0 = data2.length;
-for(let i0=0; i0<len0; i0++){
-const _errs13 = errors;
-if(typeof data2[i0] !== "string"){
-const err1 = {instancePath:instancePath+"/additionalDirectories/" + i0,schemaPath:"#/properties/additionalDirectories/anyOf/1/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
-if(vErrors === null){
-vErrors = [err1];
-}
-else {
-vErrors.push(err1);
-}
-errors++;
-}
-var valid4 = _errs13 === errors;
-if(!valid4){
-break;
-}
-}
-}
-else {
-const err2 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf/1/type",keyword:"type",params:{type: "array"},message:"must be array"};
-if(vErrors === null){
-vErrors = [err2];
-}
-else {
-vErrors.push(err2);
-}
-errors++;
-}
-}
-var _valid0 = _errs11 === errors;
-valid3 = valid3 || _valid0;
-}
-if(!valid3){
-const err3 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
-if(vErrors === null){
-vErrors = [err3];
-}
-else {
-vErrors.push(err3);
-}
-errors++;
-validate38.errors = vErrors;
-return false;
-}
-else {
-errors = _errs8;
-if(vErrors !== null){
-if(_errs8){
-vErrors.length = _errs8;
-}
-else {
-vErrors = null;
-}
-}
-}
-var valid0 = _errs7 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.mcpServers !== undefined){
-let data4 = data.mcpServers;
-const _errs15 = errors;
-const _errs16 = errors;
-let valid5 = false;
-const _errs17 = errors;
-if(data4 !== null){
-const err4 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf/0/type",keyword:"type",params:{type: "null"},message:"must be null"};
-if(vErrors === null){
-vErrors = [err4];
-}
-else {
-vErrors.push(err4);
-}
-errors++;
-}
-var _valid1 = _errs17 === errors;
-valid5 = valid5 || _valid1;
-if(!valid5){
-const _errs19 = errors;
-if(errors === _errs19){
-if(Array.isArray(data4)){
-var valid6 = true;
-const len1 = data4.length;
-for(let i1=0; i1<len1; i1++){
-const _errs21 = errors;
-if(!(validate20(data4[i1], {instancePath:instancePath+"/mcpServers/" + i1,parentData:data4,parentDataProperty:i1,rootData}))){
-vErrors = vErrors === null ? validate20.errors : vErrors.concat(validate20.errors);
-errors = vErrors.length;
-}
-var valid6 = _errs21 === errors;
-if(!valid6){
-break;
-}
-}
-}
-else {
-const err5 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf/1/type",keyword:"type",params:{type: "array"},message:"must be array"};
-if(vErrors === null){
-vErrors = [err5];
-}
-else {
-vErrors.push(err5);
-}
-errors++;
-}
-}
-var _valid1 = _errs19 === errors;
-valid5 = valid5 || _valid1;
-}
-if(!valid5){
-const err6 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
-if(vErrors === null){
-vErrors = [err6];
-}
-else {
-vErrors.push(err6);
-}
-errors++;
-validate38.errors = vErrors;
-return false;
-}
-else {
-errors = _errs16;
-if(vErrors !== null){
-if(_errs16){
-vErrors.length = _errs16;
-}
-else {
-vErrors = null;
-}
-}
-}
-var valid0 = _errs15 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-else {
-validate38.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate38.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate37(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="acp://export/ResumeSessionRequest" */;
-let vErrors = null;
-let errors = 0;
-if(!(validate38(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate38.errors : vErrors.concat(validate38.errors);
-errors = vErrors.length;
-}
-validate37.errors = vErrors;
-return errors === 0;
-}
-
-export const CloseSessionRequest = validate41;
-const schema40 = {"$id":"acp://export/CloseSessionRequest","$ref":"acp://schema/#/$defs/CloseSessionRequest"};
-const schema41 = {"description":"Request parameters for closing an active session.\n\nIf supported, the agent **must** cancel any ongoing work related to the session\n(treat it as if `session/cancel` was called) and then free up any resources\nassociated with the session.\n\nOnly available if the Agent supports the `sessionCapabilities.close` capability.","type":"object","properties":{"sessionId":{"description":"The ID of the session to close.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"_meta":{}},"required":["sessionId"],"x-side":"agent","x-method":"session/close"};
-
-function validate42(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.sessionId === undefined) && (missing0 = "sessionId")){
-validate42.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.sessionId !== undefined){
-if(typeof data.sessionId !== "string"){
-validate42.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-}
-}
-else {
-validate42.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate42.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate41(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="acp://export/CloseSessionRequest" */;
-let vErrors = null;
-let errors = 0;
-if(!(validate42(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate42.errors : vErrors.concat(validate42.errors);
-errors = vErrors.length;
-}
-validate41.errors = vErrors;
-return errors === 0;
-}
-
-export const SetSessionModeRequest = validate44;
-const schema43 = {"$id":"acp://export/SetSessionModeRequest","$ref":"acp://schema/#/$defs/SetSessionModeRequest"};
-const schema44 = {"description":"Request parameters for setting a session mode.","type":"object","properties":{"sessionId":{"description":"The ID of the session to set the mode for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"modeId":{"description":"The ID of the mode to set.","allOf":[{"$ref":"acp://schema/#/$defs/SessionModeId"}]},"_meta":{}},"required":["sessionId","modeId"],"x-side":"agent","x-method":"session/set_mode"};
-const schema46 = {"description":"Unique identifier for a Session Mode.","type":"string"};
-
-function validate45(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.modeId === undefined) && (missing0 = "modeId"))){
-validate45.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.sessionId !== undefined){
-const _errs1 = errors;
-if(typeof data.sessionId !== "string"){
-validate45.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.modeId !== undefined){
-const _errs5 = errors;
-if(typeof data.modeId !== "string"){
-validate45.errors = [{instancePath:instancePath+"/modeId",schemaPath:"acp://schema/#/$defs/SessionModeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid0 = _errs5 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-else {
-validate45.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate45.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate44(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="acp://export/SetSessionModeRequest" */;
-let vErrors = null;
-let errors = 0;
-if(!(validate45(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate45.errors : vErrors.concat(validate45.errors);
-errors = vErrors.length;
-}
-validate44.errors = vErrors;
-return errors === 0;
-}
-
-export const SetSessionConfigOptionRequest = validate47;
-const schema47 = {"$id":"acp://export/SetSessionConfigOptionRequest","$ref":"acp://schema/#/$defs/SetSessionConfigOptionRequest"};
-const schema48 = {"description":"Request parameters for setting a session configuration option.","type":"object","properties":{"sessionId":{"description":"The ID of the session to set the configuration option for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"configId":{"description":"The ID of the configuration option to set.","allOf":[{"$ref":"acp://schema/#/$defs/SessionConfigId"}]},"_meta":{}},"required":["sessionId","configId"],"anyOf":[{"description":"A boolean value (`type: \"boolean\"`).","type":"object","properties":{"type":{"type":"string","const":"boolean"},"value":{"description":"The boolean value.","type":"boolean"}},"required":["type","value"]},{"title":"value_id","description":"A `SessionConfigValueId` string value.\n\nThis is the default when `type` is absent on the wire. Unknown `type`\nvalues with string payloads also gracefully deserialize into this\nvariant.","type":"object","properties":{"value":{"description":"The value ID.","allOf":[{"$ref":"acp://schema/#/$defs/SessionConfigValueId"}]}},"required":["value"]}],"x-side":"agent","x-method":"session/set_config_option"};
-const schema49 = {"description":"Unique identifier for a session configuration option value.","type":"string"};
-const schema51 = {"description":"Unique identifier for a session configuration option.","type":"string"};
-
-function validate48(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-const _errs1 = errors;
-let valid0 = false;
-const _errs2 = errors;
-if(errors === _errs2){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if(((data.type === undefined) && (missing0 = "type")) || ((data.value === undefined) && (missing0 = "value"))){
-const err0 = {instancePath,schemaPath:"#/anyOf/0/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"};
-if(vErrors === null){
-vErrors = [err0];
-}
-else {
-vErrors.push(err0);
-}
-errors++;
-}
-else {
-if(data.type !== undefined){
-let data0 = data.type;
-const _errs4 = errors;
-if(typeof data0 !== "string"){
-const err1 = {instancePath:instancePath+"/type",schemaPath:"#/anyOf/0/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"};
-if(vErrors === null){
-vErrors = [err1];
-}
-else {
-vErrors.push(err1);
-}
-errors++;
-}
-if("boolean" !== data0){
-const err2 = {instancePath:instancePath+"/type",schemaPath:"#/anyOf/0/properties/type/const",keyword:"const",params:{allowedValue: "boolean"},message:"must be equal to constant"};
-if(vErrors === null){
-vErrors = [err2];
-}
-else {
-vErrors.push(err2);
-}
-errors++;
-}
-var valid1 = _errs4 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data.value !== undefined){
-const _errs6 = errors;
-if(typeof data.value !== "boolean"){
-const err3 = {instancePath:instancePath+"/value",schemaPath:"#/anyOf/0/properties/value/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
-if(vErrors === null){
-vErrors = [err3];
-}
-else {
-vErrors.push(err3);
-}
-errors++;
-}
-var valid1 = _errs6 === errors;
-}
-else {
-var valid1 = true;
-}
-}
-}
-}
-else {
-const err4 = {instancePath,schemaPath:"#/anyOf/0/type",keyword:"type",params:{type: "object"},message:"must be object"};
-if(vErrors === null){
-vErrors = [err4];
-}
-else {
-vErrors.push(err4);
-}
-errors++;
-}
-}
-var _valid0 = _errs2 === errors;
-valid0 = valid0 || _valid0;
-if(!valid0){
-const _errs8 = errors;
-if(errors === _errs8){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing1;
-if((data.value === undefined) && (missing1 = "value")){
-const err5 = {instancePath,schemaPath:"#/anyOf/1/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"};
-if(vErrors === null){
-vErrors = [err5];
-}
-else {
-vErrors.push(err5);
-}
-errors++;
-}
-else {
-if(data.value !== undefined){
-if(typeof data.value !== "string"){
-const err6 = {instancePath:instancePath+"/value",schemaPath:"acp://schema/#/$defs/SessionConfigValueId/type",keyword:"type",params:{type: "string"},message:"must be string"};
-if(vErrors === null){
-vErrors = [err6];
-}
-else {
-vErrors.push(err6);
-}
-errors++;
-}
-}
-}
-}
-else {
-const err7 = {instancePath,schemaPath:"#/anyOf/1/type",keyword:"type",params:{type: "object"},message:"must be object"};
-if(vErrors === null){
-vErrors = [err7];
-}
-else {
-vErrors.push(err7);
-}
-errors++;
-}
-}
-var _valid0 = _errs8 === errors;
-valid0 = valid0 || _valid0;
-}
-if(!valid0){
-const err8 = {instancePath,schemaPath:"#/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
-if(vErrors === null){
-vErrors = [err8];
-}
-else {
-vErrors.push(err8);
-}
-errors++;
-validate48.errors = vErrors;
-return false;
-}
-else {
-errors = _errs1;
-if(vErrors !== null){
-if(_errs1){
-vErrors.length = _errs1;
-}
-else {
-vErrors = null;
-}
-}
-}
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing2;
-if(((data.sessionId === undefined) && (missing2 = "sessionId")) || ((data.configId === undefined) && (missing2 = "configId"))){
-validate48.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing2},message:"must have required property '"+missing2+"'"}];
-return false;
-}
-else {
-if(data.sessionId !== undefined){
-const _errs14 = errors;
-if(typeof data.sessionId !== "string"){
-validate48.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid5 = _errs14 === errors;
-}
-else {
-var valid5 = true;
-}
-if(valid5){
-if(data.configId !== undefined){
-const _errs18 = errors;
-if(typeof data.configId !== "string"){
-validate48.errors = [{instancePath:instancePath+"/configId",schemaPath:"acp://schema/#/$defs/SessionConfigId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid5 = _errs18 === errors;
-}
-else {
-var valid5 = true;
-}
-}
-}
-}
-else {
-validate48.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate48.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate47(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="acp://export/SetSessionConfigOptionRequest" */;
-let vErrors = null;
-let errors = 0;
-if(!(validate48(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate48.errors : vErrors.concat(validate48.errors);
-errors = vErrors.length;
-}
-validate47.errors = vErrors;
-return errors === 0;
-}
-
-export const PromptRequest = validate50;
-const schema52 = {"$id":"acp://export/PromptRequest","$ref":"acp://schema/#/$defs/PromptRequest"};
-const schema53 = {"description":"Request parameters for sending a user prompt to the agent.\n\nContains the user's message and any additional context.\n\nSee protocol docs: [User Message](https://agentclientprotocol.com/protocol/v1/prompt-turn#1-user-message)","type":"object","properties":{"sessionId":{"description":"The ID of the session to send this user message to","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"prompt":{"description":"The blocks of content that compose the user's message.\n\nAs a baseline, the Agent MUST support `text` and `resource_link` content blocks,\nwhile other variants are optionally enabled via `PromptCapabilities`.\n\nThe Client MUST adapt its interface according to `PromptCapabilities`.\n\nThe client MAY include referenced pieces of context as either\n`resource` or `resource_link` content blocks.\n\nWhen available, `resource` is preferred\nas it avoids extra round-trips and allows the message to include\npieces of context from sources the agent may not have access to.","type":"array","items":{"$ref":"acp://schema/#/$defs/ContentBlock"}},"_meta":{}},"required":["sessionId","prompt"],"x-side":"agent","x-method":"session/prompt"};
-const schema55 = {"description":"Content blocks represent displayable information in the Agent Client Protocol.\n\nContent blocks appear in:\n- User prompts sent via `session/prompt`\n- Language model output streamed through `session/update` notifications\n- Progress updates and results from tool calls\n\nThis structure is compatible with the Model Context Protocol (MCP), so agents can\nforward content from MCP tool outputs without transformation.\n\nSee protocol docs: [Content](https://agentclientprotocol.com/protocol/v1/content)","oneOf":[{"description":"Text content. May be plain text or formatted with Markdown.\n\nAll agents MUST support text content blocks in prompts.\nClients SHOULD render this text as Markdown.","type":"object","properties":{"type":{"type":"string","const":"text"}},"required":["type"],"allOf":[{"$ref":"acp://schema/#/$defs/TextContent"}]},{"description":"Images for visual context or analysis.\n\nRequires the `image` prompt capability when included in prompts.","type":"object","properties":{"type":{"type":"string","const":"image"}},"required":["type"],"allOf":[{"$ref":"acp://schema/#/$defs/ImageContent"}]},{"description":"Audio data for transcription or analysis.\n\nRequires the `audio` prompt capability when included in prompts.","type":"object","properties":{"type":{"type":"string","const":"audio"}},"required":["type"],"allOf":[{"$ref":"acp://schema/#/$defs/AudioContent"}]},{"description":"References to resources that the agent can access.\n\nAll agents MUST support resource links in prompts.","type":"object","properties":{"type":{"type":"string","const":"resource_link"}},"required":["type"],"allOf":[{"$ref":"acp://schema/#/$defs/ResourceLink"}]},{"description":"Complete resource contents embedded directly in the message.\n\nPreferred for including context as it avoids extra round-trips.\n\nRequires the `embeddedContext` prompt capability when included in prompts.","type":"object","properties":{"type":{"type":"string","const":"resource"}},"required":["type"],"allOf":[{"$ref":"acp://schema/#/$defs/EmbeddedResource"}]}],"discriminator":{"propertyName":"type"}};
-const schema56 = {"description":"Text provided to or from an LLM.","type":"object","properties":{"annotations":{},"text":{"description":"Text payload carried by this content block.","type":"string"},"_meta":{}},"required":["text"]};
-const schema57 = {"description":"An image provided to or from an LLM.","type":"object","properties":{"annotations":{},"data":{"description":"Base64-encoded media payload.","type":"string"},"mimeType":{"description":"MIME type describing the encoded media payload.","type":"string"},"uri":{},"_meta":{}},"required":["data","mimeType"]};
-const schema58 = {"description":"Audio provided to or from an LLM.","type":"object","properties":{"annotations":{},"data":{"description":"Base64-encoded media payload.","type":"string"},"mimeType":{"description":"MIME type describing the encoded media payload.","type":"string"},"_meta":{}},"required":["data","mimeType"]};
-const schema59 = {"description":"A resource that the server is capable of reading, included in a prompt or tool call result.","type":"object","properties":{"annotations":{},"description":{},"mimeType":{},"name":{"description":"Human-readable name shown for this protocol object.","type":"string"},"size":{},"title":{},"uri":{"description":"URI associated with this resource or media payload.","type":"string"},"_meta":{}},"required":["name","uri"]};
-const schema60 = {"description":"The contents of a resource, embedded into a prompt or tool call result.","type":"object","properties":{"annotations":{},"resource":{"description":"Embedded resource payload, either text or binary data.","allOf":[{"$ref":"acp://schema/#/$defs/EmbeddedResourceResource"}]},"_meta":{}},"required":["resource"]};
-const schema61 = {"description":"Resource content that can be embedded in a message.","anyOf":[{"title":"TextResourceContents","description":"Text resource contents embedded directly in the message.","allOf":[{"$ref":"acp://schema/#/$defs/TextResourceContents"}]},{"title":"BlobResourceContents","description":"Binary resource contents embedded directly in the message.","allOf":[{"$ref":"acp://schema/#/$defs/BlobResourceContents"}]}]};
-const schema62 = {"description":"Text-based resource contents.","type":"object","properties":{"mimeType":{},"text":{"description":"Text payload carried by this content block.","type":"string"},"uri":{"description":"URI associated with this resource or media payload.","type":"string"},"_meta":{}},"required":["text","uri"]};
-const schema63 = {"description":"Binary resource contents.","type":"object","properties":{"blob":{"description":"Base64-encoded bytes for a binary resource payload.","type":"string"},"mimeType":{},"uri":{"description":"URI associated with this resource or media payload.","type":"string"},"_meta":{}},"required":["blob","uri"]};
-
-function validate54(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate31(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
@@ -2191,7 +1106,7 @@ else {
 vErrors.push(err8);
 }
 errors++;
-validate54.errors = vErrors;
+validate31.errors = vErrors;
 return false;
 }
 else {
@@ -2205,41 +1120,41 @@ vErrors = null;
 }
 }
 }
-validate54.errors = vErrors;
+validate31.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate53(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate30(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.resource === undefined) && (missing0 = "resource")){
-validate53.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate30.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.resource !== undefined){
-if(!(validate54(data.resource, {instancePath:instancePath+"/resource",parentData:data,parentDataProperty:"resource",rootData}))){
-vErrors = vErrors === null ? validate54.errors : vErrors.concat(validate54.errors);
+if(!(validate31(data.resource, {instancePath:instancePath+"/resource",parentData:data,parentDataProperty:"resource",rootData}))){
+vErrors = vErrors === null ? validate31.errors : vErrors.concat(validate31.errors);
 errors = vErrors.length;
 }
 }
 }
 }
 else {
-validate53.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate30.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate53.errors = vErrors;
+validate30.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate52(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate29(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
@@ -2717,8 +1632,8 @@ valid0 = true;
 passing0 = 3;
 }
 const _errs43 = errors;
-if(!(validate53(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate53.errors : vErrors.concat(validate53.errors);
+if(!(validate30(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate30.errors : vErrors.concat(validate30.errors);
 errors = vErrors.length;
 }
 if(errors === _errs43){
@@ -2794,7 +1709,7 @@ else {
 vErrors.push(err35);
 }
 errors++;
-validate52.errors = vErrors;
+validate29.errors = vErrors;
 return false;
 }
 else {
@@ -2808,26 +1723,1485 @@ vErrors = null;
 }
 }
 }
-validate52.errors = vErrors;
+validate29.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate51(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate28(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.prompt === undefined) && (missing0 = "prompt"))){
-validate51.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+if(((data.mode === undefined) && (missing0 = "mode")) || ((data.content === undefined) && (missing0 = "content"))){
+validate28.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.mode !== undefined){
+let data0 = data.mode;
+const _errs1 = errors;
+const _errs4 = errors;
+let valid3 = false;
+const _errs5 = errors;
+if(typeof data0 !== "string"){
+const err0 = {instancePath:instancePath+"/mode",schemaPath:"acp://schema/#/$defs/SystemPromptMode/anyOf/0/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err0];
+}
+else {
+vErrors.push(err0);
+}
+errors++;
+}
+if("append" !== data0){
+const err1 = {instancePath:instancePath+"/mode",schemaPath:"acp://schema/#/$defs/SystemPromptMode/anyOf/0/const",keyword:"const",params:{allowedValue: "append"},message:"must be equal to constant"};
+if(vErrors === null){
+vErrors = [err1];
+}
+else {
+vErrors.push(err1);
+}
+errors++;
+}
+var _valid0 = _errs5 === errors;
+valid3 = valid3 || _valid0;
+if(!valid3){
+const _errs7 = errors;
+if(typeof data0 !== "string"){
+const err2 = {instancePath:instancePath+"/mode",schemaPath:"acp://schema/#/$defs/SystemPromptMode/anyOf/1/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err2];
+}
+else {
+vErrors.push(err2);
+}
+errors++;
+}
+if("override" !== data0){
+const err3 = {instancePath:instancePath+"/mode",schemaPath:"acp://schema/#/$defs/SystemPromptMode/anyOf/1/const",keyword:"const",params:{allowedValue: "override"},message:"must be equal to constant"};
+if(vErrors === null){
+vErrors = [err3];
+}
+else {
+vErrors.push(err3);
+}
+errors++;
+}
+var _valid0 = _errs7 === errors;
+valid3 = valid3 || _valid0;
+if(!valid3){
+const _errs9 = errors;
+if(typeof data0 !== "string"){
+const err4 = {instancePath:instancePath+"/mode",schemaPath:"acp://schema/#/$defs/SystemPromptMode/anyOf/2/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err4];
+}
+else {
+vErrors.push(err4);
+}
+errors++;
+}
+var _valid0 = _errs9 === errors;
+valid3 = valid3 || _valid0;
+}
+}
+if(!valid3){
+const err5 = {instancePath:instancePath+"/mode",schemaPath:"acp://schema/#/$defs/SystemPromptMode/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err5];
+}
+else {
+vErrors.push(err5);
+}
+errors++;
+validate28.errors = vErrors;
+return false;
+}
+else {
+errors = _errs4;
+if(vErrors !== null){
+if(_errs4){
+vErrors.length = _errs4;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.content !== undefined){
+let data1 = data.content;
+const _errs11 = errors;
+if(errors === _errs11){
+if(Array.isArray(data1)){
+var valid4 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+const _errs13 = errors;
+if(!(validate29(data1[i0], {instancePath:instancePath+"/content/" + i0,parentData:data1,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate29.errors : vErrors.concat(validate29.errors);
+errors = vErrors.length;
+}
+var valid4 = _errs13 === errors;
+if(!valid4){
+break;
+}
+}
+}
+else {
+validate28.errors = [{instancePath:instancePath+"/content",schemaPath:"#/properties/content/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate28.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate28.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate19(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.cwd === undefined) && (missing0 = "cwd")) || ((data.mcpServers === undefined) && (missing0 = "mcpServers"))){
+validate19.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.cwd !== undefined){
+const _errs1 = errors;
+if(typeof data.cwd !== "string"){
+validate19.errors = [{instancePath:instancePath+"/cwd",schemaPath:"#/properties/cwd/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.additionalDirectories !== undefined){
+let data1 = data.additionalDirectories;
+const _errs3 = errors;
+const _errs4 = errors;
+let valid1 = false;
+const _errs5 = errors;
+if(data1 !== null){
+const err0 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf/0/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err0];
+}
+else {
+vErrors.push(err0);
+}
+errors++;
+}
+var _valid0 = _errs5 === errors;
+valid1 = valid1 || _valid0;
+if(!valid1){
+const _errs7 = errors;
+if(errors === _errs7){
+if(Array.isArray(data1)){
+var valid2 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+const _errs9 = errors;
+if(typeof data1[i0] !== "string"){
+const err1 = {instancePath:instancePath+"/additionalDirectories/" + i0,schemaPath:"#/properties/additionalDirectories/anyOf/1/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err1];
+}
+else {
+vErrors.push(err1);
+}
+errors++;
+}
+var valid2 = _errs9 === errors;
+if(!valid2){
+break;
+}
+}
+}
+else {
+const err2 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf/1/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(vErrors === null){
+vErrors = [err2];
+}
+else {
+vErrors.push(err2);
+}
+errors++;
+}
+}
+var _valid0 = _errs7 === errors;
+valid1 = valid1 || _valid0;
+}
+if(!valid1){
+const err3 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err3];
+}
+else {
+vErrors.push(err3);
+}
+errors++;
+validate19.errors = vErrors;
+return false;
+}
+else {
+errors = _errs4;
+if(vErrors !== null){
+if(_errs4){
+vErrors.length = _errs4;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.mcpServers !== undefined){
+let data3 = data.mcpServers;
+const _errs11 = errors;
+const _errs12 = errors;
+let valid3 = false;
+const _errs13 = errors;
+if(data3 !== null){
+const err4 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf/0/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err4];
+}
+else {
+vErrors.push(err4);
+}
+errors++;
+}
+var _valid1 = _errs13 === errors;
+valid3 = valid3 || _valid1;
+if(!valid3){
+const _errs15 = errors;
+if(errors === _errs15){
+if(Array.isArray(data3)){
+var valid4 = true;
+const len1 = data3.length;
+for(let i1=0; i1<len1; i1++){
+const _errs17 = errors;
+if(!(validate20(data3[i1], {instancePath:instancePath+"/mcpServers/" + i1,parentData:data3,parentDataProperty:i1,rootData}))){
+vErrors = vErrors === null ? validate20.errors : vErrors.concat(validate20.errors);
+errors = vErrors.length;
+}
+var valid4 = _errs17 === errors;
+if(!valid4){
+break;
+}
+}
+}
+else {
+const err5 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf/1/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(vErrors === null){
+vErrors = [err5];
+}
+else {
+vErrors.push(err5);
+}
+errors++;
+}
+}
+var _valid1 = _errs15 === errors;
+valid3 = valid3 || _valid1;
+}
+if(!valid3){
+const err6 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err6];
+}
+else {
+vErrors.push(err6);
+}
+errors++;
+validate19.errors = vErrors;
+return false;
+}
+else {
+errors = _errs12;
+if(vErrors !== null){
+if(_errs12){
+vErrors.length = _errs12;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.systemPrompt !== undefined){
+let data5 = data.systemPrompt;
+const _errs18 = errors;
+const _errs19 = errors;
+let valid5 = false;
+const _errs20 = errors;
+if(!(validate28(data5, {instancePath:instancePath+"/systemPrompt",parentData:data,parentDataProperty:"systemPrompt",rootData}))){
+vErrors = vErrors === null ? validate28.errors : vErrors.concat(validate28.errors);
+errors = vErrors.length;
+}
+var _valid2 = _errs20 === errors;
+valid5 = valid5 || _valid2;
+if(!valid5){
+const _errs21 = errors;
+if(data5 !== null){
+const err7 = {instancePath:instancePath+"/systemPrompt",schemaPath:"#/properties/systemPrompt/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err7];
+}
+else {
+vErrors.push(err7);
+}
+errors++;
+}
+var _valid2 = _errs21 === errors;
+valid5 = valid5 || _valid2;
+}
+if(!valid5){
+const err8 = {instancePath:instancePath+"/systemPrompt",schemaPath:"#/properties/systemPrompt/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err8];
+}
+else {
+vErrors.push(err8);
+}
+errors++;
+validate19.errors = vErrors;
+return false;
+}
+else {
+errors = _errs19;
+if(vErrors !== null){
+if(_errs19){
+vErrors.length = _errs19;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+validate19.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate19.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate18(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="acp://export/NewSessionRequest" */;
+let vErrors = null;
+let errors = 0;
+if(!(validate19(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate19.errors : vErrors.concat(validate19.errors);
+errors = vErrors.length;
+}
+validate18.errors = vErrors;
+return errors === 0;
+}
+
+export const LoadSessionRequest = validate37;
+const schema40 = {"$id":"acp://export/LoadSessionRequest","$ref":"acp://schema/#/$defs/LoadSessionRequest"};
+const schema41 = {"description":"Request parameters for loading an existing session.\n\nOnly available if the Agent supports the `loadSession` capability.\n\nSee protocol docs: [Loading Sessions](https://agentclientprotocol.com/protocol/v1/session-setup#loading-sessions)","type":"object","properties":{"mcpServers":{"anyOf":[{"type":"null"},{"description":"List of MCP servers to connect to for this session.","type":"array","items":{"$ref":"acp://schema/#/$defs/McpServer"},"x-deserialize-default-on-null":true}]},"cwd":{"description":"The working directory for this session. Must be an absolute path.","type":"string"},"additionalDirectories":{"anyOf":[{"type":"null"},{"description":"Additional workspace roots to activate for this session. Each path MUST be absolute.\n\nWhen omitted or empty, no additional roots are activated. When non-empty,\nthis is the complete resulting additional-root list for the loaded\nsession. It MAY differ from any previously used or reported list as long as\nthe request `cwd` matches the session's `cwd`.","type":"array","items":{"type":"string"},"x-deserialize-default-on-null":true}]},"sessionId":{"description":"The ID of the session to load.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"systemPrompt":{"description":"System-level instructions for the loaded session.\n\nOptional. Omitted and `null` are equivalent. The Agent MAY then keep a\nsystem prompt it stored with the session or use its default instructions.\nClients MUST only send this when the Agent advertises\n`sessionCapabilities.systemPrompt`, and SHOULD send the same value they used\nwhen the session was created.","anyOf":[{"$ref":"acp://schema/#/$defs/SystemPrompt"},{"type":"null"}]},"_meta":{}},"required":["mcpServers","cwd","sessionId"],"x-side":"agent","x-method":"session/load"};
+const schema42 = {"description":"A unique identifier for a conversation session between a client and agent.\n\nEach session has its own context, conversation history, and state, so one\nagent can run several independent sessions.\n\nSee protocol docs: [Session ID](https://agentclientprotocol.com/protocol/v1/session-setup#session-id)","type":"string"};
+
+function validate38(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((data.mcpServers === undefined) && (missing0 = "mcpServers")) || ((data.cwd === undefined) && (missing0 = "cwd"))) || ((data.sessionId === undefined) && (missing0 = "sessionId"))){
+validate38.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.mcpServers !== undefined){
+let data0 = data.mcpServers;
+const _errs1 = errors;
+const _errs2 = errors;
+let valid1 = false;
+const _errs3 = errors;
+if(data0 !== null){
+const err0 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf/0/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err0];
+}
+else {
+vErrors.push(err0);
+}
+errors++;
+}
+var _valid0 = _errs3 === errors;
+valid1 = valid1 || _valid0;
+if(!valid1){
+const _errs5 = errors;
+if(errors === _errs5){
+if(Array.isArray(data0)){
+var valid2 = true;
+const len0 = data0.length;
+for(let i0=0; i0<len0; i0++){
+const _errs7 = errors;
+if(!(validate20(data0[i0], {instancePath:instancePath+"/mcpServers/" + i0,parentData:data0,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate20.errors : vErrors.concat(validate20.errors);
+errors = vErrors.length;
+}
+var valid2 = _errs7 === errors;
+if(!valid2){
+break;
+}
+}
+}
+else {
+const err1 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf/1/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(vErrors === null){
+vErrors = [err1];
+}
+else {
+vErrors.push(err1);
+}
+errors++;
+}
+}
+var _valid0 = _errs5 === errors;
+valid1 = valid1 || _valid0;
+}
+if(!valid1){
+const err2 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err2];
+}
+else {
+vErrors.push(err2);
+}
+errors++;
+validate38.errors = vErrors;
+return false;
+}
+else {
+errors = _errs2;
+if(vErrors !== null){
+if(_errs2){
+vErrors.length = _errs2;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.cwd !== undefined){
+const _errs8 = errors;
+if(typeof data.cwd !== "string"){
+validate38.errors = [{instancePath:instancePath+"/cwd",schemaPath:"#/properties/cwd/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.additionalDirectories !== undefined){
+let data3 = data.additionalDirectories;
+const _errs10 = errors;
+const _errs11 = errors;
+let valid3 = false;
+const _errs12 = errors;
+if(data3 !== null){
+const err3 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf/0/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err3];
+}
+else {
+vErrors.push(err3);
+}
+errors++;
+}
+var _valid1 = _errs12 === errors;
+valid3 = valid3 || _valid1;
+if(!valid3){
+const _errs14 = errors;
+if(errors === _errs14){
+if(Array.isArray(data3)){
+var valid4 = true;
+const len1 = data3.length;
+for(let i1=0; i1<len1; i1++){
+const _errs16 = errors;
+if(typeof data3[i1] !== "string"){
+const err4 = {instancePath:instancePath+"/additionalDirectories/" + i1,schemaPath:"#/properties/additionalDirectories/anyOf/1/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err4];
+}
+else {
+vErrors.push(err4);
+}
+errors++;
+}
+var valid4 = _errs16 === errors;
+if(!valid4){
+break;
+}
+}
+}
+else {
+const err5 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf/1/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(vErrors === null){
+vErrors = [err5];
+}
+else {
+vErrors.push(err5);
+}
+errors++;
+}
+}
+var _valid1 = _errs14 === errors;
+valid3 = valid3 || _valid1;
+}
+if(!valid3){
+const err6 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err6];
+}
+else {
+vErrors.push(err6);
+}
+errors++;
+validate38.errors = vErrors;
+return false;
+}
+else {
+errors = _errs11;
+if(vErrors !== null){
+if(_errs11){
+vErrors.length = _errs11;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+const _errs18 = errors;
+if(typeof data.sessionId !== "string"){
+validate38.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.systemPrompt !== undefined){
+let data6 = data.systemPrompt;
+const _errs22 = errors;
+const _errs23 = errors;
+let valid7 = false;
+const _errs24 = errors;
+if(!(validate28(data6, {instancePath:instancePath+"/systemPrompt",parentData:data,parentDataProperty:"systemPrompt",rootData}))){
+vErrors = vErrors === null ? validate28.errors : vErrors.concat(validate28.errors);
+errors = vErrors.length;
+}
+var _valid2 = _errs24 === errors;
+valid7 = valid7 || _valid2;
+if(!valid7){
+const _errs25 = errors;
+if(data6 !== null){
+const err7 = {instancePath:instancePath+"/systemPrompt",schemaPath:"#/properties/systemPrompt/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err7];
+}
+else {
+vErrors.push(err7);
+}
+errors++;
+}
+var _valid2 = _errs25 === errors;
+valid7 = valid7 || _valid2;
+}
+if(!valid7){
+const err8 = {instancePath:instancePath+"/systemPrompt",schemaPath:"#/properties/systemPrompt/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err8];
+}
+else {
+vErrors.push(err8);
+}
+errors++;
+validate38.errors = vErrors;
+return false;
+}
+else {
+errors = _errs23;
+if(vErrors !== null){
+if(_errs23){
+vErrors.length = _errs23;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs22 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+validate38.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate38.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate37(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="acp://export/LoadSessionRequest" */;
+let vErrors = null;
+let errors = 0;
+if(!(validate38(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate38.errors : vErrors.concat(validate38.errors);
+errors = vErrors.length;
+}
+validate37.errors = vErrors;
+return errors === 0;
+}
+
+export const ListSessionsRequest = validate42;
+const schema43 = {"$id":"acp://export/ListSessionsRequest","$ref":"acp://schema/#/$defs/ListSessionsRequest"};
+const schema44 = {"description":"Request parameters for listing existing sessions.\n\nOnly available if the Agent supports the `sessionCapabilities.list` capability.","type":"object","properties":{"cwd":{"description":"Filter sessions by working directory. Must be an absolute path.","type":["string","null"]},"cursor":{"description":"Opaque cursor token from a previous response's nextCursor field for cursor-based pagination","type":["string","null"]},"_meta":{}},"x-side":"agent","x-method":"session/list"};
+
+function validate42(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="acp://export/ListSessionsRequest" */;
+let vErrors = null;
+let errors = 0;
+const _errs0 = errors;
+if(errors === _errs0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.cwd !== undefined){
+let data0 = data.cwd;
+const _errs2 = errors;
+if((typeof data0 !== "string") && (data0 !== null)){
+validate42.errors = [{instancePath:instancePath+"/cwd",schemaPath:"acp://schema/#/$defs/ListSessionsRequest/properties/cwd/type",keyword:"type",params:{type: schema44.properties.cwd.type},message:"must be string,null"}];
+return false;
+}
+var valid1 = _errs2 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data.cursor !== undefined){
+let data1 = data.cursor;
+const _errs4 = errors;
+if((typeof data1 !== "string") && (data1 !== null)){
+validate42.errors = [{instancePath:instancePath+"/cursor",schemaPath:"acp://schema/#/$defs/ListSessionsRequest/properties/cursor/type",keyword:"type",params:{type: schema44.properties.cursor.type},message:"must be string,null"}];
+return false;
+}
+var valid1 = _errs4 === errors;
+}
+else {
+var valid1 = true;
+}
+}
+}
+else {
+validate42.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ListSessionsRequest/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate42.errors = vErrors;
+return errors === 0;
+}
+
+export const DeleteSessionRequest = validate43;
+const schema45 = {"$id":"acp://export/DeleteSessionRequest","$ref":"acp://schema/#/$defs/DeleteSessionRequest"};
+const schema46 = {"description":"Request parameters for deleting an existing session from `session/list`.\n\nOnly available if the Agent supports the `sessionCapabilities.delete` capability.","type":"object","properties":{"sessionId":{"description":"The ID of the session to delete.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"_meta":{}},"required":["sessionId"],"x-side":"agent","x-method":"session/delete"};
+
+function validate44(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.sessionId === undefined) && (missing0 = "sessionId")){
+validate44.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.sessionId !== undefined){
+if(typeof data.sessionId !== "string"){
+validate44.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+else {
+validate44.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate44.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate43(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="acp://export/DeleteSessionRequest" */;
+let vErrors = null;
+let errors = 0;
+if(!(validate44(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate44.errors : vErrors.concat(validate44.errors);
+errors = vErrors.length;
+}
+validate43.errors = vErrors;
+return errors === 0;
+}
+
+export const ResumeSessionRequest = validate46;
+const schema48 = {"$id":"acp://export/ResumeSessionRequest","$ref":"acp://schema/#/$defs/ResumeSessionRequest"};
+const schema49 = {"description":"Request parameters for resuming an existing session.\n\nResumes an existing session without returning previous messages (unlike `session/load`).\nThis is useful for agents that can resume sessions but don't implement full session loading.\n\nOnly available if the Agent supports the `sessionCapabilities.resume` capability.","type":"object","properties":{"sessionId":{"description":"The ID of the session to resume.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"cwd":{"description":"The working directory for this session. Must be an absolute path.","type":"string"},"additionalDirectories":{"anyOf":[{"type":"null"},{"description":"Additional workspace roots to activate for this session. Each path MUST be absolute.\n\nWhen omitted or empty, no additional roots are activated. When non-empty,\nthis is the complete resulting additional-root list for the resumed\nsession. It MAY differ from any previously used or reported list as long as\nthe request `cwd` matches the session's `cwd`.","type":"array","items":{"type":"string"},"x-deserialize-default-on-null":true}]},"mcpServers":{"anyOf":[{"type":"null"},{"description":"List of MCP servers to connect to for this session.","type":"array","items":{"$ref":"acp://schema/#/$defs/McpServer"},"x-deserialize-default-on-null":true}]},"systemPrompt":{"description":"System-level instructions for the resumed session.\n\nOptional. Omitted and `null` are equivalent. The Agent MAY then keep a\nsystem prompt it stored with the session or use its default instructions.\nClients MUST only send this when the Agent advertises\n`sessionCapabilities.systemPrompt`, and SHOULD send the same value they used\nwhen the session was created.","anyOf":[{"$ref":"acp://schema/#/$defs/SystemPrompt"},{"type":"null"}]},"_meta":{}},"required":["sessionId","cwd"],"x-side":"agent","x-method":"session/resume"};
+
+function validate47(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.cwd === undefined) && (missing0 = "cwd"))){
+validate47.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.sessionId !== undefined){
 const _errs1 = errors;
 if(typeof data.sessionId !== "string"){
-validate51.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate47.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.cwd !== undefined){
+const _errs5 = errors;
+if(typeof data.cwd !== "string"){
+validate47.errors = [{instancePath:instancePath+"/cwd",schemaPath:"#/properties/cwd/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.additionalDirectories !== undefined){
+let data2 = data.additionalDirectories;
+const _errs7 = errors;
+const _errs8 = errors;
+let valid3 = false;
+const _errs9 = errors;
+if(data2 !== null){
+const err0 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf/0/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err0];
+}
+else {
+vErrors.push(err0);
+}
+errors++;
+}
+var _valid0 = _errs9 === errors;
+valid3 = valid3 || _valid0;
+if(!valid3){
+const _errs11 = errors;
+if(errors === _errs11){
+if(Array.isArray(data2)){
+var valid4 = true;
+const len0 = data2.length;
+for(let i0=0; i0<len0; i0++){
+const _errs13 = errors;
+if(typeof data2[i0] !== "string"){
+const err1 = {instancePath:instancePath+"/additionalDirectories/" + i0,schemaPath:"#/properties/additionalDirectories/anyOf/1/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err1];
+}
+else {
+vErrors.push(err1);
+}
+errors++;
+}
+var valid4 = _errs13 === errors;
+if(!valid4){
+break;
+}
+}
+}
+else {
+const err2 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf/1/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(vErrors === null){
+vErrors = [err2];
+}
+else {
+vErrors.push(err2);
+}
+errors++;
+}
+}
+var _valid0 = _errs11 === errors;
+valid3 = valid3 || _valid0;
+}
+if(!valid3){
+const err3 = {instancePath:instancePath+"/additionalDirectories",schemaPath:"#/properties/additionalDirectories/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err3];
+}
+else {
+vErrors.push(err3);
+}
+errors++;
+validate47.errors = vErrors;
+return false;
+}
+else {
+errors = _errs8;
+if(vErrors !== null){
+if(_errs8){
+vErrors.length = _errs8;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.mcpServers !== undefined){
+let data4 = data.mcpServers;
+const _errs15 = errors;
+const _errs16 = errors;
+let valid5 = false;
+const _errs17 = errors;
+if(data4 !== null){
+const err4 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf/0/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err4];
+}
+else {
+vErrors.push(err4);
+}
+errors++;
+}
+var _valid1 = _errs17 === errors;
+valid5 = valid5 || _valid1;
+if(!valid5){
+const _errs19 = errors;
+if(errors === _errs19){
+if(Array.isArray(data4)){
+var valid6 = true;
+const len1 = data4.length;
+for(let i1=0; i1<len1; i1++){
+const _errs21 = errors;
+if(!(validate20(data4[i1], {instancePath:instancePath+"/mcpServers/" + i1,parentData:data4,parentDataProperty:i1,rootData}))){
+vErrors = vErrors === null ? validate20.errors : vErrors.concat(validate20.errors);
+errors = vErrors.length;
+}
+var valid6 = _errs21 === errors;
+if(!valid6){
+break;
+}
+}
+}
+else {
+const err5 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf/1/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(vErrors === null){
+vErrors = [err5];
+}
+else {
+vErrors.push(err5);
+}
+errors++;
+}
+}
+var _valid1 = _errs19 === errors;
+valid5 = valid5 || _valid1;
+}
+if(!valid5){
+const err6 = {instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err6];
+}
+else {
+vErrors.push(err6);
+}
+errors++;
+validate47.errors = vErrors;
+return false;
+}
+else {
+errors = _errs16;
+if(vErrors !== null){
+if(_errs16){
+vErrors.length = _errs16;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.systemPrompt !== undefined){
+let data6 = data.systemPrompt;
+const _errs22 = errors;
+const _errs23 = errors;
+let valid7 = false;
+const _errs24 = errors;
+if(!(validate28(data6, {instancePath:instancePath+"/systemPrompt",parentData:data,parentDataProperty:"systemPrompt",rootData}))){
+vErrors = vErrors === null ? validate28.errors : vErrors.concat(validate28.errors);
+errors = vErrors.length;
+}
+var _valid2 = _errs24 === errors;
+valid7 = valid7 || _valid2;
+if(!valid7){
+const _errs25 = errors;
+if(data6 !== null){
+const err7 = {instancePath:instancePath+"/systemPrompt",schemaPath:"#/properties/systemPrompt/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err7];
+}
+else {
+vErrors.push(err7);
+}
+errors++;
+}
+var _valid2 = _errs25 === errors;
+valid7 = valid7 || _valid2;
+}
+if(!valid7){
+const err8 = {instancePath:instancePath+"/systemPrompt",schemaPath:"#/properties/systemPrompt/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err8];
+}
+else {
+vErrors.push(err8);
+}
+errors++;
+validate47.errors = vErrors;
+return false;
+}
+else {
+errors = _errs23;
+if(vErrors !== null){
+if(_errs23){
+vErrors.length = _errs23;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs22 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+validate47.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate47.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate46(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="acp://export/ResumeSessionRequest" */;
+let vErrors = null;
+let errors = 0;
+if(!(validate47(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate47.errors : vErrors.concat(validate47.errors);
+errors = vErrors.length;
+}
+validate46.errors = vErrors;
+return errors === 0;
+}
+
+export const CloseSessionRequest = validate51;
+const schema51 = {"$id":"acp://export/CloseSessionRequest","$ref":"acp://schema/#/$defs/CloseSessionRequest"};
+const schema52 = {"description":"Request parameters for closing an active session.\n\nIf supported, the agent **must** cancel any ongoing work related to the session\n(treat it as if `session/cancel` was called) and then free up any resources\nassociated with the session.\n\nOnly available if the Agent supports the `sessionCapabilities.close` capability.","type":"object","properties":{"sessionId":{"description":"The ID of the session to close.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"_meta":{}},"required":["sessionId"],"x-side":"agent","x-method":"session/close"};
+
+function validate52(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.sessionId === undefined) && (missing0 = "sessionId")){
+validate52.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.sessionId !== undefined){
+if(typeof data.sessionId !== "string"){
+validate52.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+else {
+validate52.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate52.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate51(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="acp://export/CloseSessionRequest" */;
+let vErrors = null;
+let errors = 0;
+if(!(validate52(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate52.errors : vErrors.concat(validate52.errors);
+errors = vErrors.length;
+}
+validate51.errors = vErrors;
+return errors === 0;
+}
+
+export const SetSessionModeRequest = validate54;
+const schema54 = {"$id":"acp://export/SetSessionModeRequest","$ref":"acp://schema/#/$defs/SetSessionModeRequest"};
+const schema55 = {"description":"Request parameters for setting a session mode.","type":"object","properties":{"sessionId":{"description":"The ID of the session to set the mode for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"modeId":{"description":"The ID of the mode to set.","allOf":[{"$ref":"acp://schema/#/$defs/SessionModeId"}]},"_meta":{}},"required":["sessionId","modeId"],"x-side":"agent","x-method":"session/set_mode"};
+const schema57 = {"description":"Unique identifier for a Session Mode.","type":"string"};
+
+function validate55(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.modeId === undefined) && (missing0 = "modeId"))){
+validate55.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.sessionId !== undefined){
+const _errs1 = errors;
+if(typeof data.sessionId !== "string"){
+validate55.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.modeId !== undefined){
+const _errs5 = errors;
+if(typeof data.modeId !== "string"){
+validate55.errors = [{instancePath:instancePath+"/modeId",schemaPath:"acp://schema/#/$defs/SessionModeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate55.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate55.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate54(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="acp://export/SetSessionModeRequest" */;
+let vErrors = null;
+let errors = 0;
+if(!(validate55(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate55.errors : vErrors.concat(validate55.errors);
+errors = vErrors.length;
+}
+validate54.errors = vErrors;
+return errors === 0;
+}
+
+export const SetSessionConfigOptionRequest = validate57;
+const schema58 = {"$id":"acp://export/SetSessionConfigOptionRequest","$ref":"acp://schema/#/$defs/SetSessionConfigOptionRequest"};
+const schema59 = {"description":"Request parameters for setting a session configuration option.","type":"object","properties":{"sessionId":{"description":"The ID of the session to set the configuration option for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"configId":{"description":"The ID of the configuration option to set.","allOf":[{"$ref":"acp://schema/#/$defs/SessionConfigId"}]},"_meta":{}},"required":["sessionId","configId"],"anyOf":[{"description":"A boolean value (`type: \"boolean\"`).","type":"object","properties":{"type":{"type":"string","const":"boolean"},"value":{"description":"The boolean value.","type":"boolean"}},"required":["type","value"]},{"title":"value_id","description":"A `SessionConfigValueId` string value.\n\nThis is the default when `type` is absent on the wire. Unknown `type`\nvalues with string payloads also gracefully deserialize into this\nvariant.","type":"object","properties":{"value":{"description":"The value ID.","allOf":[{"$ref":"acp://schema/#/$defs/SessionConfigValueId"}]}},"required":["value"],"not":{"properties":{"type":{"const":"boolean"}},"required":["type"]}}],"x-side":"agent","x-method":"session/set_config_option"};
+const schema60 = {"description":"Unique identifier for a session configuration option value.","type":"string"};
+const schema62 = {"description":"Unique identifier for a session configuration option.","type":"string"};
+
+function validate58(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+const _errs1 = errors;
+let valid0 = false;
+const _errs2 = errors;
+if(errors === _errs2){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.type === undefined) && (missing0 = "type")) || ((data.value === undefined) && (missing0 = "value"))){
+const err0 = {instancePath,schemaPath:"#/anyOf/0/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"};
+if(vErrors === null){
+vErrors = [err0];
+}
+else {
+vErrors.push(err0);
+}
+errors++;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs4 = errors;
+if(typeof data0 !== "string"){
+const err1 = {instancePath:instancePath+"/type",schemaPath:"#/anyOf/0/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err1];
+}
+else {
+vErrors.push(err1);
+}
+errors++;
+}
+if("boolean" !== data0){
+const err2 = {instancePath:instancePath+"/type",schemaPath:"#/anyOf/0/properties/type/const",keyword:"const",params:{allowedValue: "boolean"},message:"must be equal to constant"};
+if(vErrors === null){
+vErrors = [err2];
+}
+else {
+vErrors.push(err2);
+}
+errors++;
+}
+var valid1 = _errs4 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data.value !== undefined){
+const _errs6 = errors;
+if(typeof data.value !== "boolean"){
+const err3 = {instancePath:instancePath+"/value",schemaPath:"#/anyOf/0/properties/value/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(vErrors === null){
+vErrors = [err3];
+}
+else {
+vErrors.push(err3);
+}
+errors++;
+}
+var valid1 = _errs6 === errors;
+}
+else {
+var valid1 = true;
+}
+}
+}
+}
+else {
+const err4 = {instancePath,schemaPath:"#/anyOf/0/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err4];
+}
+else {
+vErrors.push(err4);
+}
+errors++;
+}
+}
+var _valid0 = _errs2 === errors;
+valid0 = valid0 || _valid0;
+if(!valid0){
+const _errs8 = errors;
+const _errs10 = errors;
+const _errs11 = errors;
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing1;
+if((data.type === undefined) && (missing1 = "type")){
+const err5 = {};
+if(vErrors === null){
+vErrors = [err5];
+}
+else {
+vErrors.push(err5);
+}
+errors++;
+}
+else {
+if(data.type !== undefined){
+if("boolean" !== data.type){
+const err6 = {};
+if(vErrors === null){
+vErrors = [err6];
+}
+else {
+vErrors.push(err6);
+}
+errors++;
+}
+}
+}
+}
+var valid2 = _errs11 === errors;
+if(valid2){
+const err7 = {instancePath,schemaPath:"#/anyOf/1/not",keyword:"not",params:{},message:"must NOT be valid"};
+if(vErrors === null){
+vErrors = [err7];
+}
+else {
+vErrors.push(err7);
+}
+errors++;
+}
+else {
+errors = _errs10;
+if(vErrors !== null){
+if(_errs10){
+vErrors.length = _errs10;
+}
+else {
+vErrors = null;
+}
+}
+}
+if(errors === _errs8){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing2;
+if((data.value === undefined) && (missing2 = "value")){
+const err8 = {instancePath,schemaPath:"#/anyOf/1/required",keyword:"required",params:{missingProperty: missing2},message:"must have required property '"+missing2+"'"};
+if(vErrors === null){
+vErrors = [err8];
+}
+else {
+vErrors.push(err8);
+}
+errors++;
+}
+else {
+if(data.value !== undefined){
+if(typeof data.value !== "string"){
+const err9 = {instancePath:instancePath+"/value",schemaPath:"acp://schema/#/$defs/SessionConfigValueId/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err9];
+}
+else {
+vErrors.push(err9);
+}
+errors++;
+}
+}
+}
+}
+else {
+const err10 = {instancePath,schemaPath:"#/anyOf/1/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err10];
+}
+else {
+vErrors.push(err10);
+}
+errors++;
+}
+}
+var _valid0 = _errs8 === errors;
+valid0 = valid0 || _valid0;
+}
+if(!valid0){
+const err11 = {instancePath,schemaPath:"#/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err11];
+}
+else {
+vErrors.push(err11);
+}
+errors++;
+validate58.errors = vErrors;
+return false;
+}
+else {
+errors = _errs1;
+if(vErrors !== null){
+if(_errs1){
+vErrors.length = _errs1;
+}
+else {
+vErrors = null;
+}
+}
+}
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing3;
+if(((data.sessionId === undefined) && (missing3 = "sessionId")) || ((data.configId === undefined) && (missing3 = "configId"))){
+validate58.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing3},message:"must have required property '"+missing3+"'"}];
+return false;
+}
+else {
+if(data.sessionId !== undefined){
+const _errs17 = errors;
+if(typeof data.sessionId !== "string"){
+validate58.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid7 = _errs17 === errors;
+}
+else {
+var valid7 = true;
+}
+if(valid7){
+if(data.configId !== undefined){
+const _errs21 = errors;
+if(typeof data.configId !== "string"){
+validate58.errors = [{instancePath:instancePath+"/configId",schemaPath:"acp://schema/#/$defs/SessionConfigId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid7 = _errs21 === errors;
+}
+else {
+var valid7 = true;
+}
+}
+}
+}
+else {
+validate58.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate58.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate57(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="acp://export/SetSessionConfigOptionRequest" */;
+let vErrors = null;
+let errors = 0;
+if(!(validate58(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate58.errors : vErrors.concat(validate58.errors);
+errors = vErrors.length;
+}
+validate57.errors = vErrors;
+return errors === 0;
+}
+
+export const PromptRequest = validate60;
+const schema63 = {"$id":"acp://export/PromptRequest","$ref":"acp://schema/#/$defs/PromptRequest"};
+const schema64 = {"description":"Request parameters for sending a user prompt to the agent.\n\nContains the user's message and any additional context.\n\nSee protocol docs: [User Message](https://agentclientprotocol.com/protocol/v1/prompt-turn#1-user-message)","type":"object","properties":{"sessionId":{"description":"The ID of the session to send this user message to","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"prompt":{"description":"The blocks of content that compose the user's message.\n\nAs a baseline, the Agent MUST support `text` and `resource_link` content blocks,\nwhile other variants are optionally enabled via `PromptCapabilities`.\n\nThe Client MUST adapt its interface according to `PromptCapabilities`.\n\nThe client MAY include referenced pieces of context as either\n`resource` or `resource_link` content blocks.\n\nWhen available, `resource` is preferred\nas it avoids extra round-trips and allows the message to include\npieces of context from sources the agent may not have access to.","type":"array","items":{"$ref":"acp://schema/#/$defs/ContentBlock"}},"_meta":{}},"required":["sessionId","prompt"],"x-side":"agent","x-method":"session/prompt"};
+
+function validate61(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.prompt === undefined) && (missing0 = "prompt"))){
+validate61.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.sessionId !== undefined){
+const _errs1 = errors;
+if(typeof data.sessionId !== "string"){
+validate61.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -2845,8 +3219,8 @@ var valid3 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 const _errs7 = errors;
-if(!(validate52(data1[i0], {instancePath:instancePath+"/prompt/" + i0,parentData:data1,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate52.errors : vErrors.concat(validate52.errors);
+if(!(validate29(data1[i0], {instancePath:instancePath+"/prompt/" + i0,parentData:data1,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate29.errors : vErrors.concat(validate29.errors);
 errors = vErrors.length;
 }
 var valid3 = _errs7 === errors;
@@ -2856,7 +3230,7 @@ break;
 }
 }
 else {
-validate51.errors = [{instancePath:instancePath+"/prompt",schemaPath:"#/properties/prompt/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate61.errors = [{instancePath:instancePath+"/prompt",schemaPath:"#/properties/prompt/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -2869,96 +3243,96 @@ var valid0 = true;
 }
 }
 else {
-validate51.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate61.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate51.errors = vErrors;
+validate61.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate50(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate60(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/PromptRequest" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate51(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate51.errors : vErrors.concat(validate51.errors);
+if(!(validate61(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate61.errors : vErrors.concat(validate61.errors);
 errors = vErrors.length;
 }
-validate50.errors = vErrors;
+validate60.errors = vErrors;
 return errors === 0;
 }
 
-export const CancelNotification = validate59;
-const schema64 = {"$id":"acp://export/CancelNotification","$ref":"acp://schema/#/$defs/CancelNotification"};
-const schema65 = {"description":"Notification to cancel ongoing operations for a session.\n\nSee protocol docs: [Cancellation](https://agentclientprotocol.com/protocol/v1/prompt-turn#cancellation)","type":"object","properties":{"sessionId":{"description":"The ID of the session to cancel operations for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"_meta":{}},"required":["sessionId"],"x-side":"agent","x-method":"session/cancel"};
+export const CancelNotification = validate64;
+const schema66 = {"$id":"acp://export/CancelNotification","$ref":"acp://schema/#/$defs/CancelNotification"};
+const schema67 = {"description":"Notification to cancel ongoing operations for a session.\n\nSee protocol docs: [Cancellation](https://agentclientprotocol.com/protocol/v1/prompt-turn#cancellation)","type":"object","properties":{"sessionId":{"description":"The ID of the session to cancel operations for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"_meta":{}},"required":["sessionId"],"x-side":"agent","x-method":"session/cancel"};
 
-function validate60(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate65(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.sessionId === undefined) && (missing0 = "sessionId")){
-validate60.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate65.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.sessionId !== undefined){
 if(typeof data.sessionId !== "string"){
-validate60.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate65.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 }
 }
 else {
-validate60.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate65.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate60.errors = vErrors;
+validate65.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate59(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate64(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/CancelNotification" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate60(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate60.errors : vErrors.concat(validate60.errors);
+if(!(validate65(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate65.errors : vErrors.concat(validate65.errors);
 errors = vErrors.length;
 }
-validate59.errors = vErrors;
+validate64.errors = vErrors;
 return errors === 0;
 }
 
-export const WriteTextFileResponse = validate62;
-const schema67 = {"$id":"acp://export/WriteTextFileResponse","$ref":"acp://schema/#/$defs/WriteTextFileResponse"};
-const schema68 = {"description":"Response to `fs/write_text_file`","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"fs/write_text_file"};
+export const WriteTextFileResponse = validate67;
+const schema69 = {"$id":"acp://export/WriteTextFileResponse","$ref":"acp://schema/#/$defs/WriteTextFileResponse"};
+const schema70 = {"description":"Response to `fs/write_text_file`","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"fs/write_text_file"};
 
-function validate62(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate67(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/WriteTextFileResponse" */;
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
 if(errors === _errs0){
 if(!(data && typeof data == "object" && !Array.isArray(data))){
-validate62.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/WriteTextFileResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate67.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/WriteTextFileResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate62.errors = vErrors;
+validate67.errors = vErrors;
 return errors === 0;
 }
 
-export const ReadTextFileResponse = validate63;
-const schema69 = {"$id":"acp://export/ReadTextFileResponse","$ref":"acp://schema/#/$defs/ReadTextFileResponse"};
-const schema70 = {"description":"Response containing the contents of a text file.","type":"object","properties":{"content":{"description":"Content payload returned by this response.","type":"string"},"_meta":{}},"required":["content"],"x-side":"client","x-method":"fs/read_text_file"};
+export const ReadTextFileResponse = validate68;
+const schema71 = {"$id":"acp://export/ReadTextFileResponse","$ref":"acp://schema/#/$defs/ReadTextFileResponse"};
+const schema72 = {"description":"Response containing the contents of a text file.","type":"object","properties":{"content":{"description":"Content payload returned by this response.","type":"string"},"_meta":{}},"required":["content"],"x-side":"client","x-method":"fs/read_text_file"};
 
-function validate63(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate68(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/ReadTextFileResponse" */;
 let vErrors = null;
 let errors = 0;
@@ -2967,64 +3341,64 @@ if(errors === _errs0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.content === undefined) && (missing0 = "content")){
-validate63.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate68.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.content !== undefined){
 if(typeof data.content !== "string"){
-validate63.errors = [{instancePath:instancePath+"/content",schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/properties/content/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate68.errors = [{instancePath:instancePath+"/content",schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/properties/content/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 }
 }
 else {
-validate63.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate68.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate63.errors = vErrors;
+validate68.errors = vErrors;
 return errors === 0;
 }
 
-export const RequestPermissionResponse = validate64;
-const schema71 = {"$id":"acp://export/RequestPermissionResponse","$ref":"acp://schema/#/$defs/RequestPermissionResponse"};
-const schema72 = {"description":"Response to a permission request.","type":"object","properties":{"outcome":{"description":"The user's decision on the permission request.","allOf":[{"$ref":"acp://schema/#/$defs/RequestPermissionOutcome"}]},"_meta":{}},"required":["outcome"],"x-side":"client","x-method":"session/request_permission"};
-const schema73 = {"description":"The outcome of a permission request.","oneOf":[{"description":"The prompt turn was cancelled before the user responded.\n\nWhen a client sends a `session/cancel` notification to cancel an ongoing\nprompt turn, it MUST respond to all pending `session/request_permission`\nrequests with this `cancelled` outcome.\n\nSee protocol docs: [Cancellation](https://agentclientprotocol.com/protocol/v1/prompt-turn#cancellation)","type":"object","properties":{"outcome":{"type":"string","const":"cancelled"}},"required":["outcome"]},{"description":"The user selected one of the provided options.","type":"object","properties":{"outcome":{"type":"string","const":"selected"}},"required":["outcome"],"allOf":[{"$ref":"acp://schema/#/$defs/SelectedPermissionOutcome"}]}],"discriminator":{"propertyName":"outcome"}};
-const schema74 = {"description":"The user selected one of the provided options.","type":"object","properties":{"optionId":{"description":"The ID of the option the user selected.","allOf":[{"$ref":"acp://schema/#/$defs/PermissionOptionId"}]},"_meta":{}},"required":["optionId"]};
-const schema75 = {"description":"Unique identifier for a permission option.","type":"string"};
+export const RequestPermissionResponse = validate69;
+const schema73 = {"$id":"acp://export/RequestPermissionResponse","$ref":"acp://schema/#/$defs/RequestPermissionResponse"};
+const schema74 = {"description":"Response to a permission request.","type":"object","properties":{"outcome":{"description":"The user's decision on the permission request.","allOf":[{"$ref":"acp://schema/#/$defs/RequestPermissionOutcome"}]},"_meta":{}},"required":["outcome"],"x-side":"client","x-method":"session/request_permission"};
+const schema75 = {"description":"The outcome of a permission request.","oneOf":[{"description":"The prompt turn was cancelled before the user responded.\n\nWhen a client sends a `session/cancel` notification to cancel an ongoing\nprompt turn, it MUST respond to all pending `session/request_permission`\nrequests with this `cancelled` outcome.\n\nSee protocol docs: [Cancellation](https://agentclientprotocol.com/protocol/v1/prompt-turn#cancellation)","type":"object","properties":{"outcome":{"type":"string","const":"cancelled"}},"required":["outcome"]},{"description":"The user selected one of the provided options.","type":"object","properties":{"outcome":{"type":"string","const":"selected"}},"required":["outcome"],"allOf":[{"$ref":"acp://schema/#/$defs/SelectedPermissionOutcome"}]}],"discriminator":{"propertyName":"outcome"}};
+const schema76 = {"description":"The user selected one of the provided options.","type":"object","properties":{"optionId":{"description":"The ID of the option the user selected.","allOf":[{"$ref":"acp://schema/#/$defs/PermissionOptionId"}]},"_meta":{}},"required":["optionId"]};
+const schema77 = {"description":"Unique identifier for a permission option.","type":"string"};
 
-function validate67(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate72(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.optionId === undefined) && (missing0 = "optionId")){
-validate67.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate72.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.optionId !== undefined){
 if(typeof data.optionId !== "string"){
-validate67.errors = [{instancePath:instancePath+"/optionId",schemaPath:"acp://schema/#/$defs/PermissionOptionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate72.errors = [{instancePath:instancePath+"/optionId",schemaPath:"acp://schema/#/$defs/PermissionOptionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 }
 }
 else {
-validate67.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate72.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate67.errors = vErrors;
+validate72.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate66(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate71(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
@@ -3087,8 +3461,8 @@ valid0 = true;
 passing0 = 0;
 }
 const _errs5 = errors;
-if(!(validate67(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate67.errors : vErrors.concat(validate67.errors);
+if(!(validate72(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate72.errors : vErrors.concat(validate72.errors);
 errors = vErrors.length;
 }
 if(errors === _errs5){
@@ -3161,7 +3535,7 @@ else {
 vErrors.push(err8);
 }
 errors++;
-validate66.errors = vErrors;
+validate71.errors = vErrors;
 return false;
 }
 else {
@@ -3175,103 +3549,103 @@ vErrors = null;
 }
 }
 }
-validate66.errors = vErrors;
+validate71.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate65(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate70(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.outcome === undefined) && (missing0 = "outcome")){
-validate65.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate70.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.outcome !== undefined){
-if(!(validate66(data.outcome, {instancePath:instancePath+"/outcome",parentData:data,parentDataProperty:"outcome",rootData}))){
-vErrors = vErrors === null ? validate66.errors : vErrors.concat(validate66.errors);
+if(!(validate71(data.outcome, {instancePath:instancePath+"/outcome",parentData:data,parentDataProperty:"outcome",rootData}))){
+vErrors = vErrors === null ? validate71.errors : vErrors.concat(validate71.errors);
 errors = vErrors.length;
 }
 }
 }
 }
 else {
-validate65.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate70.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate65.errors = vErrors;
+validate70.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate64(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate69(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/RequestPermissionResponse" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate65(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate65.errors : vErrors.concat(validate65.errors);
+if(!(validate70(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate70.errors : vErrors.concat(validate70.errors);
 errors = vErrors.length;
 }
-validate64.errors = vErrors;
+validate69.errors = vErrors;
 return errors === 0;
 }
 
-export const CreateTerminalResponse = validate71;
-const schema76 = {"$id":"acp://export/CreateTerminalResponse","$ref":"acp://schema/#/$defs/CreateTerminalResponse"};
-const schema77 = {"description":"Response containing the ID of the created terminal.","type":"object","properties":{"terminalId":{"description":"The unique identifier for the created terminal.","allOf":[{"$ref":"acp://schema/#/$defs/TerminalId"}]},"_meta":{}},"required":["terminalId"],"x-side":"client","x-method":"terminal/create"};
-const schema78 = {"description":"Typed identifier used for terminal values on the wire.","type":"string"};
+export const CreateTerminalResponse = validate76;
+const schema78 = {"$id":"acp://export/CreateTerminalResponse","$ref":"acp://schema/#/$defs/CreateTerminalResponse"};
+const schema79 = {"description":"Response containing the ID of the created terminal.","type":"object","properties":{"terminalId":{"description":"The unique identifier for the created terminal.","allOf":[{"$ref":"acp://schema/#/$defs/TerminalId"}]},"_meta":{}},"required":["terminalId"],"x-side":"client","x-method":"terminal/create"};
+const schema80 = {"description":"Typed identifier used for terminal values on the wire.","type":"string"};
 
-function validate72(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate77(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.terminalId === undefined) && (missing0 = "terminalId")){
-validate72.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate77.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.terminalId !== undefined){
 if(typeof data.terminalId !== "string"){
-validate72.errors = [{instancePath:instancePath+"/terminalId",schemaPath:"acp://schema/#/$defs/TerminalId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate77.errors = [{instancePath:instancePath+"/terminalId",schemaPath:"acp://schema/#/$defs/TerminalId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 }
 }
 else {
-validate72.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate77.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate72.errors = vErrors;
+validate77.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate71(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate76(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/CreateTerminalResponse" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate72(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate72.errors : vErrors.concat(validate72.errors);
+if(!(validate77(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate77.errors : vErrors.concat(validate77.errors);
 errors = vErrors.length;
 }
-validate71.errors = vErrors;
+validate76.errors = vErrors;
 return errors === 0;
 }
 
-export const TerminalOutputResponse = validate74;
-const schema79 = {"$id":"acp://export/TerminalOutputResponse","$ref":"acp://schema/#/$defs/TerminalOutputResponse"};
-const schema80 = {"description":"Response containing the terminal output and exit status.","type":"object","properties":{"output":{"description":"The terminal output captured so far.","type":"string"},"truncated":{"description":"Whether the output was truncated due to byte limits.","type":"boolean"},"exitStatus":{},"_meta":{}},"required":["output","truncated"],"x-side":"client","x-method":"terminal/output"};
+export const TerminalOutputResponse = validate79;
+const schema81 = {"$id":"acp://export/TerminalOutputResponse","$ref":"acp://schema/#/$defs/TerminalOutputResponse"};
+const schema82 = {"description":"Response containing the terminal output and exit status.","type":"object","properties":{"output":{"description":"The terminal output captured so far.","type":"string"},"truncated":{"description":"Whether the output was truncated due to byte limits.","type":"boolean"},"exitStatus":{},"_meta":{}},"required":["output","truncated"],"x-side":"client","x-method":"terminal/output"};
 
-function validate74(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate79(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/TerminalOutputResponse" */;
 let vErrors = null;
 let errors = 0;
@@ -3280,14 +3654,14 @@ if(errors === _errs0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.output === undefined) && (missing0 = "output")) || ((data.truncated === undefined) && (missing0 = "truncated"))){
-validate74.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate79.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.output !== undefined){
 const _errs2 = errors;
 if(typeof data.output !== "string"){
-validate74.errors = [{instancePath:instancePath+"/output",schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/properties/output/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate79.errors = [{instancePath:instancePath+"/output",schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/properties/output/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -3299,7 +3673,7 @@ if(valid1){
 if(data.truncated !== undefined){
 const _errs4 = errors;
 if(typeof data.truncated !== "boolean"){
-validate74.errors = [{instancePath:instancePath+"/truncated",schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/properties/truncated/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate79.errors = [{instancePath:instancePath+"/truncated",schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/properties/truncated/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid1 = _errs4 === errors;
@@ -3311,78 +3685,78 @@ var valid1 = true;
 }
 }
 else {
-validate74.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate79.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate74.errors = vErrors;
+validate79.errors = vErrors;
 return errors === 0;
 }
 
-export const ReleaseTerminalResponse = validate75;
-const schema81 = {"$id":"acp://export/ReleaseTerminalResponse","$ref":"acp://schema/#/$defs/ReleaseTerminalResponse"};
-const schema82 = {"description":"Response to terminal/release method","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"terminal/release"};
+export const ReleaseTerminalResponse = validate80;
+const schema83 = {"$id":"acp://export/ReleaseTerminalResponse","$ref":"acp://schema/#/$defs/ReleaseTerminalResponse"};
+const schema84 = {"description":"Response to terminal/release method","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"terminal/release"};
 
-function validate75(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate80(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/ReleaseTerminalResponse" */;
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
 if(errors === _errs0){
 if(!(data && typeof data == "object" && !Array.isArray(data))){
-validate75.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReleaseTerminalResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate80.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReleaseTerminalResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate75.errors = vErrors;
+validate80.errors = vErrors;
 return errors === 0;
 }
 
-export const WaitForTerminalExitResponse = validate76;
-const schema83 = {"$id":"acp://export/WaitForTerminalExitResponse","$ref":"acp://schema/#/$defs/WaitForTerminalExitResponse"};
-const schema84 = {"description":"Response containing the exit status of a terminal command.","type":"object","properties":{"exitCode":{},"signal":{},"_meta":{}},"x-side":"client","x-method":"terminal/wait_for_exit"};
+export const WaitForTerminalExitResponse = validate81;
+const schema85 = {"$id":"acp://export/WaitForTerminalExitResponse","$ref":"acp://schema/#/$defs/WaitForTerminalExitResponse"};
+const schema86 = {"description":"Response containing the exit status of a terminal command.","type":"object","properties":{"exitCode":{},"signal":{},"_meta":{}},"x-side":"client","x-method":"terminal/wait_for_exit"};
 
-function validate76(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate81(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/WaitForTerminalExitResponse" */;
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
 if(errors === _errs0){
 if(!(data && typeof data == "object" && !Array.isArray(data))){
-validate76.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/WaitForTerminalExitResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate81.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/WaitForTerminalExitResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate76.errors = vErrors;
+validate81.errors = vErrors;
 return errors === 0;
 }
 
-export const KillTerminalResponse = validate77;
-const schema85 = {"$id":"acp://export/KillTerminalResponse","$ref":"acp://schema/#/$defs/KillTerminalResponse"};
-const schema86 = {"description":"Response to `terminal/kill` method","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"terminal/kill"};
+export const KillTerminalResponse = validate82;
+const schema87 = {"$id":"acp://export/KillTerminalResponse","$ref":"acp://schema/#/$defs/KillTerminalResponse"};
+const schema88 = {"description":"Response to `terminal/kill` method","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"terminal/kill"};
 
-function validate77(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate82(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/KillTerminalResponse" */;
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
 if(errors === _errs0){
 if(!(data && typeof data == "object" && !Array.isArray(data))){
-validate77.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/KillTerminalResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate82.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/KillTerminalResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate77.errors = vErrors;
+validate82.errors = vErrors;
 return errors === 0;
 }
 
-export const CreateElicitationResponse = validate78;
-const schema87 = {"$id":"acp://export/CreateElicitationResponse","$ref":"acp://schema/#/$defs/CreateElicitationResponse"};
-const schema88 = {"description":"Response from the client to an elicitation request.","type":"object","properties":{"_meta":{}},"anyOf":[{"description":"The user accepted and provided content.","type":"object","properties":{"action":{"type":"string","const":"accept"}},"required":["action"],"allOf":[{"$ref":"acp://schema/#/$defs/ElicitationAcceptAction"}]},{"description":"The user declined the elicitation.","type":"object","properties":{"action":{"type":"string","const":"decline"}},"required":["action"]},{"description":"The elicitation was cancelled.","type":"object","properties":{"action":{"type":"string","const":"cancel"}},"required":["action"]},{"title":"other","description":"Custom or future elicitation action.\n\nValues beginning with `_` are reserved for implementation-specific\nextensions. Unknown values that do not begin with `_` are reserved for\nfuture ACP variants.\n\nAgents that do not understand this action should preserve the raw\npayload when storing, replaying, proxying, or forwarding elicitation\nresponses. They MUST NOT treat it as a known elicitation action.","type":"object","properties":{"action":{"description":"Custom or future elicitation action.\n\nValues beginning with `_` are reserved for implementation-specific\nextensions. Unknown values that do not begin with `_` are reserved for\nfuture ACP variants.","type":"string"}},"required":["action"],"not":{"anyOf":[{"type":"object","properties":{"action":{"type":"string","const":"accept"}},"required":["action"]},{"type":"object","properties":{"action":{"type":"string","const":"decline"}},"required":["action"]},{"type":"object","properties":{"action":{"type":"string","const":"cancel"}},"required":["action"]}]},"additionalProperties":true}],"x-side":"client","x-method":"elicitation/create"};
-const schema89 = {"description":"The user accepted the elicitation and provided content.","type":"object","properties":{"content":{"description":"The user-provided content, if any, as an object matching the requested schema.","type":["object","null"],"additionalProperties":{"$ref":"acp://schema/#/$defs/ElicitationContentValue"}}}};
-const schema90 = {"description":"Allowed wire representations for `ElicitationContentValue`.","anyOf":[{"title":"String","description":"String value accepted in elicitation response content.","type":"string"},{"title":"Integer","description":"Integer value accepted in elicitation response content.","type":"integer","format":"int64"},{"title":"Number","description":"Number value accepted in elicitation response content.","type":"number","format":"double"},{"title":"Boolean","description":"Boolean value accepted in elicitation response content.","type":"boolean"},{"title":"StringArray","description":"String array value accepted in elicitation response content.","type":"array","items":{"type":"string"}}]};
+export const CreateElicitationResponse = validate83;
+const schema89 = {"$id":"acp://export/CreateElicitationResponse","$ref":"acp://schema/#/$defs/CreateElicitationResponse"};
+const schema90 = {"description":"Response from the client to an elicitation request.","type":"object","properties":{"_meta":{}},"anyOf":[{"description":"The user accepted and provided content.","type":"object","properties":{"action":{"type":"string","const":"accept"}},"required":["action"],"allOf":[{"$ref":"acp://schema/#/$defs/ElicitationAcceptAction"}]},{"description":"The user declined the elicitation.","type":"object","properties":{"action":{"type":"string","const":"decline"}},"required":["action"]},{"description":"The elicitation was cancelled.","type":"object","properties":{"action":{"type":"string","const":"cancel"}},"required":["action"]},{"title":"other","description":"Custom or future elicitation action.\n\nValues beginning with `_` are reserved for implementation-specific\nextensions. Unknown values that do not begin with `_` are reserved for\nfuture ACP variants.\n\nAgents that do not understand this action SHOULD preserve the raw\npayload when storing, replaying, proxying, or forwarding elicitation\nresponses. They MUST NOT treat it as a known elicitation action.","type":"object","properties":{"action":{"description":"Custom or future elicitation action.\n\nValues beginning with `_` are reserved for implementation-specific\nextensions. Unknown values that do not begin with `_` are reserved for\nfuture ACP variants.","type":"string"}},"required":["action"],"not":{"anyOf":[{"type":"object","properties":{"action":{"type":"string","const":"accept"}},"required":["action"]},{"type":"object","properties":{"action":{"type":"string","const":"decline"}},"required":["action"]},{"type":"object","properties":{"action":{"type":"string","const":"cancel"}},"required":["action"]}]},"additionalProperties":true}],"x-side":"client","x-method":"elicitation/create"};
+const schema91 = {"description":"The user accepted the elicitation and provided content.","type":"object","properties":{"content":{"description":"The user-provided content, if any, as an object matching the requested schema.","type":["object","null"],"additionalProperties":{"$ref":"acp://schema/#/$defs/ElicitationContentValue"}}}};
+const schema92 = {"description":"Allowed wire representations for `ElicitationContentValue`.","anyOf":[{"title":"String","description":"String value accepted in elicitation response content.","type":"string"},{"title":"Integer","description":"Integer value accepted in elicitation response content.","type":"integer","format":"int64"},{"title":"Number","description":"Number value accepted in elicitation response content.","type":"number","format":"double"},{"title":"Boolean","description":"Boolean value accepted in elicitation response content.","type":"boolean"},{"title":"StringArray","description":"String array value accepted in elicitation response content.","type":"array","items":{"type":"string"}}]};
 
-function validate80(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate85(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -3391,7 +3765,7 @@ if(data.content !== undefined){
 let data0 = data.content;
 const _errs1 = errors;
 if((!(data0 && typeof data0 == "object" && !Array.isArray(data0))) && (data0 !== null)){
-validate80.errors = [{instancePath:instancePath+"/content",schemaPath:"#/properties/content/type",keyword:"type",params:{type: schema89.properties.content.type},message:"must be object,null"}];
+validate85.errors = [{instancePath:instancePath+"/content",schemaPath:"#/properties/content/type",keyword:"type",params:{type: schema91.properties.content.type},message:"must be object,null"}];
 return false;
 }
 if(errors === _errs1){
@@ -3508,7 +3882,7 @@ else {
 vErrors.push(err6);
 }
 errors++;
-validate80.errors = vErrors;
+validate85.errors = vErrors;
 return false;
 }
 else {
@@ -3532,23 +3906,23 @@ break;
 }
 }
 else {
-validate80.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate85.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate80.errors = vErrors;
+validate85.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate79(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate84(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 const _errs1 = errors;
 let valid0 = false;
 const _errs2 = errors;
-if(!(validate80(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate80.errors : vErrors.concat(validate80.errors);
+if(!(validate85(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate85.errors : vErrors.concat(validate85.errors);
 errors = vErrors.length;
 }
 if(errors === _errs2){
@@ -3976,7 +4350,7 @@ else {
 vErrors.push(err29);
 }
 errors++;
-validate79.errors = vErrors;
+validate84.errors = vErrors;
 return false;
 }
 else {
@@ -3992,23 +4366,23 @@ vErrors = null;
 }
 if(errors === 0){
 if(!(data && typeof data == "object" && !Array.isArray(data))){
-validate79.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate84.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate79.errors = vErrors;
+validate84.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate78(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate83(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/CreateElicitationResponse" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate79(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
+if(!(validate84(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate84.errors : vErrors.concat(validate84.errors);
 errors = vErrors.length;
 }
-validate78.errors = vErrors;
+validate83.errors = vErrors;
 return errors === 0;
 }

@@ -233,7 +233,7 @@ test("a rejection says which field is wrong", () => {
   expect(OURS["PromptRequest"]?.errors).toMatchObject([{ instancePath: "/sessionId" }]);
 });
 
-test("the gateway answers every method that the protocol has for agents, and each is checked", () => {
+test("the gateway answers every method that it announces, and each is checked", () => {
   expect(Object.keys(AGENT_METHODS).sort()).toEqual(Object.keys(ACP_METHOD_NEEDS).sort());
   const checked: Validator[] = [...Object.values(AGENT_METHODS), ...Object.values(CLIENT_METHODS)];
   expect(new Set(checked).size).toBe(TYPES.length);

@@ -10,6 +10,8 @@ import { SpecError } from "./spec-error.ts";
 /** Published schema of the Agent Client Protocol, stable version 1. */
 const SCHEMA = fileURLToPath(import.meta.resolve("@agentclientprotocol/sdk/schema/v1/schema.json"));
 const SOURCE = "node_modules/@agentclientprotocol/sdk/schema/v1/schema.json";
+/** Optional methods whose capabilities the gateway does not announce. Calls fail with `METHOD_NOT_FOUND`. */
+const UNANNOUNCED: readonly string[] = ["auth/status", "session/set_title"];
 
 /** A type in the schema, with the protocol's annotations. */
 interface Definition {
@@ -39,7 +41,7 @@ export async function emitAcp({ protocols }: ProtocolDocument): Promise<Map<stri
   const { $defs } = JSON.parse(await readFile(SCHEMA, "utf8")) as Schema;
   const named = Object.entries($defs).map(([name, definition]) => ({ name, definition, method: definition["x-method"] ?? "" }));
   const of = (side: string, ending: RegExp) => named.filter(({ name, definition }) => definition["x-side"] === side && ending.test(name));
-  const calls = of("agent", /(Request|Notification)$/);
+  const calls = of("agent", /(Request|Notification)$/).filter(({ method }) => !UNANNOUNCED.includes(method));
   const rows = protocols.flatMap(({ accessTables }) => accessTables).find(({ name }) => name === "AcpMethod")?.rows ?? [];
   const undeclared = calls.find(({ method }) => !rows.some(({ name }) => name === method));
   if (undeclared !== undefined) {

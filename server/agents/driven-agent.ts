@@ -52,7 +52,8 @@ let acpRuntime: ReturnType<typeof loadAcpRuntime> | undefined;
 
 /** Loads the SDK and the runtime, each in a separate step. */
 async function loadAcpRuntime(): Promise<typeof import("./acp/acp-runtime.ts").AcpRuntime> {
-  await import("@agentclientprotocol/sdk");
+  // An import of the SDK itself would keep all of its exports in the bundle.
+  await import("./acp/requests/client-connection.ts");
   await pause();
   const { AcpRuntime } = await import("./acp/acp-runtime.ts");
   await pause();

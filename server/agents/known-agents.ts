@@ -7,7 +7,7 @@ export interface KnownAgent {
   readonly programs: readonly string[];
   /** Folder of the workspace in which it finds skills by itself. */
   readonly skillsFolder: string;
-  /** Client capabilities with which it reports the work of its sub-agents, in place of the protocol's draft `subagents`. */
+  /** Client capabilities with which it reports the work of its sub-agents, in place of the protocol's `subagents`. */
   readonly subagentCapabilities?: Readonly<Record<string, unknown>>;
   /** Client capabilities without which it omits output of the commands that it runs itself. */
   readonly outputCapabilities?: Readonly<Record<string, unknown>>;
