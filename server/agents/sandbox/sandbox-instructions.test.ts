@@ -6,6 +6,7 @@ const entry = { runtime: "acp", command: "agent" } as const;
 
 test.each([
   [{ hosts: ["public", "db.example:5432"] }, "reaches only the public internet, db.example:5432."],
+  [{ grants: { bound: "", session: "", tenant: "", repository: null } }, "Members may have permitted further ones."],
   [{ hosts: ["none"] }, "reaches no other hosts."],
   [{ hosts: ["public"], sessionHosts: ["a.example"] }, "reaches only a.example."],
   [{ hosts: Array.from({ length: 25 }, (_, index) => `${index}.example`) }, "19.example and 5 more."],
@@ -14,6 +15,6 @@ test.each([
   expect(sandboxInstructions(entry, testIsolation(rules))).toContain(text);
 });
 
-test("an agent without a sandbox or without commands learns nothing", () => {
-  expect([sandboxInstructions(entry, undefined), sandboxInstructions({ runtime: "demo" }, testIsolation())]).toEqual(["", ""]);
+test("an agent without a sandbox or an entry learns nothing", () => {
+  expect([sandboxInstructions(entry, undefined), sandboxInstructions(undefined, testIsolation())]).toEqual(["", ""]);
 });

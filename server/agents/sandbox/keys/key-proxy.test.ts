@@ -35,7 +35,12 @@ async function open(fields: Partial<AcpAgent>, provided: Partial<AgentLaunchSett
   onTestFinished(() => proxy.close().then(() => void listener.close()));
   await once(listener, "listening");
   const { port } = listener.address() as AddressInfo;
-  await proxy.open({ pid: 0, kill: async () => undefined, listen: async (_port, accept) => listener.on("connection", accept) && port });
+  await proxy.open({
+    pid: 0,
+    network: "none",
+    kill: async () => undefined,
+    listen: async (_port, accept) => listener.on("connection", accept) && port,
+  });
   const given = {
     command: entry.command,
     args: entry.args ?? [],

@@ -18,10 +18,10 @@ test("a hidden file in a readable folder stays hidden when the operator replaces
   expect((await run(`cat ${folder}/*`)).stdout).toBe("program");
 });
 
-test("programs find their user and their host, and a login shell keeps PATH", async () => {
+test("programs find their user, their host and the folder for the socket of PostgreSQL, and a login shell keeps PATH", async () => {
   const { run } = await testSandbox();
   const script =
-    'whoami; echo $USER; getent passwd agent | cut -d: -f7; getent hosts "$(uname -n)" | grep -o localhost; sh -lc "echo \\$PATH"';
+    'touch /var/run/postgresql/lock && whoami; echo $USER; getent passwd agent | cut -d: -f7; getent hosts "$(uname -n)" | grep -o localhost; sh -lc "echo \\$PATH"';
   const { stdout } = await run(script, { PATH: "/tools:/usr/bin:/bin" });
   expect(stdout.trim().split("\n")).toEqual(["agent", "agent", "/bin/bash", "localhost", "/tools:/usr/bin:/bin"]);
 });

@@ -13,7 +13,7 @@ import { bindSteps, gatewayFolders, KERNEL_PATH, planWithMasks } from "./masks.t
 import type { MountStep } from "./mount-plan.ts";
 import { projectMounts } from "./project-mounts.ts";
 import { resolveAll } from "./resolve-path.ts";
-import { ownSettings, SYSTEM_FOLDERS, systemSettings } from "./system-files.ts";
+import { ownSettings, SYSTEM_FOLDERS, scratchLinks, systemSettings } from "./system-files.ts";
 
 /**
  * Variables that name folders of software. Other folders stay hidden, because programs keep their state in them, which would show one
@@ -69,7 +69,8 @@ export async function bubblewrapMounts({ isolation, entry, workspace, home, env,
   ];
   const steps = await planWithMasks({ required, readable, hidden: isolation.hidden, env });
   const last = [...(await projectMounts(isolation, workspace)), ...(home?.mounts ?? [])];
-  return [...steps, ...last.map((mount): MountStep => ({ kind: "bind", ...mount }))];
+  const all = [...steps, ...last.map((mount): MountStep => ({ kind: "bind", ...mount }))];
+  return [...scratchLinks(all), ...all];
 }
 
 /** Absolute paths that the operator has named for an agent and its MCP servers. They need not exist. */

@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { isWithin } from "../../../files/workspace/workspace-path.ts";
 import type { MountStep } from "./mount-plan.ts";
 import { folderEntries } from "./resolve-path.ts";
 
@@ -53,4 +54,10 @@ export function ownSettings(home: string, sharesNetwork: boolean): MountStep[] {
     ...(sharesNetwork ? {} : { "/etc/hosts": "127.0.0.1 localhost\n::1 localhost\n", "/etc/resolv.conf": "nameserver 127.0.0.1\n" }),
   };
   return Object.entries(files).map(([target, content]) => ({ kind: "file", target, content }));
+}
+
+/** Returns links to `/tmp` for the folders in which programs expect to write, unless other steps use those paths. Pure. */
+export function scratchLinks(others: readonly MountStep[]): MountStep[] {
+  const isFree = (path: string) => !others.some(({ target }) => isWithin(path, target) || isWithin(target, path));
+  return ["/var/tmp", "/var/run/postgresql", "/run/postgresql"].filter(isFree).map((target) => ({ kind: "link", target, linksTo: "/tmp" }));
 }
