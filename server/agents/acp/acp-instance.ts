@@ -386,6 +386,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     const isCommand = slashCommandOf(input.text) !== undefined;
     const mayDiscard = isCommand && this.known?.discardsCommandContext === true;
     const completed = await this.#restorer.complete(blocks, (event) => turn.output.emit(event), mayDiscard);
+    if (/^\/(compact|compress)(\s|$)/.test(input.text)) this.#restorer.forgetInstructions();
     // After `context.restored`, which must be the agent's first event.
     if (this.#lacking !== null && this.#writer !== null) {
       for (const event of [...this.#lacking.failures, ...this.#writer.replaceNotices(this.#lacking.notices)]) turn.output.emit(event);
@@ -417,7 +418,10 @@ export class AcpInstance implements AgentInstance, RequestContext {
     if (this.#turn !== null) {
       if (isActive) this.#turn.recordActivity();
       this.#turn.mapper.update(update);
-      if (isRecord(update) && update["sessionUpdate"] === "usage_update") this.#writer?.setCost(this.#usage.cost.state);
+      if (isRecord(update) && update["sessionUpdate"] === "usage_update") {
+        this.#writer?.setCost(this.#usage.cost.state);
+        this.#restorer?.contextUsed(update["used"]);
+      }
     } else if (isActive && !this.#isShuttingDown && !this.#isReplaying() && this.#lastTurn?.mapper.isRepeated(update) !== true) {
       this.#pending.add(update);
       this.#requestTurn();

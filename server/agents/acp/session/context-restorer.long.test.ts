@@ -137,7 +137,7 @@ test("an agent that fails with the conversation each time is given half as much 
   expect(counts).toEqual([3, 1, 1, 1, 1, 0]);
 });
 
-test("instructions come with each prompt until the agent has taken them, and again only when they change", async () => {
+test("instructions come with each prompt until the agent has taken them, and again only when they change or it has compacted", async () => {
   const nothing: MessageHistory = { count: async () => 0, newest: async () => [] };
   const { complete, restorer, memory } = restorerOf({}, nothing, "Be kind.");
   expect((await complete("one")).texts).toEqual(["Be kind.", "one"]);
@@ -146,6 +146,10 @@ test("instructions come with each prompt until the agent has taken them, and aga
   expect((await complete("two")).texts).toEqual(["two"]);
   await expect.poll(() => memory.text).toContain("instructions");
   const { instructions = "" } = JSON.parse(memory.text ?? "") as { instructions?: string };
+  for (const tokens of [150_000, 0, 140_000]) restorer.contextUsed(tokens);
+  expect((await complete("more")).texts).toEqual(["more"]);
+  restorer.contextUsed(20_000);
+  expect((await complete("more")).texts).toEqual(["Be kind.", "more"]);
   const reopened = { isFormer: true, stored: { acpSessionId: "s", instructions } };
   expect((await restorerOf(reopened, nothing, "Be kind.").complete("three")).texts).toEqual(["three"]);
   expect((await restorerOf(reopened, nothing, "Be brief.").complete("three")).texts).toEqual(["Be brief.", "three"]);

@@ -54,6 +54,7 @@ export class ContextRestorer {
   #movedTo: string | undefined;
   /** Whether the agent may discard the additions to the last prompt. */
   #mayDiscard = false;
+  #contextTokens = 0;
 
   constructor(context: RestorerContext, session: OpenSession, writer: SessionWriter) {
     this.#context = context;
@@ -85,6 +86,20 @@ export class ContextRestorer {
     this.#knownInstructions = this.#sentInstructions ?? this.#knownInstructions;
     this.#sentInstructions = undefined;
     this.#store();
+  }
+
+  /** Receives the tokens in the agent's context. ACP has no other sign of a summary that the agent writes by itself. */
+  contextUsed(tokens: unknown): void {
+    if (typeof tokens !== "number" || tokens <= 0) return;
+    if (tokens < this.#contextTokens / 2) this.forgetInstructions();
+    this.#contextTokens = tokens;
+  }
+
+  /** Sends the instructions again with the next prompt. Call it when the agent summarizes its conversation, which may omit them. */
+  forgetInstructions(): void {
+    this.#knownInstructions = undefined;
+    this.#sentInstructions = undefined;
+    if (this.#phase === "done") this.#store();
   }
 
   /** Reports its workspace to the agent of a fork. It would otherwise change the original's files, by the paths of its earlier tool calls. */
