@@ -6,7 +6,7 @@ import type { Command, RunningProcess } from "../process/process-group.ts";
 import type { Sandbox, SandboxProcess } from "../process/sandbox.ts";
 import { MissingProgramError } from "../process/sandbox.ts";
 import { killFound } from "../process/stray-processes.ts";
-import { SANDBOX_USER_NAME } from "./mounts/system-files.ts";
+import { userVariables } from "./mounts/system-files.ts";
 import type { RunnerClient } from "./runner/runner-client.ts";
 import { sandboxEnded } from "./runner/runner-connection.ts";
 import { type RunnerSandboxOptions, SandboxRun } from "./sandbox-run.ts";
@@ -47,7 +47,7 @@ export class RunnerSandbox implements Sandbox {
     const isMissing = wanted === undefined || (wanted === process.env["HOME"] && !this.#options.home?.mountsGatewayHome);
     const folders = { HOME: isMissing ? home : wanted, TMPDIR: "/tmp" };
     const { isolation } = this.#options;
-    const user = isolation.launcher.kind === "bubblewrap" && given.env["USER"] === process.env["USER"] ? { USER: SANDBOX_USER_NAME } : {};
+    const user = isolation.launcher.kind === "bubblewrap" ? userVariables(given.env) : {};
     let command: Command = { ...given, env: { ...given.env, ...folders, ...user, ...workGuard()?.environment } };
     for (const part of this.#options.parts) command = (await part.adapt?.(command)) ?? command;
     await whenNotHeld();

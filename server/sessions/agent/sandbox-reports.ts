@@ -117,12 +117,12 @@ function eventLine(event: AgentEvent): string | null {
 }
 
 /** Returns a receiver for the events of a command's sandbox, which passes them on as lines. */
-export function reportAsLines(write: (line: string) => void): (event: AgentEvent) => void {
+export function reportAsLines(write: (line: string, event: AgentEvent) => void): (event: AgentEvent) => void {
   const hosts = new RejectedHosts();
   return (event) => {
     const shown = hosts.filter(event);
     const line = shown && eventLine(shown);
-    if (line !== null) write(line);
+    if (line !== null) write(line, event);
   };
 }
 

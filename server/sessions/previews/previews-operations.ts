@@ -32,8 +32,8 @@ export class SessionPreviewsOperations implements rest.SessionPreviewsOperations
     const { path, page } = body;
     const port = body.port ?? null;
     if ((port === null) === (path === undefined))
-      throw invalidField("/body/port", "must be given if and only if path is not", "Give either port or path.");
-    if (path !== undefined && page !== undefined) throw invalidField("/body/page", "requires port");
+      throw invalidField("/port", "must be given if and only if path is not", "Give either port or path.");
+    if (path !== undefined && page !== undefined) throw invalidField("/page", "requires port");
     const origin = hosts.originOf(sessionId, port, http.gatewayUrl);
     if (session.record.archived) throw sessionArchived();
     if (path === undefined) await session.scope.admit(call);

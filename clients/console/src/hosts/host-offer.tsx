@@ -10,7 +10,9 @@ export function HostOffer({ sessionId, host }: { sessionId: string; host: string
   const grant = value.grants.find(({ isActive }) => isActive);
   return (
     <span class="host-offer" aria-live="polite">
-      {grant === undefined ? value.reason : `It is now permitted for ${SCOPE_NAMES[grant.scope]}. Try again.`}
+      {grant === undefined
+        ? (value.reason ?? "Programs could send it anything that they can read.")
+        : `It is now permitted for ${SCOPE_NAMES[grant.scope]}. Try again.`}
       {grant !== undefined && <RevokeButton grant={grant} sessionId={sessionId} />}
       {grant === undefined &&
         value.scopes.map((scope) => (

@@ -21,9 +21,9 @@ test("a hidden file in a readable folder stays hidden when the operator replaces
 test("programs find their user, their host and the folder for the socket of PostgreSQL, and a login shell keeps PATH", async () => {
   const { run } = await testSandbox();
   const script =
-    'touch /var/run/postgresql/lock && whoami; echo $USER; getent passwd agent | cut -d: -f7; getent hosts "$(uname -n)" | grep -o localhost; sh -lc "echo \\$PATH"';
-  const { stdout } = await run(script, { PATH: "/tools:/usr/bin:/bin" });
-  expect(stdout.trim().split("\n")).toEqual(["agent", "agent", "/bin/bash", "localhost", "/tools:/usr/bin:/bin"]);
+    'touch /var/run/postgresql/lock && whoami; echo $USER $SHELL; getent passwd agent | cut -d: -f7; getent hosts "$(uname -n)" | grep -o localhost; sh -lc "echo \\$PATH"';
+  const { stdout } = await run(script, { PATH: "/tools:/usr/bin:/bin", SHELL: "/usr/sbin/nologin" });
+  expect(stdout.trim().split("\n")).toEqual(["agent", "agent /bin/bash", "/bin/bash", "localhost", "/tools:/usr/bin:/bin"]);
 });
 
 test("the error for a hidden program names the setting that shows it", async () => {

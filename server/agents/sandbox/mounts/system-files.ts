@@ -1,12 +1,15 @@
 import { existsSync } from "node:fs";
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
+import type { Environment } from "../../process/process-environment.ts";
 import type { MountStep } from "./mount-plan.ts";
 import { folderEntries } from "./resolve-path.ts";
 
 /** User and group ID of the programs in a sandbox. */
 export const SANDBOX_USER = 1000;
 /** Name of that user and group. */
-export const SANDBOX_USER_NAME = "agent";
+const SANDBOX_USER_NAME = "agent";
+/** Agents run commands in the user's shell, and models write them for bash. */
+const USER_SHELL = existsSync("/bin/bash") ? "/bin/bash" : "/bin/sh";
 
 /** Folders of the operating system and of installed software. */
 export const SYSTEM_FOLDERS = ["/usr", "/opt", "/bin", "/sbin", "/lib", "/lib32", "/lib64", "/nix/store", "/gnu/store"];
@@ -44,16 +47,22 @@ export async function systemSettings(sharesNetwork: boolean): Promise<string[]> 
 
 /** Returns files of `/etc` that describe the sandbox instead of the machine. */
 export function ownSettings(home: string, sharesNetwork: boolean): MountStep[] {
-  // Codex runs commands in the user's shell, and models write them for Bash.
-  const shell = existsSync("/bin/bash") ? "/bin/bash" : "/bin/sh";
   const files = {
-    "/etc/passwd": `${SANDBOX_USER_NAME}:x:${SANDBOX_USER}:${SANDBOX_USER}::${home}:${shell}\nnobody:x:65534:65534::/:/bin/false\n`,
+    "/etc/passwd": `${SANDBOX_USER_NAME}:x:${SANDBOX_USER}:${SANDBOX_USER}::${home}:${USER_SHELL}\nnobody:x:65534:65534::/:/bin/false\n`,
     "/etc/group": `${SANDBOX_USER_NAME}:x:${SANDBOX_USER}:\nnogroup:x:65534:\n`,
     // The machine's profile resets PATH, and the files that would extend it again are not visible.
     "/etc/profile": "# Login shells keep the environment of the session.\n",
     ...(sharesNetwork ? {} : { "/etc/hosts": "127.0.0.1 localhost\n::1 localhost\n", "/etc/resolv.conf": "nameserver 127.0.0.1\n" }),
   };
   return Object.entries(files).map(([target, content]) => ({ kind: "file", target, content }));
+}
+
+/** Returns the variables that describe the sandbox's user in place of the gateway's. A shell that somebody has chosen stays. */
+export function userVariables({ USER, SHELL = "" }: Environment): Environment {
+  return {
+    ...(USER === process.env["USER"] && { USER: SANDBOX_USER_NAME }),
+    ...(/^$|\/(sh|nologin|false)$/.test(SHELL) && { SHELL: USER_SHELL }),
+  };
 }
 
 /** Returns links to `/tmp` for the folders in which programs expect to write, unless other steps use those paths. Pure. */

@@ -6,7 +6,9 @@ import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { type Endpoint, parseEndpoint } from "../../../../packages/network/endpoint.ts";
 import { connectBy, requestBy } from "../../../../packages/network/route.ts";
+import { HostRules } from "../../../core/security/host-rules.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { leadsIntoBound } from "./granted-hosts.ts";
 import { NetworkPolicy } from "./network-policy.ts";
 import type { HostRejectedError } from "./rejected-host.ts";
 
@@ -86,4 +88,10 @@ test.each([
   expect(await outcome()).not.toBe(PUBLIC);
   vi.runOnlyPendingTimers();
   await Promise.all(ends);
+});
+
+test("a range covers only the names that lead into it", async () => {
+  const [bound, hosts] = [new HostRules(["10.20.0.0/17"]), new HostRules(["public"])];
+  const covers = (found: string[]) => leadsIntoBound({ host: "a.example", port: 80 }, bound, hosts, async () => found);
+  expect(await Promise.all([["10.20.0.1"], ["10.20.200.1"], []].map(covers))).toEqual([true, false, false]);
 });

@@ -53,3 +53,15 @@ export function isWithinBound(endpoint: Endpoint, bound: HostRules, hosts: HostR
   if (isIP(endpoint.host) !== 0) return bound.permitsAddress(endpoint, endpoint.host);
   return bound.permitsName(endpoint) || (hosts.permitsName(endpoint) && bound.hasRangeAt(endpoint.port));
 }
+
+/** Like `isWithinBound`, but looks up a name that only a range can cover. */
+export async function leadsIntoBound(
+  endpoint: Endpoint,
+  bound: HostRules,
+  hosts: HostRules,
+  lookUp: (name: string) => Promise<string[]>,
+): Promise<boolean> {
+  if (!isWithinBound(endpoint, bound, hosts)) return false;
+  if (isIP(endpoint.host) !== 0 || bound.permitsName(endpoint)) return true;
+  return (await lookUp(endpoint.host)).some((address) => bound.permitsAddress(endpoint, address));
+}

@@ -26,7 +26,9 @@ export class TransparentNetwork {
 
   static async open(runner: RunnerClient): Promise<TransparentNetwork> {
     const network = new TransparentNetwork(runner);
-    await runner.listen(INTERCEPT_PORT, (inner, ends) => void network.#accept(inner, ends).catch(() => inner.destroy()), "intercept");
+    // Its own port, so that queries do not wait at the limit of connections.
+    const dnsPort = await runner.listen(0, (inner) => void network.#names.serve(inner).catch(() => inner.destroy()));
+    await runner.listen(INTERCEPT_PORT, (inner, ends) => void network.#accept(inner, ends).catch(() => inner.destroy()), dnsPort);
     return network;
   }
 

@@ -140,9 +140,14 @@ export class RunnerClient {
     return (await this.#ask("markedSockets", { variable, port }, parseInodes)).length > 0;
   }
 
-  /** See `OpenSandbox`. @throws NodeJS.ErrnoException if the port is not available */
-  async listen(wanted: number, accept: Accept, call: "listen" | "intercept" = "listen"): Promise<number> {
-    const port = await this.#call(call, { port: wanted }, parsePort);
+  /**
+   * See `OpenSandbox`.
+   *
+   * @param dnsPort set to listen on all addresses, and to pass DNS queries by UDP on to this port
+   * @throws NodeJS.ErrnoException if the port is not available
+   */
+  async listen(wanted: number, accept: Accept, dnsPort?: number): Promise<number> {
+    const port = await this.#call(dnsPort === undefined ? "listen" : "intercept", { port: wanted, dnsPort }, parsePort);
     this.#listeners++;
     this.#accept(port, accept).catch(() => this.#connection.close("a connection could not be accepted"));
     return port;

@@ -111,10 +111,10 @@ const CALLS = {
     return new Promise((resolve, reject) => bypassServer.on("error", reject).listen(path, () => resolve({})));
   },
 
-  /** Listens on all addresses. DNS queries by UDP become connections to the same port. @param {{ port: number }} request */
-  intercept({ port }) {
+  /** Listens on all addresses. DNS queries by UDP become connections to `dnsPort`. @param {{ port: number, dnsPort: number }} request */
+  intercept({ port, dnsPort }) {
     const server = process.getBuiltinModule("node:dgram").createSocket("udp4", (query, from) => {
-      const socket = connect(port, "127.0.0.1").on("error", ignore);
+      const socket = connect(dnsPort, "127.0.0.1").on("error", ignore);
       socket.end(Buffer.concat([Buffer.from([query.length >> 8, query.length]), query]));
       void bytesOf(socket).then((response) => attempt(() => server.send(response.subarray(2), from.port, from.address), undefined));
     });

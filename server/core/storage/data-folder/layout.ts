@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { existsSync, lstatSync, realpathSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 
 /** The data folder; for a gateway of a cluster, the folder of its databases and the folder that all gateways share. */
 export type Folders = string | { readonly root: string; readonly shared: { readonly root: string; readonly gatewayId: string } };
@@ -18,8 +18,9 @@ export class Layout {
 
   constructor(folders: Folders) {
     this.folders = folders;
-    this.root = typeof folders === "string" ? folders : folders.root;
-    this.files = typeof folders === "string" ? folders : folders.shared.root;
+    // Absolute, because sandboxes have another working folder.
+    this.root = resolve(typeof folders === "string" ? folders : folders.root);
+    this.files = resolve(typeof folders === "string" ? folders : folders.shared.root);
   }
 
   /** Whether the databases are copies of what PostgreSQL holds. */

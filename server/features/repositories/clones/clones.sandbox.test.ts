@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { mkdir, symlink } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { join, relative, resolve } from "node:path";
 import { expect, test } from "vitest";
 import { createRepository, git, registerRepository } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
@@ -62,11 +62,14 @@ test.for([
   ["required", "data"],
   ["required", "data/sessions"],
   ["off", "data/sessions"],
-] as const)("with SANDBOX=%s, a clone finds its mirror if %s is a link", async ([SANDBOX, link]) => {
+] as const)("with SANDBOX=%s, a clone finds its mirror if DATA_DIR is relative and %s is a link", async ([SANDBOX, link]) => {
   const root = await temporaryFolder();
   for (const path of [join(root, link, ".."), join(root, "on/another/disk")]) await mkdir(path, { recursive: true });
   await symlink(join(root, "on/another/disk"), join(root, link));
-  const { gateway, open, shell } = await startClones(SANDBOX === "off" ? {} : { SANDBOX, SANDBOX_HOSTS: "none" }, join(root, "data"));
+  const { gateway, open, shell } = await startClones(
+    SANDBOX === "off" ? {} : { SANDBOX, SANDBOX_HOSTS: "none" },
+    relative(".", join(root, "data")),
+  );
   const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: await createRepository() });
   const { id } = await open({ source: { repositoryId } });
   expect(await shell(id, "git log --format=%s; echo a > a")).toBe("First commit");
@@ -74,10 +77,15 @@ test.for([
 });
 
 test("the output of a set-up command names a host that the sandbox has rejected, once", async () => {
-  const { gateway, client, open, shell } = await startClones({ SANDBOX: "required", SANDBOX_HOSTS: "none" });
+  const { gateway, client, open, shell } = await startClones({
+    SANDBOX: "required",
+    SANDBOX_HOSTS: "none",
+    SANDBOX_GRANTABLE_HOSTS: "public",
+  });
   const setupCommand = "for try in 1 2; do git ls-remote https://packages.invalid/a; done";
   const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: await createRepository(), setupCommand });
   await shell((await open({ source: { repositoryId } })).id, "true");
   const output = client.heard.map((event) => (event.type === "process.output" ? event.data : "")).join("");
-  expect(output.match(/SANDBOX_HOSTS=packages\.invalid/g)).toHaveLength(1);
+  expect(output.match(/hosts permit SESSION packages\.invalid/g)).toHaveLength(1);
+  expect(client.heard.filter(({ type }) => type === "agent.notice")).toMatchObject([{ host: "packages.invalid:443", isGrantable: true }]);
 });

@@ -3,7 +3,7 @@ import type { ProcessExited } from "../../../../generated/gateway/types.ts";
 import { startTimeout, waitAtMost } from "../../../../packages/async/timeout.ts";
 import { withSessionTools } from "../../../agents/home/session-tools.ts";
 import { minimalEnvironment } from "../../../agents/process/process-environment.ts";
-import { AgentError } from "../../../agents/runtime/agent-runtime.ts";
+import { AgentError, type AgentEvent } from "../../../agents/runtime/agent-runtime.ts";
 import { createSandbox, type SandboxOptions } from "../../../agents/sandbox/create-sandbox.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
@@ -12,6 +12,8 @@ import type { SetupOutput } from "./setup-output.ts";
 
 export interface CommandPlace extends Pick<SandboxOptions, "entry" | "workspace" | "launchSettings"> {
   readonly logger: Logger;
+  /** Also receives the rejections of hosts that members can permit, because the output has no buttons. */
+  readonly offerHost?: ((notice: AgentEvent) => void) | undefined;
 }
 
 export interface RepositoryCommand {
@@ -35,7 +37,7 @@ const SUPERVISOR = 'exec 3<&0 </dev/null; ( (read -r line <&3; kill -9 0) >/dev/
 
 /** Runs a command of a repository in a new sandbox. Resolves when all of its processes have ended. */
 export async function runCommand(
-  { entry, workspace, launchSettings, logger }: CommandPlace,
+  { entry, workspace, launchSettings, logger, offerHost }: CommandPlace,
   { name, command, timeLimitMs, output, signal }: RepositoryCommand,
 ): Promise<CommandExit> {
   const { home, environment } = launchSettings;
@@ -45,7 +47,10 @@ export async function runCommand(
     workspace,
     // The command needs no sign-in of the agent.
     launchSettings: { ...launchSettings, home: home && { path: home.path, mounts: home.mounts } },
-    report: reportAsLines((line) => output.add(`\n${secrets.remove(line)}\n`)),
+    report: reportAsLines((line, event) => {
+      output.add(`\n${secrets.remove(line)}\n`);
+      if (event.type === "agent.notice" && event.isGrantable) offerHost?.(event);
+    }),
     reportsAllHosts: true,
     warn: (message, detail) => logger.warn({ ...detail }, message),
   });

@@ -4,7 +4,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { LIVE_SESSION_STATUS } from "../../../../generated/gateway/state-machines.ts";
 import type { RepositoryReference, SessionRepository, SessionSource, SourceReference } from "../../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../../packages/async/timeout.ts";
-import { AgentError, type AgentLaunchSettings } from "../../../agents/runtime/agent-runtime.ts";
+import { AgentError, type AgentEvent, type AgentLaunchSettings } from "../../../agents/runtime/agent-runtime.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { LaunchSettingsSource, StartingSession } from "../../../sessions/agent/launch-settings.ts";
@@ -162,13 +162,16 @@ export class SessionClones implements SessionRepositories {
     if ((starting.session.source ?? starting.session.repository) === null) return {};
     const environment = await this.#scriptVariables(starting, earlier);
     const { setups, storage } = this.#options;
-    const setUp = () => setups.run(starting, { ...earlier, home, environment: { ...earlier.environment, ...environment } });
+    const notices: AgentEvent[] = [];
+    const offerHost = (notice: AgentEvent) => void notices.push(notice);
+    const setUp = () =>
+      setups.run({ ...starting, offerHost }, { ...earlier, home, environment: { ...earlier.environment, ...environment } });
     if (starting.isTerminal) {
       if (await new SetupFiles(storage.layout, starting.session.id).isDue()) await untilAborted(setUp(), starting.signal);
       return { home, ...(environment && { environment }) };
     }
     const report = await setUp();
-    return { home, instructions: starting.session.source?.includeUncommitted ? `${INCLUDED_FILES}\n\n${report}`.trim() : report };
+    return { home, notices, instructions: starting.session.source?.includeUncommitted ? `${INCLUDED_FILES}\n\n${report}`.trim() : report };
   };
 
   /** Stops all clones and set-up commands. They continue after the next start. */

@@ -12,7 +12,7 @@ import type { SessionDirectory } from "../../../sessions/directory/session-direc
 import { SetupFiles } from "../../../sessions/reduction/setup-files.ts";
 import { readSetup, writeSetup } from "../../../sessions/reduction/setup-record.ts";
 import type { Remotes } from "../remotes/remotes.ts";
-import { runCommand } from "./run-command.ts";
+import { type CommandPlace, runCommand } from "./run-command.ts";
 import { SetupOutput } from "./setup-output.ts";
 
 export interface SetupCommandsOptions extends Pick<ModuleContext, "logger"> {
@@ -23,6 +23,7 @@ export interface SetupCommandsOptions extends Pick<ModuleContext, "logger"> {
   readonly isDevelopment: boolean;
 }
 
+type SetupStart = StartingSession & Pick<CommandPlace, "offerHost">;
 type Exit = Pick<ProcessExited, "exitCode" | "message">;
 
 /** Interval of `process.output`, in ms. */
@@ -55,7 +56,7 @@ export class SetupCommands {
    * @returns instructions for the agent
    * @throws AgentError if it is stopped
    */
-  run(starting: StartingSession, launchSettings: AgentLaunchSettings): Promise<string> {
+  run(starting: SetupStart, launchSettings: AgentLaunchSettings): Promise<string> {
     const { id } = starting.session;
     return this.#runs.run(id, async () => {
       const stop = new AbortController();
@@ -72,7 +73,7 @@ export class SetupCommands {
     await this.#runs.run(sessionId, async () => undefined);
   }
 
-  async #runOnce(starting: StartingSession, launchSettings: AgentLaunchSettings): Promise<string> {
+  async #runOnce(starting: SetupStart, launchSettings: AgentLaunchSettings): Promise<string> {
     const { layout, directory, remotes } = this.#options;
     const { tenantId, session, signal, filesPlaced } = starting;
     const record = await readSetup(layout, session.id);
@@ -115,7 +116,7 @@ export class SetupCommands {
 
   async #execute(
     command: string,
-    { session, workspace, signal, tenantCatalogue }: StartingSession,
+    { session, workspace, signal, tenantCatalogue, offerHost }: SetupStart,
     given: AgentLaunchSettings,
     output: SetupOutput,
   ): Promise<Exit> {
@@ -125,7 +126,7 @@ export class SetupCommands {
     if (given.isolation === undefined && !isDevelopment && !catalogue.runsCommands(session.agentType)) {
       return { exitCode: null, message: "The set-up command needs a sandbox, or an agent that runs commands on the gateway's machine." };
     }
-    const place = { entry, workspace, launchSettings: given, logger: logger.child({ sessionId: session.id }) };
+    const place = { entry, workspace, launchSettings: given, offerHost, logger: logger.child({ sessionId: session.id }) };
     const { isLate: _isLate, ...exit } = await runCommand(place, {
       name: "set-up",
       command,

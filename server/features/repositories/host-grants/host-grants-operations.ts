@@ -1,8 +1,10 @@
 import { randomUUID } from "node:crypto";
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { HostGrant, HostGrantScope } from "../../../../generated/gateway/types.ts";
+import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import { formatEndpoint, parseEndpoint } from "../../../../packages/network/endpoint.ts";
-import { grantsOfSession, isWithinBound, type StoredGrant } from "../../../agents/sandbox/network/granted-hosts.ts";
+import { grantsOfSession, leadsIntoBound, type StoredGrant } from "../../../agents/sandbox/network/granted-hosts.ts";
+import { HostLookup } from "../../../agents/sandbox/network/network-policy.ts";
 import type { SandboxConfig } from "../../../core/config/sandbox.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { requirePermission } from "../../../core/request/authorize.ts";
@@ -10,6 +12,7 @@ import type { Call } from "../../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { listed, pageByKey } from "../../../core/request/paging.ts";
 import { HostRules } from "../../../core/security/host-rules.ts";
+import { PROXIED_LOOKUP_MS } from "../../../core/security/proxied-lookup.ts";
 import { grantFiles, whyWithoutGrants } from "../../../sessions/grant-files.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
@@ -21,6 +24,9 @@ interface HostGrantsOptions extends Pick<ModuleContext, "config" | "storage" | "
   readonly repositories: Pick<RepositoryStore, "read">;
 }
 
+const names = new HostLookup();
+const lookUp = async (name: string) => (await waitAtMost(names.addressesOf(name), PROXIED_LOOKUP_MS).catch(() => undefined)) ?? [];
+
 /** REST operations of `/api/v1/sessions/{sessionId}/host-grants`. */
 export class SessionHostGrantsOperations implements rest.SessionHostGrantsOperations<SessionCall> {
   readonly #options: HostGrantsOptions;
@@ -30,14 +36,16 @@ export class SessionHostGrantsOperations implements rest.SessionHostGrantsOperat
   }
 
   async read(request: rest.SessionHostGrantsReadInput, call: SessionCall) {
-    const host = request.host === undefined ? undefined : canonical(request.host, "/host");
+    const host = request.host === undefined ? undefined : canonical(request.host);
     const stored = await grantsOfSession(grantFiles(this.#options.storage.layout, call.membership.tenantId, call.session.record));
-    const grants = stored
-      .filter((grant) => host === undefined || grant.host === host)
-      .map((grant) => toView(grant, this.#whyExcluded(call, grant.host) === null));
+    const grants = await Promise.all(
+      stored
+        .filter((grant) => host === undefined || grant.host === host)
+        .map(async (grant) => toView(grant, (await this.#whyExcluded(call, grant.host)) === null)),
+    );
     const scopes: HostGrantScope[] = [];
     try {
-      this.#requireGranting(call, host);
+      await this.#requireGranting(call, host);
       scopes.push("session");
       await this.#requireRepository(call);
       scopes.push("repository");
@@ -52,8 +60,8 @@ export class SessionHostGrantsOperations implements rest.SessionHostGrantsOperat
     const { hostGrants, now } = this.#options;
     const { tenantId, userId } = call.membership;
     const { scope } = body;
-    const host = canonical(body.host, "/body/host");
-    this.#requireGranting(call, host);
+    const host = canonical(body.host);
+    await this.#requireGranting(call, host);
     const repository = scope === "repository" && (await this.#requireRepository(call));
     await call.session.scope.admit(call);
     const grant = { id: randomUUID(), host, scope, ...repository, createdBy: userId, createdAt: new Date(now()).toISOString() };
@@ -67,9 +75,9 @@ export class SessionHostGrantsOperations implements rest.SessionHostGrantsOperat
   }
 
   /** Has all conditions of a grant for the session, so that `read` offers only what `create` accepts. @throws GatewayError */
-  #requireGranting(call: SessionCall, host: string | undefined): void {
+  async #requireGranting(call: SessionCall, host: string | undefined): Promise<void> {
     const { membership, session } = call;
-    const reason = this.#whyExcluded(call, host);
+    const reason = await this.#whyExcluded(call, host);
     if (reason !== null) throw new GatewayError("INVALID_STATE", reason);
     if (membership.key !== null) throw new GatewayError("FORBIDDEN", "API keys cannot be used for this. Sign in.");
     for (const permission of ["host:grant", "session:write"] as const) requirePermission(membership, permission);
@@ -87,7 +95,7 @@ export class SessionHostGrantsOperations implements rest.SessionHostGrantsOperat
     return { repository, repositoryName };
   }
 
-  #whyExcluded({ session: { record } }: SessionCall, host: string | undefined): string | null {
+  async #whyExcluded({ session: { record } }: SessionCall, host: string | undefined): Promise<string | null> {
     const { config, sandboxPolicy } = this.#options;
     return whyWithoutGrants(record, sandboxPolicy.isolationOf(record.agentType)) ?? whyBeyondBound(config.sandbox, host);
   }
@@ -104,7 +112,8 @@ export class HostGrantsOperations implements rest.HostGrantsOperations<Call> {
   async list(request: rest.HostGrantsListInput, { membership: { tenantId } }: Call) {
     const { hostGrants, config } = this.#options;
     const page = pageByKey(request, await hostGrants.read({ tenantId }), ({ host, id }) => `${host.slice(0, 50)} ${id}`);
-    return listed(page, (grant) => toView(grant, whyBeyondBound(config.sandbox, grant.host) === null));
+    const reasons = await Promise.all(page.items.map(({ host }) => whyBeyondBound(config.sandbox, host)));
+    return listed(page, (grant) => toView(grant, reasons[page.items.indexOf(grant)] === null));
   }
 
   async delete({ grantId }: rest.HostGrantsDeleteInput, { membership: { tenantId }, actor }: Call) {
@@ -114,19 +123,22 @@ export class HostGrantsOperations implements rest.HostGrantsOperations<Call> {
 }
 
 /** Returns the reason why the operator excludes a host, or without one all hosts; otherwise null. It reveals no entry of the operator. */
-function whyBeyondBound({ grantableHosts = [], settings: { hosts = ["public"] } }: SandboxConfig, host?: string): string | null {
+async function whyBeyondBound(
+  { grantableHosts = [], settings: { hosts = ["public"] } }: SandboxConfig,
+  host?: string,
+): Promise<string | null> {
   if (grantableHosts.length === 0) return "Only the operator can permit hosts, because SANDBOX_GRANTABLE_HOSTS has none.";
   if (host === undefined) return null;
   const endpoint = parseEndpoint(host);
-  if (endpoint !== null && isWithinBound(endpoint, new HostRules(grantableHosts), new HostRules(hosts))) return null;
+  if (endpoint !== null && (await leadsIntoBound(endpoint, new HostRules(grantableHosts), new HostRules(hosts), lookUp))) return null;
   return `Only the operator can permit ${host}, because SANDBOX_GRANTABLE_HOSTS does not cover it.`;
 }
 
 /** @throws GatewayError INVALID_MESSAGE */
-function canonical(host: string, field: string): string {
+function canonical(host: string): string {
   const endpoint = parseEndpoint(host);
   if (endpoint === null)
-    throw invalidField(field, "must be a host with a port", "Give one name or address with its port, such as example.com:443.");
+    throw invalidField("/host", "must be a host with a port", "Give one name or address with its port, such as example.com:443.");
   return formatEndpoint(endpoint);
 }
 
