@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { realpath, stat } from "node:fs/promises";
 import { homedir, hostname } from "node:os";
-import { isAbsolute, resolve } from "node:path";
+import { isAbsolute } from "node:path";
 import { readBootId } from "../../packages/event-log/boot-id.ts";
 import type { Catalogues } from "../agents/catalogue.ts";
 import { knownAgentOf } from "../agents/known-agents.ts";
@@ -70,7 +70,7 @@ export class EditorProjects {
     const isPresent = (await realpath(inPlaceFolder).catch(() => null)) === inPlaceFolder;
     const problem = isPresent ? await this.#problemOf(tenantId, inPlaceFolder) : "The folder was moved or deleted. Start a new session.";
     if (problem !== null) throw new AgentError({ code: "AGENT_FAILED", message: `The agent cannot work in the project. ${problem}` });
-    const supportFolder = resolve(this.#options.layout.workspace(id));
+    const supportFolder = this.#options.layout.workspace(id);
     return { supportFolder, isolation: isolation && { ...isolation, inPlace: { supportFolder } } };
   };
 

@@ -1,4 +1,3 @@
-import { resolve } from "node:path";
 import type { GrantFiles, Isolation } from "../agents/process/isolation.ts";
 import type { Layout } from "../core/storage/data-folder/layout.ts";
 import { isUntrusted } from "./session-kinds.ts";
@@ -9,9 +8,9 @@ type GrantSession = Pick<SessionRecord, "id" | "source" | "repository" | "restri
 /** Returns the places of a session's host grants. */
 export function grantFiles(layout: Layout, tenantId: string, { id, source, repository }: GrantSession): GrantFiles {
   return {
-    bound: resolve(layout.grantableHosts),
-    session: resolve(layout.sessionHostGrants(id)),
-    tenant: resolve(layout.repositoryHostGrants(tenantId)),
+    bound: layout.grantableHosts,
+    session: layout.sessionHostGrants(id),
+    tenant: layout.repositoryHostGrants(tenantId),
     repository: source?.repositoryId ?? (repository && `${repository.owner}/${repository.name}`.toLowerCase()),
   };
 }

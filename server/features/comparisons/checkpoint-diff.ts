@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { join, relative, resolve } from "node:path";
+import { join, relative } from "node:path";
 import type { ChangedFile, FileDiff } from "../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { decodeCursor, encodeCursor, paginate } from "../../core/request/paging.ts";
@@ -40,7 +40,7 @@ export class CheckpointDiff {
 
   /** @throws GatewayError NOT_FOUND if a session or its checkpoint was deleted */
   static async open(layout: Pick<Layout, "checkpoints">, from: DiffSide, to: DiffSide): Promise<CheckpointDiff> {
-    const [other, store] = [resolve(layout.checkpoints(from.sessionId)), resolve(layout.checkpoints(to.sessionId))];
+    const [other, store] = [layout.checkpoints(from.sessionId), layout.checkpoints(to.sessionId)];
     if (!existsSync(other) || !existsSync(store)) throw missingCheckpoint();
     // The path is relative, because git splits the variable at colons, which the data folder may have.
     const git = Git.outside(store, { GIT_DIR: store, GIT_ALTERNATE_OBJECT_DIRECTORIES: relative(store, join(other, "objects")) });

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { posix, resolve } from "node:path";
+import { posix } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
@@ -117,7 +117,7 @@ async function withTests(
   answer: ReviewerAnswer,
 ): Promise<StoredFinding[]> {
   const { id } = reviewer.record;
-  const workspace = resolve(layout.workspace(id));
+  const workspace = layout.workspace(id);
   // Agents often name files by their absolute paths, which may lead through a link.
   const relativePath = (path: string) => posix.normalize(path.split(workspace.slice(workspace.indexOf(id)).concat("/")).at(-1) ?? path);
   const paths = answer.findings.map(({ testPath }) => testPath && relativePath(testPath));

@@ -37,7 +37,7 @@ export class ProgramFolder {
 
   constructor(layout: Layout, program: Program) {
     this.program = program;
-    this.#root = resolve(layout.program(program.id));
+    this.#root = layout.program(program.id);
     this.#choiceFile = join(this.#root, "choice.json");
     this.versions = join(this.#root, `${process.platform}-${process.arch}`);
   }

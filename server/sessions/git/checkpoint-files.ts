@@ -143,7 +143,7 @@ export class CheckpointFiles implements CheckpointSource {
   }
 
   get #store(): string {
-    return resolve(this.#layout.checkpoints(this.#sessionId));
+    return this.#layout.checkpoints(this.#sessionId);
   }
 
   get #git(): Git {

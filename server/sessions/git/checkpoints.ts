@@ -1,6 +1,6 @@
 import { lstatSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import type { CheckpointCreated, SessionRewound } from "../../../generated/gateway/types.ts";
@@ -93,7 +93,7 @@ export class Checkpoints {
     return this.#opening.run(record.id, async () => {
       if (this.#known.get(record)?.session.deletion != null) throw sessionNotFound(record.id);
       const mirror = await existingMirror(layout, tenantId, record);
-      const store = await CheckpointStore.open(resolve(layout.checkpoints(record.id)), mirror).catch(nullIfAbsent);
+      const store = await CheckpointStore.open(layout.checkpoints(record.id), mirror).catch(nullIfAbsent);
       if (store === null) throw sessionNotFound(record.id);
       return store;
     });

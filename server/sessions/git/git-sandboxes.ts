@@ -90,7 +90,7 @@ export class GitSandboxes {
 
   /** Whether work runs in a sandbox of a session. */
   isInUse(sessionId: string): boolean {
-    const [folder, resting] = [resolve(this.#options.layout.session(sessionId)), this.#kept.get(sessionId)?.place.scratch];
+    const [folder, resting] = [this.#options.layout.session(sessionId), this.#kept.get(sessionId)?.place.scratch];
     return [...this.#used].some((scratch) => scratch !== resting && dirname(scratch) === folder);
   }
 
@@ -147,7 +147,7 @@ export class GitSandboxes {
 
   async #plan(tenantId: string, session: GitSession): Promise<Plan> {
     const { layout, policy } = this.#options;
-    const [own, workspace] = [resolve(layout.workspace(session.id)), resolve(workspaceOf(layout, session))];
+    const [own, workspace] = [layout.workspace(session.id), resolve(workspaceOf(layout, session))];
     await createWorkspace(layout, session.id);
     const { agentType, restrictions } = session;
     const ofAgent = policy.isolationOf(agentType, restrictions?.hosts, tenantId) ?? policy.isolationOf(agentType, undefined, tenantId);

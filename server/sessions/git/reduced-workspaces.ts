@@ -1,6 +1,5 @@
 import { existsSync } from "node:fs";
 import { rm, writeFile } from "node:fs/promises";
-import { resolve } from "node:path";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { replaceFile, syncDisk } from "../../core/util/durable-files.ts";
@@ -66,7 +65,7 @@ export class ReducedWorkspaces {
       const tree = await listTree((await this.#storeOf(tenantId, session)).git, checkpoint);
       const tracked = foldersOf(tree);
       await new SetupFiles(layout, id).reduce((folder) => tracked.has(folder), signal);
-      await removeHomeCaches(resolve(layout.home(id)), signal);
+      await removeHomeCaches(layout.home(id), signal);
       await removeWorkspaceCache(layout.workspace(id));
       const { removal, remove } = await planRemoval(layout.workspace(id), tree, signal);
       await replaceFile(layout.reduction(id), JSON.stringify({ checkpoint, ...removal } satisfies Reduction));
@@ -117,7 +116,7 @@ export class ReducedWorkspaces {
   }
 
   async #storeOf(tenantId: string, session: Session): Promise<CheckpointStore> {
-    return CheckpointStore.open(resolve(this.#layout.checkpoints(session.id)), await existingMirror(this.#layout, tenantId, session));
+    return CheckpointStore.open(this.#layout.checkpoints(session.id), await existingMirror(this.#layout, tenantId, session));
   }
 
   async #read(sessionId: string): Promise<Reduction | null> {

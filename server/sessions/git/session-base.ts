@@ -29,7 +29,7 @@ export function sessionBase(
   tenantId: string,
   { source, repository }: Pick<SessionRecord, "source" | "repository">,
 ): SessionBase | null {
-  if (source !== null) return { mirror: resolve(layout.mirror(tenantId, source.repositoryId)), ref: source.ref, remote: source.remote };
+  if (source !== null) return { mirror: layout.mirror(tenantId, source.repositoryId), ref: source.ref, remote: source.remote };
   if (repository === null) return null;
   const hash = createHash("sha256").update(`${repository.owner}/${repository.name}`.toLowerCase()).digest("hex");
   return { mirror: resolve(layout.mirror(tenantId, `github-${hash.slice(0, 32)}`)), ref: repository.ref };

@@ -73,7 +73,7 @@ export class SessionHomes {
     const isOfOperator = tenantCatalogue === undefined;
     if (entry === undefined || !(await this.#needsHome(entry, starting, earlier))) return {};
     const [gatewayHome, { isolation }, warn] = [this.#gatewayHome, earlier, this.#warning(session.id)];
-    const home = resolve(layout.home(typeof deletesIn === "object" ? deletesIn.sessionId : session.id));
+    const home = layout.home(typeof deletesIn === "object" ? deletesIn.sessionId : session.id);
     if (typeof deletesIn !== "object") await mkdir(home, { recursive: true, mode: 0o700 });
     const shareable = this.#shareable(entry, starting, earlier);
     const plan = await this.#plan(entry, home, shareable, starting, earlier);
@@ -130,7 +130,7 @@ export class SessionHomes {
     return provideProjectSetup(entry, {
       folder: projectFolder(starting, earlier),
       workspace: resolvePath(workspace)?.real ?? workspace,
-      sessionFolder: resolve(layout.session(session.id)),
+      sessionFolder: layout.session(session.id),
       userHome: this.#gatewayHome,
       home: earlier.home?.path,
       isSandboxed: earlier.isolation !== undefined,

@@ -1,5 +1,4 @@
 import { open, rename, stat, utimes, writeFile } from "node:fs/promises";
-import { resolve } from "node:path";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { replaceFile } from "../../core/util/durable-files.ts";
 import { readIfExists, syncPath } from "../../core/util/files.ts";
@@ -45,7 +44,7 @@ export class SetupFiles {
   constructor(layout: Layout, sessionId: string) {
     this.#layout = layout;
     this.#sessionId = sessionId;
-    this.#workspace = resolve(layout.workspace(sessionId));
+    this.#workspace = layout.workspace(sessionId);
   }
 
   /** Whether the command has run, but its folders were removed or the workspace has moved. */

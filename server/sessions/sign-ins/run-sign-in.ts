@@ -1,5 +1,5 @@
 import { mkdir } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { modelKeyNames } from "../../agents/entry-secrets.ts";
 import { knownAgentOf } from "../../agents/known-agents.ts";
@@ -90,7 +90,7 @@ async function provide(
   { agentType, caller, signal }: SignInRun,
   id: string,
 ) {
-  const [workspace, path] = [layout.workspace(id), resolve(layout.home(id))];
+  const [workspace, path] = [layout.workspace(id), layout.home(id)];
   await createWorkspace(layout, id);
   await mkdir(path, { mode: 0o700 });
   const session = newRecord(id, { agentType, name: "", projectId: null, metadata: {}, cwd: null, createdBy: caller.userId }, 0);

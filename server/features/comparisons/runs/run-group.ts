@@ -81,7 +81,7 @@ export class RunGroup {
     await this.#removeFolders();
     const id = scratchSessionId(this.#name);
     await mkdir(layout.session(id), { recursive: true });
-    return CheckpointStore.open(resolve(layout.checkpoints(id)), await existingMirror(layout, tenantId, session));
+    return CheckpointStore.open(layout.checkpoints(id), await existingMirror(layout, tenantId, session));
   }
 
   async #fetch(store: CheckpointStore, { sessionId, checkpoint: id, tree }: StoredCheckpoint): Promise<Checkpoint> {

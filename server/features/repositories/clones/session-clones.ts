@@ -1,5 +1,5 @@
 import { mkdir } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { LIVE_SESSION_STATUS } from "../../../../generated/gateway/state-machines.ts";
 import type { RepositoryReference, SessionRepository, SessionSource, SourceReference } from "../../../../generated/gateway/types.ts";
@@ -138,7 +138,7 @@ export class SessionClones implements SessionRepositories {
     const access = await this.#access(tenantId, session);
     // Not for a terminal: an agent that is running has no way to a new URL.
     if (access?.servers?.length && !isTerminal) {
-      await followServers(resolve(storage.layout.workspace(session.id)), access).catch((error: unknown) =>
+      await followServers(storage.layout.workspace(session.id), access).catch((error: unknown) =>
         logger.warn({ sessionId: session.id, error }, "updating the remotes of a clone failed"),
       );
     }
@@ -197,7 +197,7 @@ export class SessionClones implements SessionRepositories {
     const { layout } = this.#options.storage;
     const mirror = await existingMirror(layout, tenantId, session);
     if (isolation === undefined || mirror === null) return home;
-    const path = home?.path ?? resolve(layout.home(session.id));
+    const path = home?.path ?? layout.home(session.id);
     if (home === undefined) await mkdir(path, { recursive: true, mode: 0o700 });
     const objects = join(mirror, "objects");
     const mount = { source: objects, target: objects, isWritable: false };
@@ -213,7 +213,7 @@ export class SessionClones implements SessionRepositories {
     if (isUntrusted(session)) return null;
     try {
       const remote = await remotes.ofSession(tenantId, session);
-      const cloned = remote?.isOwn ? await clonedServers(resolve(storage.layout.workspace(session.id))) : [];
+      const cloned = remote?.isOwn ? await clonedServers(storage.layout.workspace(session.id)) : [];
       return remote && (await gitAccess.forSession(remote, session, cloned));
     } catch (error) {
       if (error instanceof GatewayError) return null;

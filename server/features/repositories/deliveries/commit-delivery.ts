@@ -66,7 +66,7 @@ export class CommitDelivery {
       return this.#names.writeInFolder(tenantId, session, commit, write);
     };
     const { layout } = this.#storage;
-    const [workspace, scratch] = [resolve(layout.workspace(session.record.id)), resolve(layout.session(session.record.id), "delivery")];
+    const [workspace, scratch] = [layout.workspace(session.record.id), resolve(layout.session(session.record.id), "delivery")];
     return this.#queue.run(folder, async () => {
       commit = (await conventions?.signWork(commit)) ?? commit;
       const { isChanged, ...place } = await withStaging({ folder, workspace, scratch, store: store.path, author }, run);

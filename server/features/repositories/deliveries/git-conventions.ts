@@ -110,7 +110,7 @@ export class GitConventions {
   /** Never rejects, because an agent has to be able to repair a clone that it has damaged. */
   async #update(folder: string, { id: sessionId, inPlaceFolder }: SessionRecord, isIsolated: boolean): Promise<void> {
     const { storage, logger } = this.#options;
-    const workspace = resolve(storage.layout.workspace(sessionId));
+    const workspace = storage.layout.workspace(sessionId);
     try {
       if (inPlaceFolder !== null || !(await statWorkspaceEntry(workspace, ".git/config"))?.isFile()) return;
       await copyConventions(folder, { root: workspace, workspace, isIsolated, signal: AbortSignal.timeout(LIMITS.checkpointTimeout) });

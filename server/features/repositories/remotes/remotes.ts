@@ -1,4 +1,3 @@
-import { resolve } from "node:path";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { found } from "../../../core/request/resource.ts";
 import { SealedSecretError } from "../../../core/security/sealed-secrets.ts";
@@ -70,7 +69,7 @@ export class Remotes {
 
   /** Returns the remote of a repository, without checking its folder. */
   of(tenantId: string, { id, name, kind, location, credential, ownLogin, setupCommand, copyFiles }: RepositoryFields): Remote {
-    const mirror = resolve(this.#options.layout.mirror(tenantId, id));
+    const mirror = this.#options.layout.mirror(tenantId, id);
     const own = kind === "folder" && this.#options.devMode && { isOwn: true };
     return { tenantId, id, name, kind, location, ...own, mirror, credential, ownLogin, setupCommand, copyFiles: copyFiles ?? [] };
   }

@@ -204,7 +204,7 @@ export class Pusher {
     await conventions?.checkPush({ url: access.url, branch, commit, previous: branches.get(branch) }, signal);
     reportStep("Pushing");
     const { layout } = this.#options;
-    const folders = [resolve(layout.workspace(session.record.id)), ...(remote.kind === "folder" ? [remote.location] : [])];
+    const folders = [layout.workspace(session.record.id), ...(remote.kind === "folder" ? [remote.location] : [])];
     const scratch = resolve(layout.session(session.record.id), "lfs-push");
     if (remote.kind !== "folder") await checkSubmodules(access, { store, commit, branches, scratch, signal });
     return pushLfsContent(access, { store, mirror: remote.mirror, commit, branch, branches, folders, scratch, signal });
