@@ -13,6 +13,8 @@ test("only createSandbox decides that programs run without a sandbox", () => {
     "server/agents/sandbox/runner/shells.ts",
   ]);
   expect(filesWith("startBySpawner")).toEqual([
+    // These two configure a sandbox from outside.
+    "server/agents/sandbox/limits/limits-part.ts",
     "server/agents/sandbox/network/packet-rules.ts",
     "server/agents/sandbox/runner/spawner.ts",
     // Copies a folder while no program runs in it.

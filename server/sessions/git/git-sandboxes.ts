@@ -1,7 +1,11 @@
 import { randomUUID } from "node:crypto";
+import { existsSync } from "node:fs";
 import { mkdir, stat } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
+import { cacheEnvironment, PackageCaches } from "../../agents/home/package-caches.ts";
+import { withSessionTools } from "../../agents/home/session-tools.ts";
 import type { Isolation } from "../../agents/process/isolation.ts";
+import { type Environment, minimalEnvironment } from "../../agents/process/process-environment.ts";
 import type { Sandbox } from "../../agents/process/sandbox.ts";
 import { type AgentLaunchSettings, NO_LAUNCH_SETTINGS } from "../../agents/runtime/agent-runtime.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
@@ -48,6 +52,8 @@ export interface GitPlace {
   readonly ignoreRules?: string;
   /** False if programs have the gateway's rights. */
   readonly isIsolated: boolean;
+  /** Variables by which hooks find the tools and packages of the session. */
+  readonly hookEnvironment?: Environment | undefined;
   /** The latest reports of the sandbox as lines, such as rejected hosts. */
   readonly reports?: readonly string[];
 }
@@ -70,8 +76,9 @@ interface KeptPlace {
 }
 
 /**
- * Opens sandboxes in which git works on the workspace of a session. They have the rules of the session's agent, but neither its home nor
- * its credentials, and do not depend on whether it is running. Use them only on the gateway that owns the session.
+ * Opens sandboxes in which git works on the workspace of a session. They have the rules of the session's agent, but not its credentials,
+ * and its home only for hooks. They do not depend on whether it is running.
+ * Use them only on the gateway that owns the session.
  */
 export class GitSandboxes {
   /** A workspace is restored before git works on it. */
@@ -101,7 +108,28 @@ export class GitSandboxes {
     given: Pick<AgentLaunchSettings, "gitProxy">,
     work: (place: GitPlace) => Promise<Result>,
   ): Promise<Result> {
-    const place = await this.#open(session.id, await this.#plan(tenantId, session), given);
+    return this.#work(await this.#open(session.id, await this.#plan(tenantId, session), given), work);
+  }
+
+  /** Like `use`, but with the session's home, in which the set-up command and the agent install what hooks run. */
+  async useForHooks<Result>(tenantId: string, session: SessionRecord, work: (place: GitPlace) => Promise<Result>): Promise<Result> {
+    const { layout } = this.#options;
+    const [plan, path] = [await this.#plan(tenantId, session), layout.home(session.id)];
+    const { isolation, workspace } = plan;
+    if (isolation === undefined || !mountsOtherFolders(isolation.launcher) || !existsSync(path))
+      return this.#work(await this.#open(session.id, plan, {}), work);
+    const owner = session.credentialScope === "personal" ? { userId: session.createdBy } : "shared";
+    const cache = await new PackageCaches(layout, Date.now).open(tenantId, owner);
+    const home = { path, mounts: [{ source: cache, target: cache, isWritable: true }] };
+    const hookEnvironment = await withSessionTools(
+      { PATH: minimalEnvironment(process.env)["PATH"] ?? "", ...cacheEnvironment(cache, path) },
+      workspace,
+      { home, isolation },
+    );
+    return this.#work({ ...(await this.#open(session.id, plan, { home })), hookEnvironment }, work);
+  }
+
+  async #work<Result>(place: GitPlace, work: (place: GitPlace) => Promise<Result>): Promise<Result> {
     try {
       return await work(place);
     } finally {
@@ -160,11 +188,12 @@ export class GitSandboxes {
     return { workspace, mirror, isolation, ignoreRules, inode };
   }
 
-  async #open(sessionId: string, plan: Plan, given: Pick<AgentLaunchSettings, "gitProxy">): Promise<GitPlace> {
+  async #open(sessionId: string, plan: Plan, { home, ...given }: Pick<AgentLaunchSettings, "gitProxy" | "home">): Promise<GitPlace> {
     const { layout, logger } = this.#options;
     const { workspace, mirror, isolation, ignoreRules } = plan;
     const scratch = resolve(layout.session(sessionId), `git-${randomUUID()}`);
     const mounts = mirror === null ? [] : [{ source: join(mirror, "objects"), target: join(mirror, "objects"), isWritable: false }];
+    if (home !== undefined) mounts.push(...home.mounts, { source: scratch, target: scratch, isWritable: true });
     const reports: string[] = [];
     const keep = reportAsLines((line) => {
       if (reports.push(line) > MAX_REPORTS) reports.shift();
@@ -173,7 +202,7 @@ export class GitSandboxes {
       entry: undefined,
       startUnisolated: startBySpawner,
       workspace,
-      launchSettings: { ...NO_LAUNCH_SETTINGS, ...given, isolation, home: { path: scratch, mounts } },
+      launchSettings: { ...NO_LAUNCH_SETTINGS, ...given, isolation, home: { path: home?.path ?? scratch, mounts } },
       report(event) {
         logger.warn({ sessionId, event }, "the sandbox of git reported an event");
         keep(event);

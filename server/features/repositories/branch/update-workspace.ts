@@ -125,7 +125,7 @@ export class UpdateWorkspace {
     }
     const settings = [...(request.skipHooks ? NO_HOOKS : []), ...(request.skipSigning ? [["commit.gpgsign", "false"]] : [])];
     const args = [...settings.flatMap((setting) => ["-c", setting.join("=")]), view.kind, `--${request.action}`];
-    const ending = git.sandboxes.use(membership.tenantId, session.record, {}, async (place) => {
+    const ending = git.sandboxes.useForHooks(membership.tenantId, session.record, async (place) => {
       const own = hookGit(place, user.isOwn).with({ ...authorVariables(user), GIT_EDITOR: "true" });
       const [signal, output] = [AbortSignal.timeout(LIMITS.commitTimeout), new HookOutput(place.reports)];
       try {

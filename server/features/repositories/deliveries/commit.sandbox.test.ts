@@ -8,11 +8,12 @@ import { OfficialClient } from "../../../transports/acp/testing/official-client.
 import { startClones } from "../clones/testing/test-clones.ts";
 import { sh, startReview } from "./testing/test-review.ts";
 
-test("the hooks of a commit run in the sandbox, where they cannot write the folder", async () => {
+test("the hooks of a commit run in the sandbox with the session's tools, where they cannot write the folder", async () => {
   const folder = await createRepository();
   const { call, changes, work } = await startReview(folder, {}, { SANDBOX: "required", SANDBOX_HOSTS: "none" });
   await work(`echo 1 > a; mkdir -p .git/hooks; cd .git/hooks
-    printf '#!/bin/sh\\ntouch ${folder}/escaped; echo 2 > a; git add a\\n' > pre-commit; chmod +x pre-commit`);
+    mkdir -p ~/.local/bin; echo 'echo 2 >/dev/stdout' > ~/.local/bin/installed-tool; chmod +x ~/.local/bin/*
+    printf '#!/bin/sh\\ntouch ${folder}/escaped; installed-tool > a; git add a\\n' > pre-commit; chmod +x pre-commit`);
   const { commit } = await call<CommitReceipt>("POST", "/commits", { message: "Work", tree: (await changes()).to });
   expect(await call("POST", "/deliveries", { commit, how: "merge" })).toMatchObject({ commit });
   expect(existsSync(join(folder, "escaped"))).toBe(false);

@@ -59,7 +59,7 @@ export class Committer {
     const trees = await planTrees(store, before, { paths, omitted: new Set(omitted), personal });
     const plan = { ...trees, store: store.git, head: before.head, message, author, runsHooks, isOfUser: conventions !== null };
     if (runsHooks) await this.#parts.git.rebuild(session);
-    const committing = sandboxes.use(tenantId, session.record, {}, async (place) =>
+    const committing = sandboxes.useForHooks(tenantId, session.record, async (place) =>
       commitInWorkspace(place, plan, await conventions?.hooksPathIn(place)),
     );
     const [outcome] = await Promise.allSettled([committing]);

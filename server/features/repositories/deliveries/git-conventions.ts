@@ -286,7 +286,7 @@ export class SessionConventions {
     if (!runsHooks) return undefined;
     this.checkHooks();
     await this.#options.git.rebuild(session);
-    return this.#options.git.sandboxes.use(tenantId, session.record, {}, (place) =>
+    return this.#options.git.sandboxes.useForHooks(tenantId, session.record, (place) =>
       work(hookGit(place, true), new HookOutput(place.reports), place),
     );
   }

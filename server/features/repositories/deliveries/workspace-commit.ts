@@ -31,9 +31,9 @@ export interface PlannedCommit {
 }
 
 /** Returns git for commands that run hooks. @param isOfUser whether, without a sandbox, they get the environment of the gateway's user */
-export function hookGit({ sandbox, workspace, isIsolated }: GitPlace, isOfUser: boolean): Git {
+export function hookGit({ sandbox, workspace, isIsolated, hookEnvironment }: GitPlace, isOfUser: boolean): Git {
   // Hook managers download their tools with git.
-  const variables = { ...configVariables([["maintenance.auto", "false"]]), GIT_ALLOW_PROTOCOL: "file:http:https" };
+  const variables = { ...hookEnvironment, ...configVariables([["maintenance.auto", "false"]]), GIT_ALLOW_PROTOCOL: "file:http:https" };
   return new Git(isOfUser && !isIsolated ? asUser(sandbox) : sandbox, workspace, variables);
 }
 
