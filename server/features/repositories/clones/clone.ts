@@ -46,6 +46,8 @@ export async function cloneMirror(given: CloneTarget, from: CloneStart, isMounte
   if (start === null && uncommitted === null && refs.size > 0) throw new GitError(`The repository has no branch or tag ${ref}.`);
   const checkedOut = branch ?? (ofBranch === undefined && ofTag !== undefined ? null : ref);
   await mkdir(root);
+  // Scripts that install hooks expect this folder.
+  await mkdir(join(root, ".git/hooks"), { recursive: true });
   await git.bytes(["init", "--quiet", "--template=", `--initial-branch=${checkedOut ?? "main"}`], { signal });
   await borrowObjects(root, mirror);
   await writeRefs(root, mirror, refs, ref, from);

@@ -64,7 +64,7 @@ test("an agent starts without an origin that is gone, and failures of git reach 
 test("a sandbox can only read the objects of the mirror, and a terminal runs no set-up command", async () => {
   const { clones, layout, setups } = await startService();
   const isolated: AgentLaunchSettings = { ...NO_LAUNCH_SETTINGS, isolation: {} as never };
-  expect(await clones.complete(starting(), isolated)).toEqual({ notices: [], instructions: "Report" });
+  expect(await clones.complete(starting(), isolated)).toEqual({ instructions: "Report" });
   const objects = join(layout.mirror("acme", "site"), "objects");
   await mkdir(objects, { recursive: true });
   expect(await clones.complete(starting(), NO_LAUNCH_SETTINGS)).toEqual({ instructions: "Report" });

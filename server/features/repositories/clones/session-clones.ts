@@ -171,7 +171,11 @@ export class SessionClones implements SessionRepositories {
       return { home, ...(environment && { environment }) };
     }
     const report = await setUp();
-    return { home, notices, instructions: starting.session.source?.includeUncommitted ? `${INCLUDED_FILES}\n\n${report}`.trim() : report };
+    return {
+      home,
+      ...(notices.length > 0 && { notices }),
+      instructions: starting.session.source?.includeUncommitted ? `${INCLUDED_FILES}\n\n${report}`.trim() : report,
+    };
   };
 
   /** Stops all clones and set-up commands. They continue after the next start. */

@@ -10,9 +10,9 @@ import { sh, startReview } from "./testing/test-review.ts";
 
 test("the hooks of a commit run in the sandbox with the session's tools, where they cannot write the folder", async () => {
   const folder = await createRepository();
-  const { call, changes, work } = await startReview(folder, {}, { SANDBOX: "required", SANDBOX_HOSTS: "none" });
-  await work(`echo 1 > a; mkdir -p .git/hooks; cd .git/hooks
-    mkdir -p ~/.local/bin; echo 'echo 2 >/dev/stdout' > ~/.local/bin/installed-tool; chmod +x ~/.local/bin/*
+  const { call, changes, turn } = await startReview(folder, {}, { SANDBOX: "required", SANDBOX_HOSTS: "none" });
+  await turn(`echo 1 > a; cd .git/hooks
+    mkdir -p ~/.local/bin; echo 'echo 2 >/dev/stdout' > ~/.local/bin/installed-tool; chmod +x ~/.local/bin/installed-tool
     printf '#!/bin/sh\\ntouch ${folder}/escaped; installed-tool > a; git add a\\n' > pre-commit; chmod +x pre-commit`);
   const { commit } = await call<CommitReceipt>("POST", "/commits", { message: "Work", tree: (await changes()).to });
   expect(await call("POST", "/deliveries", { commit, how: "merge" })).toMatchObject({ commit });
