@@ -1,4 +1,5 @@
 import { AgentsOperations, type AgentWriter } from "../agents/agents-operations.ts";
+import { knownAgentOf } from "../agents/known-agents.ts";
 import { clusterStates } from "../agents/sandbox/policy/cluster-states.ts";
 import { sandboxInstructions } from "../agents/sandbox/sandbox-instructions.ts";
 import type { Module, ModuleContext } from "../core/modules/module.ts";
@@ -119,9 +120,14 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
   launchSettings.add(homes.provideProject);
   launchSettings.add(needs.setup.programs.provide);
   launchSettings.add(async ({ session }) => ({ instructions: session.instructions ?? "" }));
-  launchSettings.addLast(async ({ session, tenantCatalogue = catalogue }, { isolation }) => ({
-    instructions: sandboxInstructions(tenantCatalogue.entries.get(session.agentType), isolation),
-  }));
+  launchSettings.addLast(async ({ session, tenantCatalogue = catalogue }, earlier) => {
+    const entry = tenantCatalogue.entries.get(session.agentType);
+    const isOwnProgram = entry !== undefined && knownAgentOf(entry) === undefined;
+    return {
+      instructions: sandboxInstructions(entry, earlier.isolation),
+      instructionsCanWait: isOwnProgram && earlier.instructions === "",
+    };
+  });
   const scopeOf = initialScope(personal, catalogue);
   const summaryFor = async (caller: Pick<Membership, "tenantId" | "userId" | "key">, agentType: string) =>
     caller.key === null ? personal.summary(caller, agentType) : null;

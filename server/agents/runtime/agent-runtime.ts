@@ -135,6 +135,8 @@ export interface AgentLaunchSettings {
   readonly secrets: readonly string[];
   /** Instructions for the agent, which users do not see. Empty if there are none. */
   readonly instructions: string;
+  /** Whether they wait for a prompt without attachments, because a program that expects no instructions would take them for one. */
+  readonly instructionsCanWait?: boolean;
   /** Set if the tenant has added the agent. It then receives nothing of the operator. */
   readonly tenantLimits?: TenantLimits | undefined;
   /** Private addresses and ranges in which the session's MCP servers may be. None by default. */

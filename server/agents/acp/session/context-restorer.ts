@@ -110,7 +110,8 @@ export class ContextRestorer {
   }
 
   #withInstructions(prompt: ContentBlock[]): ContentBlock[] {
-    const { instructions } = this.#context.launchSettings;
+    const { instructions, instructionsCanWait } = this.#context.launchSettings;
+    if (instructionsCanWait && prompt.some(({ type }) => type !== "text")) return prompt;
     const hash = createHash("sha256").update(instructions).digest("hex");
     if (instructions === "" || hash === this.#knownInstructions) return prompt;
     this.#sentInstructions = hash;
