@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { setTimeout as delay, setImmediate } from "node:timers/promises";
 import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import { workGuard } from "../../../core/util/work-guard.ts";
@@ -113,8 +114,8 @@ export class LaunchedRunner {
 
 async function childOf(parent: number): Promise<number | undefined> {
   // Not every kernel has this file.
-  const listed = Number.parseInt(await readProcAsync(`${parent}/task/${parent}/children`), 10);
-  return listed > 0 ? listed : findProcess(async (id) => (await processRow(id))?.parent === parent);
+  if (!existsSync("/proc/thread-self/children")) return findProcess(async (id) => (await processRow(id))?.parent === parent);
+  return Number.parseInt(await readProcAsync(`${parent}/task/${parent}/children`), 10) || undefined;
 }
 
 function withTitle(title: string): Promise<number | undefined> {
