@@ -56,7 +56,7 @@ test("a new HEAD counts as the commit unless another one was checked out, and ho
     const checkpoints = { take, storeOf: async () => ({ git: Git.outside(workspace) }) };
     const committer = new Committer(
       {
-        git: { rebuild: async () => {}, checkpoints, sandboxes: { use: () => Promise.reject(new GatewayError(code, "Failed.")) } },
+        git: { rebuild: async () => {}, checkpoints, sandboxes: { useForHooks: () => Promise.reject(new GatewayError(code, "Failed.")) } },
         catalogues: { of: async () => ({ runsCommands: () => false }) },
         sandboxPolicy: { isolationOf: () => isolation },
       } as never,

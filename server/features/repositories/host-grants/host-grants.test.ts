@@ -44,6 +44,9 @@ test("members permit and revoke hosts within their rights and the operator's bou
   expect(await byKey.json()).toMatchObject({ code: "FORBIDDEN", detail: expect.stringContaining("API keys cannot") });
   const personal = vi.spyOn(CredentialScopeGuard.prototype, "excludes").mockReturnValue(true);
   await tenant.expectDenied("eve", permit(plain, own.host), "Only they can permit", at(plain));
+  // The session becomes personal during the request.
+  personal.mockReturnValueOnce(false);
+  expect((await tenant.call("eve", ...permit(plain, own.host))).text).toContain("Only they can direct its agent");
   personal.mockRestore();
   expect(await hostsOf(plain)).toEqual([]);
 
