@@ -3721,7 +3721,7 @@ export interface SessionsOperations<Call> {
    * - first `state_snapshot`,
    * - then the events after `Last-Event-ID` or `afterSeq`, each with its `seq` as `id` and its `type` as `event`; without
    * either, this part is empty,
-   * - then `session_synced`, followed by live events,
+   * - then `session_synced`, followed by live events, and by `turn_queued`, which is not part of the log,
    * - and, before the gateway ends the stream, its reason: `session_deleted`, `server_shutdown`, or `error` if the log cannot
    * be read.
    */

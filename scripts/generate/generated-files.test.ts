@@ -86,7 +86,7 @@ test.each(protocols)("$name: every definition is used by something on a wire or 
     ...parameters.map(({ schema }) => schema),
     body,
     error,
-    ...responses.flatMap(({ content }) => Object.values(content)),
+    ...responses.flatMap(({ content, events }) => [...Object.values(content), events]),
   ]);
   const named = [...JSON.stringify(schemas).matchAll(/"#\/\$defs\/(\w+)"/g)].map((match) => match[1] ?? "");
   const roots = [

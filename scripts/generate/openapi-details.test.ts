@@ -46,11 +46,14 @@ testAll(
   ([, operation, found]) => {
     const { requestBody, responses } = found;
     if (operation.body !== null) expect(requestBody?.content["application/json"]?.example).toBeDefined();
-    for (const { status, content } of operation.responses) {
+    for (const { status, content, events } of operation.responses) {
       for (const [mediaType, schema] of Object.entries(content)) {
         const told = responses[String(status)]?.content?.[mediaType];
         if (schema?.$ref !== undefined) expect(told?.example).toBeDefined();
-        if (schema === null) expect(told?.schema).toEqual(BINARY.has(mediaType) ? undefined : { type: "string" });
+        const item = events && { $ref: events.$ref?.replace("$defs", "components/schemas") };
+        if (mediaType === "application/x-ndjson") expect(told).toHaveProperty("x-oai-itemSchema", item);
+        if (item && mediaType === "text/event-stream") expect(told?.schema).toEqual(item);
+        else if (schema === null) expect(told?.schema).toEqual(BINARY.has(mediaType) ? undefined : { type: "string" });
       }
     }
   },

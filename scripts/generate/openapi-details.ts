@@ -93,13 +93,20 @@ function describe(status: string, response: OpenApiResponse, operation: Operatio
       continue;
     }
     const schema = answer.content[mediaType] ?? null;
-    if (schema === null) describeBytes(mediaType, content);
+    if (schema === null) describeStream(mediaType, content);
     else if (full.has(referencedTypeName(schema))) content.example = full.get(referencedTypeName(schema));
   }
 }
 
-/** Describes text as a string, and omits the schema of other bytes. */
-function describeBytes(mediaType: string, content: { schema?: unknown }): void {
+/**
+ * Describes text as a string, and omits the schema of other bytes. For server-sent events, generators expect the schema of one event. JSON
+ * Lines have that of a line in the extension for `itemSchema` of OpenAPI 3.2, because generators would parse the body as a single value.
+ */
+function describeStream(mediaType: string, content: OpenApiContent): void {
+  if ((content.schema as JsonSchema | undefined)?.$ref !== undefined) {
+    if (mediaType === "text/event-stream") return;
+    content["x-oai-itemSchema"] = content.schema;
+  }
   if (mediaType.startsWith("text/") || mediaType === "application/x-ndjson") content.schema = { type: "string" };
   else delete content.schema;
 }

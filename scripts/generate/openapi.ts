@@ -42,6 +42,7 @@ export interface OpenApiResponse {
 
 export interface OpenApiContent {
   schema?: unknown;
+  "x-oai-itemSchema"?: unknown;
   example?: unknown;
   examples?: Record<string, { $ref: string }>;
 }
@@ -146,13 +147,17 @@ interface UnionSchema {
  * after another. Only one member can match, so `anyOf` becomes `oneOf`, which more generators support.
  */
 export function withDiscriminators<T>(openapi: T, protocol: ProtocolModel): T {
+  const leavesOf = ({ $ref = "" }: { $ref?: string }): string[] => {
+    const name = $ref.slice($ref.lastIndexOf("/") + 1);
+    return protocol.$defs[name]?.anyOf?.flatMap(leavesOf) ?? [name];
+  };
   visitObjects(openapi, (schema: UnionSchema) => {
-    const names = (schema.anyOf ?? []).flatMap(({ $ref }) => ($ref?.startsWith(COMPONENTS) ? [$ref.slice(COMPONENTS.length)] : []));
-    // A mapping can only name types.
-    if (names.length === 0 || names.length !== schema.anyOf?.length) return;
+    // A mapping can only name types, and no unions.
+    if (!schema.anyOf?.every(({ $ref }) => $ref?.startsWith(COMPONENTS))) return;
+    const names = schema.anyOf.flatMap(leavesOf);
     const found = discriminated(protocol, { anyOf: names.map((name) => ({ $ref: `#/$defs/${name}` })) });
     if (found === undefined) return;
-    schema.oneOf = schema.anyOf;
+    schema.oneOf = names.map((name) => ({ $ref: COMPONENTS + name }));
     delete schema.anyOf;
     const mapping = found.options.flatMap(({ values }, index) => values.map((value) => [value, COMPONENTS + names[index]]));
     schema.discriminator = { propertyName: found.tag, mapping: Object.fromEntries(mapping) as Record<string, string> };

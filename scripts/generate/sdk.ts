@@ -2,6 +2,7 @@ import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import { emitMethodCalls } from "../../spec/protocol/src/emit/methods.ts";
 import { emitCloseCodes, emitErrorCodes, emitLimits, emitSockets, emitVersions } from "../../spec/protocol/src/emit/tables.ts";
 import { emitTypes } from "../../spec/protocol/src/emit/types.ts";
+import { referencedName } from "../../spec/protocol/src/schema-parts.ts";
 import { reachableDefinitions, selectLimits } from "./client-parts.ts";
 import { emitRestClient, restTypes } from "./emit/rest-client.ts";
 import { emitCalls, emitClientMethods, emitEventMap } from "./emit/sdk.ts";
@@ -34,6 +35,7 @@ export function emitSdk(document: ProtocolDocument): Map<string, string> {
     ...protocol.methods.flatMap(({ params, result }) => [params, result]),
     ...protocol.notifications.map(({ params }) => params),
     ...restTypes(protocol),
+    ...protocol.operations.flatMap(({ responses }) => responses.flatMap(({ events }) => (events?.$ref ? referencedName(events.$ref) : []))),
     ...DATA_TYPES,
   ];
   return new Map(

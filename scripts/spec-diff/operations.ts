@@ -93,6 +93,7 @@ class OperationComparison {
     const headers = differences(before.headers, after.headers);
     for (const one of headers.removed) this.#changes.breaks("response-header-removed", path, one, undefined, "clients rely on it");
     for (const one of headers.added) this.#changes.keeps("response-header-added", path, undefined, one, "clients ignore unknown headers");
+    if (before.events !== undefined) this.#schemas.compare(`${path} events`, before.events, after.events ?? {}, "server");
     const types = paired(Object.entries(before.content), Object.entries(after.content), ([type]) => type);
     for (const [type] of types.removed) this.#changes.breaks("response-type-removed", path, type, undefined, "clients rely on it");
     for (const [type] of types.added) this.#changes.keeps("response-type-added", path, undefined, type, "it is sent only on request");

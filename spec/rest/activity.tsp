@@ -7,6 +7,20 @@ namespace Diminuendo;
 /** A page of the tenant's sessions whose turn is running, queued or was interrupted, in the order of their IDs. */
 model ActivityPage is Page<SessionActivity>;
 
+/** An event of the stream of all sessions' activity. */
+union ActivityStreamEvent {
+  SessionActivity,
+  ActivitySynced,
+  SessionCreated,
+  SessionUpdated,
+  SessionArchived,
+  SessionUnarchived,
+  SessionDeleted,
+  MemberUpdated,
+  ServerShutdown,
+  Error,
+}
+
 @route("/api/v1/activity")
 @tag("Sessions")
 interface Activity {
@@ -33,5 +47,5 @@ interface Activity {
     @minValue(0)
     @maxValue(200)
     recent?: safeint = 50,
-  ): ActivityPage | Stream<"text/event-stream"> | Problem;
+  ): ActivityPage | EventStream<ActivityStreamEvent> | Problem;
 }

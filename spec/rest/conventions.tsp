@@ -169,6 +169,23 @@ model Stream<MediaType extends string> {
   @body body: bytes;
 }
 
+/**
+ * A stream of server-sent events. The `data` of each is JSON. Newer gateways add types of events, which clients skip. Lines that begin with
+ * a colon are heartbeats.
+ */
+model EventStream<Event> {
+  @header contentType: "text/event-stream";
+
+  @body body: Event;
+}
+
+/** A streamed response body with one JSON value in each line. */
+model JsonLines<Item> {
+  @header contentType: "application/x-ndjson";
+
+  @body body: Item;
+}
+
 /** Rules for slow requests. */
 @requirements("rest-v3")
 enum SlowRequestRules {

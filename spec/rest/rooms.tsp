@@ -311,6 +311,17 @@ model RoomEntries {
  * Rooms carry the realtime events of people's own applications. Clients join them on `/ws`, by Socket.IO at `/socket.io`, or with a stream of
  * server-sent events. Definitions are configuration: a change applies at once, also to connected clients.
  */
+/** An event of a room's stream. */
+union RoomStreamEvent {
+  RoomJoined,
+  RoomEvent,
+  RoomSynced,
+  RoomPresence,
+  RoomDeleted,
+  ServerShutdown,
+  Error,
+}
+
 @route("/api/v1/rooms")
 @tag("Rooms")
 interface Rooms {
@@ -431,7 +442,7 @@ interface Rooms {
 
     /** Sequence number of the last event that the client has received. An empty value is ignored. */
     @header("Last-Event-ID") lastEventId?: Count,
-  ): RoomEventPage | Stream<"text/event-stream"> | Problem;
+  ): RoomEventPage | EventStream<RoomStreamEvent> | Problem;
 
   /** Sends an event to a room that the caller may see, or to an inbox, without joining it. Responds once the event is committed. */
   @summary("Sends an event to a room")

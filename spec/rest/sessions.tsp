@@ -204,6 +204,17 @@ model Rewind {
   confirm?: boolean = false;
 }
 
+/** An event of a session's stream. */
+union SessionStreamEvent {
+  StateSnapshot,
+  DurableEvent,
+  SessionSynced,
+  TurnQueued,
+  SessionDeleted,
+  ServerShutdown,
+  Error,
+}
+
 @route("/api/v1/sessions")
 @tag("Sessions")
 interface Sessions {
@@ -385,7 +396,7 @@ interface Sessions {
    * - first `state_snapshot`,
    * - then the events after `Last-Event-ID` or `afterSeq`, each with its `seq` as `id` and its `type` as `event`; without
    *   either, this part is empty,
-   * - then `session_synced`, followed by live events,
+   * - then `session_synced`, followed by live events, and by `turn_queued`, which is not part of the log,
    * - and, before the gateway ends the stream, its reason: `session_deleted`, `server_shutdown`, or `error` if the log cannot
    *   be read.
    */
@@ -410,7 +421,7 @@ interface Sessions {
 
     /** Sequence number of the last event that the client has received. An empty value is ignored. */
     @header("Last-Event-ID") lastEventId?: Count,
-  ): EventPage | Stream<"text/event-stream"> | Problem;
+  ): EventPage | EventStream<SessionStreamEvent> | Problem;
 
   /**
    * Exports a session. As `jsonl`, each line is one event, and media files are included; as `markdown`, only the conversation
@@ -427,7 +438,7 @@ interface Sessions {
 
     /** File format: `jsonl` for the event log, `markdown` for the conversation. */
     @query format?: "jsonl" | "markdown" = "jsonl",
-  ): Stream<"application/x-ndjson"> | Stream<"text/markdown"> | Problem;
+  ): JsonLines<DurableEvent> | Stream<"text/markdown"> | Problem;
 
   /** Forks a session. The new session starts with the log and the workspace files as of an event, and has its own `epoch`. A repository gets HEAD, branch, index and files of the newest checkpoint up to that event. */
   @post

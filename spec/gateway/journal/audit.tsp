@@ -52,6 +52,12 @@ model AuditFilter {
 /** A page of the audit. */
 model AuditPage is Page<AuditEntry>;
 
+/** An event of the audit's stream. */
+union AuditStreamEvent {
+  AuditEntry,
+  ServerShutdown,
+}
+
 @route("/api/v1/audit")
 @tag("Journal")
 interface Audit {
@@ -77,7 +83,7 @@ interface Audit {
 
     /** Continue a stream after this entry. */
     @header("Last-Event-ID") lastEventId?: JournalPosition,
-  ): AuditPage | Stream<"text/event-stream"> | Problem;
+  ): AuditPage | EventStream<AuditStreamEvent> | Problem;
 
   /**
    * Downloads the changes and rejected requests, oldest first: as JSON Lines with one `AuditEntry` each, or as CSV with a header line. In
@@ -92,5 +98,5 @@ interface Audit {
     ...AuditFilter,
     /** File format: `jsonl` for JSON Lines, `csv` for spreadsheets. */
     @query format?: "jsonl" | "csv" = "jsonl",
-  ): Stream<"application/x-ndjson"> | Stream<"text/csv"> | Problem;
+  ): JsonLines<AuditEntry> | Stream<"text/csv"> | Problem;
 }

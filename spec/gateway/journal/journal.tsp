@@ -58,6 +58,12 @@ model JournalEntry {
 /** A page of the tenant's journal. */
 model JournalPage is Page<JournalEntry>;
 
+/** An event of the journal's stream. */
+union JournalStreamEvent {
+  JournalEntry,
+  ServerShutdown,
+}
+
 /** Filters of the journal and the audit. */
 model JournalFilter {
   /** Prefixes of entry types, separated by commas, for example `session.,turn.failed`. */
@@ -116,5 +122,5 @@ interface Journal {
 
     /** Continue a stream after this entry. */
     @header("Last-Event-ID") lastEventId?: JournalPosition,
-  ): JournalPage | Stream<"text/event-stream"> | Problem;
+  ): JournalPage | EventStream<JournalStreamEvent> | Problem;
 }

@@ -179,6 +179,8 @@ export interface ResponseModel {
   headers: string[];
   /** Schemas by media type; null for a stream of bytes. */
   content: Record<string, JsonSchema | null>;
+  /** Type of each event or line, if the response can be a typed stream of server-sent events or of JSON Lines. A union has no nested unions. */
+  events?: JsonSchema;
 }
 
 /** One HTTP endpoint. */

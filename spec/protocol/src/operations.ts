@@ -12,6 +12,10 @@ import * as decorated from "./decorators.ts";
 import { raisedErrorCodes, wireName } from "./decorators.ts";
 import type { SchemaWriter } from "./json-schema.ts";
 import type { JsonSchema, OperationModel, ParameterModel, ResponseModel } from "./model.ts";
+import { referencedName } from "./schema-parts.ts";
+
+/** Media types whose body is a sequence of JSON values. A type of such a body describes each value. */
+const SEQUENCES = new Set(["text/event-stream", "application/x-ndjson", "application/jsonl"]);
 
 /** Returns the HTTP operations of a service namespace. */
 export function operationsOf(program: Program, namespace: Namespace, schemas: SchemaWriter): OperationModel[] {
@@ -85,14 +89,16 @@ function parameterModel(
 function responseModel(program: Program, schemas: SchemaWriter, response: HttpOperationResponse): ResponseModel {
   const content: Record<string, JsonSchema | null> = {};
   const headers = new Set<string>();
+  const stream: Pick<ResponseModel, "events"> = {};
   for (const variant of response.responses) {
     for (const property of Object.values(variant.headers ?? {})) headers.add(headerName(program, property));
     if (!variant.body) continue;
     for (const mediaType of variant.body.contentTypes) {
-      content[mediaType] = isJson(mediaType) ? bodySchema(schemas, variant.body.type) : null;
+      content[mediaType] = isJson(mediaType) ? schemas.schemaOf(variant.body.type) : null;
+      if (SEQUENCES.has(mediaType) && variant.body.type.kind !== "Scalar") stream.events = eventsSchema(schemas, variant.body.type);
     }
   }
-  return { status: Number(response.statusCodes), doc: response.description ?? "", headers: [...headers], content };
+  return { status: Number(response.statusCodes), doc: response.description ?? "", headers: [...headers], content, ...stream };
 }
 
 function errorSchema(schemas: SchemaWriter, http: HttpOperation): JsonSchema | null {
@@ -108,6 +114,12 @@ function isJson(mediaType: string): boolean {
   return mediaType === "application/json" || mediaType.endsWith("+json");
 }
 
-function bodySchema(schemas: SchemaWriter, type: Type): JsonSchema {
-  return schemas.schemaOf(type);
+/** Returns the schema of a stream's events. Flattens their union, so that one property can select each member. */
+function eventsSchema(schemas: SchemaWriter, type: Type): JsonSchema {
+  const definitionOf = (schema: JsonSchema) => schemas.definitions.get(referencedName(schema.$ref ?? "")) ?? schema;
+  const leavesOf = (member: JsonSchema): JsonSchema[] => definitionOf(member).anyOf?.flatMap(leavesOf) ?? [member];
+  const schema = schemas.schemaOf(type);
+  const union = definitionOf(schema);
+  if (union.anyOf !== undefined) union.anyOf = leavesOf(union);
+  return schema;
 }

@@ -6,10 +6,18 @@ from collections.abc import AsyncIterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from http import HTTPStatus
 from io import SEEK_END
-from typing import IO, Any, Generic, Protocol, TypeVar
+from typing import IO, TYPE_CHECKING, Any, Generic, Protocol, TypeVar, cast
 from urllib.parse import quote
 
 from ._json_text import json_text
+
+if TYPE_CHECKING:
+    import typing_extensions
+
+    # Python has defaults from 3.13 on.
+    Event_co = typing_extensions.TypeVar("Event_co", covariant=True, default=Any)
+else:
+    Event_co = TypeVar("Event_co", covariant=True)
 
 T = TypeVar("T")
 _SURROGATE = re.compile(r"[\ud800-\udfff]")
@@ -44,7 +52,7 @@ class Versioned(Generic[T]):
 
 
 @dataclass(frozen=True)
-class ServerSentEvent:
+class ServerSentEvent(Generic[Event_co]):
     """A server-sent event."""
 
     event: str
@@ -52,6 +60,11 @@ class ServerSentEvent:
     data: Any
     id: str | None = None
     """ID of the last event that has one, including this event."""
+
+    @property
+    def value(self) -> Event_co:
+        """`data` with the type that the stream declares. Comparing `value["type"]` narrows it."""
+        return cast("Event_co", self.data)
 
 
 @dataclass(frozen=True)

@@ -79,6 +79,9 @@ export interface ActivityPage {
   nextCursor: Cursor | null;
 }
 
+/** An event of the stream of all sessions' activity. */
+export type ActivityStreamEvent = SessionActivity | ActivitySynced | SessionCreated | SessionUpdated | SessionArchived | SessionUnarchived | SessionDeleted | MemberUpdated | ServerShutdown | Error;
+
 /** The state requested by `watch_sessions` is complete. Further `session_activity` events report changes. */
 export interface ActivitySynced {
   type: "activity_synced";
@@ -843,6 +846,9 @@ export interface AuditPage {
   /** Pass it as `cursor` to get the next page. Null on the last page. */
   nextCursor: Cursor | null;
 }
+
+/** An event of the audit's stream. */
+export type AuditStreamEvent = AuditEntry | ServerShutdown;
 
 /**
  * Authenticates the connection. In dev mode any token is accepted and yields the same identity. To keep the connection
@@ -4418,6 +4424,9 @@ export interface JournalPage {
  */
 export type JournalPosition = string;
 
+/** An event of the journal's stream. */
+export type JournalStreamEvent = JournalEntry | ServerShutdown;
+
 /** Result of a rotation of the encryption key. */
 export interface KeyRotation {
   /** ID of the current key. */
@@ -7034,6 +7043,12 @@ export interface RoomPresence {
   left?: RoomParticipant[];
 }
 
+/**
+ * Rooms carry the realtime events of people's own applications. Clients join them on `/ws`, by Socket.IO at `/socket.io`, or with a stream of
+ * server-sent events. Definitions are configuration: a change applies at once, also to connected clients.An event of a room's stream.
+ */
+export type RoomStreamEvent = RoomJoined | RoomEvent | RoomSynced | RoomPresence | RoomDeleted | ServerShutdown | Error;
+
 /** Names of the events that a client receives; `*` for all. */
 export type RoomSubscriptions = RoomEventFilter[];
 
@@ -7806,6 +7821,9 @@ export interface SessionState {
 
 /** Status of a session. Each change is reported by one `session_state` event. */
 export type SessionStatus = "inactive" | "activating" | "ready" | "running" | "waiting" | "deactivating" | "error";
+
+/** An event of a session's stream. */
+export type SessionStreamEvent = StateSnapshot | SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | ConversationStarted | CheckpointCreated | CheckpointFailed | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ReviewUpdated | ProcessStarted | ProcessOutput | ProcessExited | SessionSynced | TurnQueued | SessionDeleted | ServerShutdown | Error;
 
 /** The replay is complete. Events after `seq` are live. */
 export interface SessionSynced {

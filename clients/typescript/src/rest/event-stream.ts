@@ -1,17 +1,4 @@
-import type {
-  ActivitySynced,
-  DurableEvent,
-  Error as ErrorEvent,
-  ServerShutdown,
-  SessionActivity,
-  SessionArchived,
-  SessionCreated,
-  SessionDeleted,
-  SessionSynced,
-  SessionUnarchived,
-  SessionUpdated,
-  StateSnapshot,
-} from "../generated/types.ts";
+import type { ActivityStreamEvent, Error as ErrorEvent, ServerShutdown, SessionStreamEvent } from "../generated/types.ts";
 import { ConnectionLostError, GatewayError, RequestTimeoutError } from "../shared/errors.ts";
 import { backoff, Outage } from "../shared/reconnect.ts";
 import { type Cursor, compareSeq } from "../shared/session-cursor.ts";
@@ -20,18 +7,14 @@ import { NoTokenError, pause, type RestTransport } from "./rest-transport.ts";
 import { askedDelay, mayRetry } from "./retries.ts";
 import { readStream } from "./stream-connection.ts";
 
+/** The events of a stream without those that the client handles itself. */
+type Yielded<Event> = Exclude<Event, ErrorEvent | ServerShutdown>;
+
 /** An item of a session's event stream. After a `state_snapshot` with `resume: "reset"`, all events of the new log follow. */
-export type StreamItem = StateSnapshot | DurableEvent | SessionSynced | SessionDeleted;
+export type StreamItem = Yielded<SessionStreamEvent>;
 
 /** An item of the stream of all sessions' activity. After a reconnect, the current state is sent again, up to `activity_synced`. */
-export type ActivityItem =
-  | SessionActivity
-  | ActivitySynced
-  | SessionCreated
-  | SessionUpdated
-  | SessionArchived
-  | SessionUnarchived
-  | SessionDeleted;
+export type ActivityItem = Yielded<ActivityStreamEvent>;
 
 const SILENT = "The event stream has gone silent.";
 const NEVER_HEARD = "Nothing was received. A proxy or a `fetch` may buffer the response, or all connections are in use.";

@@ -76,6 +76,7 @@ ${methods.join("\n")}`;
       Object.values(content).flatMap((schema) => (schema === null ? [] : pythonType(schema))),
     ),
     itemTypeOf(protocol, operation) ?? "",
+    eventTypeOf(operation) ?? "",
   ]);
   const { typing, abc, own } = namesIn(types, protocol);
   const code = classes.join("\n").replace(/""".*?"""/gs, "");
@@ -108,8 +109,8 @@ function methodsOf(protocol: ProtocolModel, operation: OperationModel, style: St
   const methods = [method(protocol, operation, style)];
   const item = itemTypeOf(protocol, operation);
   if (item !== null) methods.push(pagingMethod(protocol, operation, item, style));
-  const isFollowed = operation.method === "GET" && operation.responses.some(({ content }) => EVENT_STREAM in content);
-  if (isFollowed) methods.push(streamMethod(protocol, operation, style));
+  const event = eventTypeOf(operation);
+  if (event !== null) methods.push(streamMethod(protocol, operation, event, style));
   if (bodyMembers(protocol, operation).includes(OUTPUT_SCHEMA)) methods.push(parsingMethod(protocol, operation, style));
   return methods;
 }
@@ -149,14 +150,20 @@ function pagingMethod(protocol: ProtocolModel, operation: OperationModel, item: 
   return `${head}${doc}${requestOf(protocol, operation, args)}${INNER}return ${style.pages}\n`;
 }
 
+/** Returns the type of the events of a stream that clients follow; null for other operations. */
+function eventTypeOf({ method: verb, responses }: OperationModel): string | null {
+  const stream = verb === "GET" ? responses.find(({ content }) => EVENT_STREAM in content) : undefined;
+  return stream === undefined ? null : pythonType(stream.events ?? {});
+}
+
 /** Emits a method that returns the response as a stream of events. */
-function streamMethod(protocol: ProtocolModel, operation: OperationModel, style: Style): string {
+function streamMethod(protocol: ProtocolModel, operation: OperationModel, event: string, style: Style): string {
   const args = givenTo(protocol, operation).filter(({ wireName }) => !["limit", "cursor"].includes(wireName));
   const doc = docString(
     `Streams \`${snakeCase(operation.name)}\`. After a lost connection it reconnects and resumes after the last event.`,
     INNER,
   );
-  const head = methodHead(`${snakeCase(operation.name)}_stream`, args, style.iterator("ServerSentEvent"), [], "def");
+  const head = methodHead(`${snakeCase(operation.name)}_stream`, args, style.iterator(`ServerSentEvent[${event}]`), [], "def");
   return `${head}${doc}${requestOf(protocol, operation, args)}${INNER}return self._requester.events(request)\n`;
 }
 

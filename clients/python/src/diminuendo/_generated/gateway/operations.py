@@ -35,6 +35,7 @@ from ..._requester import (
 from .types import (
     AcceptedInvitation,
     ActivityPage,
+    ActivityStreamEvent,
     AddressRange,
     AgUiAnswer,
     AgUiMessage,
@@ -61,6 +62,7 @@ from .types import (
     Attachment,
     AuditEntry,
     AuditPage,
+    AuditStreamEvent,
     AutoReview,
     Automation,
     AutomationId,
@@ -201,6 +203,7 @@ from .types import (
     JournalEntry,
     JournalPage,
     JournalPosition,
+    JournalStreamEvent,
     KeyRotation,
     LedgerEntry,
     LedgerEntryKind,
@@ -297,6 +300,7 @@ from .types import (
     RoomPage,
     RoomParticipant,
     RoomParticipantPage,
+    RoomStreamEvent,
     RoomSubscriptions,
     RoomSummary,
     RoomVisibility,
@@ -321,6 +325,7 @@ from .types import (
     SessionProcess,
     SessionProcessList,
     SessionPullRequest,
+    SessionStreamEvent,
     SessionVisibility,
     SettingValues,
     Settings,
@@ -503,7 +508,7 @@ class AuditOperations:
         order: Optional[EntryOrder] = None,
         diff: Optional[bool] = None,
         last_event_id: Optional[JournalPosition] = None,
-    ) -> AsyncIterator[ServerSentEvent]:
+    ) -> AsyncIterator[ServerSentEvent[AuditStreamEvent]]:
         """Streams `list`. After a lost connection it reconnects and resumes after the last event."""
         request = Request(
             "GET",
@@ -674,7 +679,7 @@ class JournalOperations:
         to: Optional[Instant] = None,
         order: Optional[EntryOrder] = None,
         last_event_id: Optional[JournalPosition] = None,
-    ) -> AsyncIterator[ServerSentEvent]:
+    ) -> AsyncIterator[ServerSentEvent[JournalStreamEvent]]:
         """Streams `list`. After a lost connection it reconnects and resumes after the last event."""
         request = Request(
             "GET",
@@ -1375,7 +1380,7 @@ class SessionsOperations:
         - first `state_snapshot`,
         - then the events after `Last-Event-ID` or `afterSeq`, each with its `seq` as `id` and its `type` as `event`; without
         either, this part is empty,
-        - then `session_synced`, followed by live events,
+        - then `session_synced`, followed by live events, and by `turn_queued`, which is not part of the log,
         - and, before the gateway ends the stream, its reason: `session_deleted`, `server_shutdown`, or `error` if the log cannot
         be read.
 
@@ -1442,7 +1447,7 @@ class SessionsOperations:
         after_seq: Optional[Count] = None,
         epoch: Optional[Epoch] = None,
         last_event_id: Optional[Count] = None,
-    ) -> AsyncIterator[ServerSentEvent]:
+    ) -> AsyncIterator[ServerSentEvent[SessionStreamEvent]]:
         """Streams `events`. After a lost connection it reconnects and resumes after the last event."""
         request = Request(
             "GET",
@@ -1904,7 +1909,7 @@ class ActivityOperations:
         *,
         waiting: Optional[bool] = None,
         recent: Optional[int] = None,
-    ) -> AsyncIterator[ServerSentEvent]:
+    ) -> AsyncIterator[ServerSentEvent[ActivityStreamEvent]]:
         """Streams `list`. After a lost connection it reconnects and resumes after the last event."""
         request = Request(
             "GET",
@@ -8389,7 +8394,7 @@ class RoomsOperations:
         after_seq: Optional[Count] = None,
         epoch: Optional[Epoch] = None,
         last_event_id: Optional[Count] = None,
-    ) -> AsyncIterator[ServerSentEvent]:
+    ) -> AsyncIterator[ServerSentEvent[RoomStreamEvent]]:
         """Streams `events`. After a lost connection it reconnects and resumes after the last event."""
         request = Request(
             "GET",

@@ -34,6 +34,7 @@ from ...sync.requester import SyncRequester
 from .types import (
     AcceptedInvitation,
     ActivityPage,
+    ActivityStreamEvent,
     AddressRange,
     AgUiAnswer,
     AgUiMessage,
@@ -60,6 +61,7 @@ from .types import (
     Attachment,
     AuditEntry,
     AuditPage,
+    AuditStreamEvent,
     AutoReview,
     Automation,
     AutomationId,
@@ -200,6 +202,7 @@ from .types import (
     JournalEntry,
     JournalPage,
     JournalPosition,
+    JournalStreamEvent,
     KeyRotation,
     LedgerEntry,
     LedgerEntryKind,
@@ -296,6 +299,7 @@ from .types import (
     RoomPage,
     RoomParticipant,
     RoomParticipantPage,
+    RoomStreamEvent,
     RoomSubscriptions,
     RoomSummary,
     RoomVisibility,
@@ -320,6 +324,7 @@ from .types import (
     SessionProcess,
     SessionProcessList,
     SessionPullRequest,
+    SessionStreamEvent,
     SessionVisibility,
     SettingValues,
     Settings,
@@ -502,7 +507,7 @@ class SyncAuditOperations:
         order: Optional[EntryOrder] = None,
         diff: Optional[bool] = None,
         last_event_id: Optional[JournalPosition] = None,
-    ) -> Generator[ServerSentEvent, None, None]:
+    ) -> Generator[ServerSentEvent[AuditStreamEvent], None, None]:
         """Streams `list`. After a lost connection it reconnects and resumes after the last event."""
         request = Request(
             "GET",
@@ -673,7 +678,7 @@ class SyncJournalOperations:
         to: Optional[Instant] = None,
         order: Optional[EntryOrder] = None,
         last_event_id: Optional[JournalPosition] = None,
-    ) -> Generator[ServerSentEvent, None, None]:
+    ) -> Generator[ServerSentEvent[JournalStreamEvent], None, None]:
         """Streams `list`. After a lost connection it reconnects and resumes after the last event."""
         request = Request(
             "GET",
@@ -1374,7 +1379,7 @@ class SyncSessionsOperations:
         - first `state_snapshot`,
         - then the events after `Last-Event-ID` or `afterSeq`, each with its `seq` as `id` and its `type` as `event`; without
         either, this part is empty,
-        - then `session_synced`, followed by live events,
+        - then `session_synced`, followed by live events, and by `turn_queued`, which is not part of the log,
         - and, before the gateway ends the stream, its reason: `session_deleted`, `server_shutdown`, or `error` if the log cannot
         be read.
 
@@ -1441,7 +1446,7 @@ class SyncSessionsOperations:
         after_seq: Optional[Count] = None,
         epoch: Optional[Epoch] = None,
         last_event_id: Optional[Count] = None,
-    ) -> Generator[ServerSentEvent, None, None]:
+    ) -> Generator[ServerSentEvent[SessionStreamEvent], None, None]:
         """Streams `events`. After a lost connection it reconnects and resumes after the last event."""
         request = Request(
             "GET",
@@ -1903,7 +1908,7 @@ class SyncActivityOperations:
         *,
         waiting: Optional[bool] = None,
         recent: Optional[int] = None,
-    ) -> Generator[ServerSentEvent, None, None]:
+    ) -> Generator[ServerSentEvent[ActivityStreamEvent], None, None]:
         """Streams `list`. After a lost connection it reconnects and resumes after the last event."""
         request = Request(
             "GET",
@@ -8388,7 +8393,7 @@ class SyncRoomsOperations:
         after_seq: Optional[Count] = None,
         epoch: Optional[Epoch] = None,
         last_event_id: Optional[Count] = None,
-    ) -> Generator[ServerSentEvent, None, None]:
+    ) -> Generator[ServerSentEvent[RoomStreamEvent], None, None]:
         """Streams `events`. After a lost connection it reconnects and resumes after the last event."""
         request = Request(
             "GET",

@@ -819,6 +819,129 @@ class ActivitySynced(TypedDict):
     type: Literal["activity_synced"]
 
 
+class SessionCreated(TypedDict):
+    """A session was created."""
+
+    type: Literal["session_created"]
+    ref: NotRequired[Ref]
+    """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
+    session: Session
+    """The new session."""
+
+
+class SessionUpdated(TypedDict):
+    """The name, project or metadata of a session was changed."""
+
+    type: Literal["session_updated"]
+    ref: NotRequired[Ref]
+    """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
+    session: Session
+    """The session after the change."""
+
+
+class SessionArchived(TypedDict):
+    """A session was archived."""
+
+    type: Literal["session_archived"]
+    ref: NotRequired[Ref]
+    """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
+    session: Session
+    """The archived session."""
+
+
+class SessionUnarchived(TypedDict):
+    """A session was unarchived."""
+
+    type: Literal["session_unarchived"]
+    ref: NotRequired[Ref]
+    """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
+    session: Session
+    """The unarchived session."""
+
+
+class SessionDeleted(TypedDict):
+    """A session was deleted, or the caller cannot see it any longer. Connections that had joined it receive no further events from it."""
+
+    type: Literal["session_deleted"]
+    ref: NotRequired[Ref]
+    """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
+    sessionId: SessionId
+    """The deleted session."""
+
+
+Role: TypeAlias = Literal[
+    "owner",
+    "admin",
+    "billing_admin",
+    "member",
+    "viewer",
+]
+"""Role of a member in a tenant."""
+
+
+class MemberUpdated(TypedDict):
+    """A member was added or removed, or has a new role. If the permissions of a role change, its members receive this about themselves."""
+
+    type: Literal["member_updated"]
+    userId: UserId
+    """The member."""
+    role: Optional[Role]
+    """The new role; null if the member was removed."""
+    customRole: NotRequired[RoleName]
+    """The new role if it is a custom role, as in `Member`."""
+
+
+class ServerShutdown(TypedDict):
+    """The gateway is shutting down and will close the connection with code 1001."""
+
+    type: Literal["server_shutdown"]
+    reason: str
+    """Human-readable reason for the shutdown."""
+    reconnectAfterMs: Count
+    """Time to wait before reconnecting, in milliseconds."""
+
+
+RoomAddress: TypeAlias = str
+"""ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all
+members send events of any name to it without joining. It stores the last 100.
+"""
+
+
+class Error(TypedDict):
+    """A message was rejected without effect, or an error occurred on the connection."""
+
+    type: Literal["error"]
+    ref: NotRequired[Ref]
+    """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
+    code: ErrorCode
+    """Machine-readable error code."""
+    message: ErrorMessage
+    messageType: NotRequired[str]
+    """The `type` of the rejected message."""
+    sessionId: NotRequired[SessionId]
+    """Session that the error concerns."""
+    roomId: NotRequired[RoomAddress]
+    """Room that the error concerns. Without `messageType`, its events cannot be read, and the connection has left it."""
+    retryAfterMs: NotRequired[Count]
+    """Time to wait before retrying, in milliseconds."""
+    details: NotRequired[list[ErrorDetail]]
+    """The invalid fields of the message."""
+
+
+ActivityStreamEvent: TypeAlias = Union[
+    SessionActivity,
+    ActivitySynced,
+    SessionCreated,
+    SessionUpdated,
+    SessionArchived,
+    SessionUnarchived,
+    SessionDeleted,
+    MemberUpdated,
+    ServerShutdown,
+    Error,
+]
+"""An event of the stream of all sessions' activity."""
+
 AddressRange: TypeAlias = str
 """IP address, or a range in CIDR notation, for example `203.0.113.7`, `10.0.0.0/8` or `2001:db8::/32`."""
 
@@ -1985,6 +2108,13 @@ class AuditPage(TypedDict):
     """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
+AuditStreamEvent: TypeAlias = Union[
+    AuditEntry,
+    ServerShutdown,
+]
+"""An event of the audit's stream."""
+
+
 class Authenticate(TypedDict):
     """Authenticates the connection. In dev mode any token is accepted and yields the same identity. To keep the connection
     open beyond the expiry of its token, send the message again with a new token of the same user.
@@ -1995,16 +2125,6 @@ class Authenticate(TypedDict):
     """Correlation ID. The reply or error echoes it."""
     token: str
     """Access token from the gateway's token issuer, a JSON Web Token (JWT)."""
-
-
-Role: TypeAlias = Literal[
-    "owner",
-    "admin",
-    "billing_admin",
-    "member",
-    "viewer",
-]
-"""Role of a member in a tenant."""
 
 
 class Identity(TypedDict):
@@ -4826,32 +4946,6 @@ Epoch: TypeAlias = str
 the machine that may have lost events.
 """
 
-RoomAddress: TypeAlias = str
-"""ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all
-members send events of any name to it without joining. It stores the last 100.
-"""
-
-
-class Error(TypedDict):
-    """A message was rejected without effect, or an error occurred on the connection."""
-
-    type: Literal["error"]
-    ref: NotRequired[Ref]
-    """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
-    code: ErrorCode
-    """Machine-readable error code."""
-    message: ErrorMessage
-    messageType: NotRequired[str]
-    """The `type` of the rejected message."""
-    sessionId: NotRequired[SessionId]
-    """Session that the error concerns."""
-    roomId: NotRequired[RoomAddress]
-    """Room that the error concerns. Without `messageType`, its events cannot be read, and the connection has left it."""
-    retryAfterMs: NotRequired[Count]
-    """Time to wait before retrying, in milliseconds."""
-    details: NotRequired[list[ErrorDetail]]
-    """The invalid fields of the message."""
-
 
 class EventPage(TypedDict):
     """A page of a session's event log."""
@@ -6258,6 +6352,12 @@ JournalPosition: TypeAlias = str
 another entry has this number, because the journal was restored from a backup. 0 is the position before the oldest entry.
 """
 
+JournalStreamEvent: TypeAlias = Union[
+    JournalEntry,
+    ServerShutdown,
+]
+"""An event of the journal's stream."""
+
 
 class UnreadableSecret(TypedDict):
     """A stored secret that cannot be decrypted."""
@@ -6510,18 +6610,6 @@ class MemberPatch(TypedDict):
 
     role: RoleName
     """Predefined or custom role."""
-
-
-class MemberUpdated(TypedDict):
-    """A member was added or removed, or has a new role. If the permissions of a role change, its members receive this about themselves."""
-
-    type: Literal["member_updated"]
-    userId: UserId
-    """The member."""
-    role: Optional[Role]
-    """The new role; null if the member was removed."""
-    customRole: NotRequired[RoleName]
-    """The new role if it is a custom role, as in `Member`."""
 
 
 class MessagePage(TypedDict):
@@ -8483,6 +8571,20 @@ class RoomSynced(TypedDict):
     """The client has everything up to this sequence number. Pass it, or that of a later event, as `afterSeq` to resume."""
 
 
+RoomStreamEvent: TypeAlias = Union[
+    RoomJoined,
+    RoomEvent,
+    RoomSynced,
+    RoomPresence,
+    RoomDeleted,
+    ServerShutdown,
+    Error,
+]
+"""Rooms carry the realtime events of people's own applications. Clients join them on `/ws`, by Socket.IO at `/socket.io`, or with a stream of
+server-sent events. Definitions are configuration: a change applies at once, also to connected clients.An event of a room's stream.
+"""
+
+
 class RunTurn(TypedDict):
     """Runs a turn: sends a prompt to the session's agent and starts the agent if necessary. The reply `ack` means that the
     turn is accepted and recorded; it is sent before the turn's `turn_started`. Each turn has exactly one `turn_started`
@@ -8653,46 +8755,6 @@ class ServerInfo(TypedDict):
     """Version of the server software."""
 
 
-class ServerShutdown(TypedDict):
-    """The gateway is shutting down and will close the connection with code 1001."""
-
-    type: Literal["server_shutdown"]
-    reason: str
-    """Human-readable reason for the shutdown."""
-    reconnectAfterMs: Count
-    """Time to wait before reconnecting, in milliseconds."""
-
-
-class SessionArchived(TypedDict):
-    """A session was archived."""
-
-    type: Literal["session_archived"]
-    ref: NotRequired[Ref]
-    """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
-    session: Session
-    """The archived session."""
-
-
-class SessionCreated(TypedDict):
-    """A session was created."""
-
-    type: Literal["session_created"]
-    ref: NotRequired[Ref]
-    """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
-    session: Session
-    """The new session."""
-
-
-class SessionDeleted(TypedDict):
-    """A session was deleted, or the caller cannot see it any longer. Connections that had joined it receive no further events from it."""
-
-    type: Literal["session_deleted"]
-    ref: NotRequired[Ref]
-    """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
-    sessionId: SessionId
-    """The deleted session."""
-
-
 class SessionFolder(TypedDict):
     """Location of a session's workspace."""
 
@@ -8788,6 +8850,44 @@ class SessionSize(TypedDict):
     state: WorkspaceState
 
 
+class StateSnapshot(TypedDict):
+    """State of a session as of `lastSeq`. Sent first when a client joins the session or opens its event stream."""
+
+    type: Literal["state_snapshot"]
+    ref: NotRequired[Ref]
+    """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
+    session: Session
+    """The session as of `lastSeq`."""
+    epoch: Epoch
+    lastSeq: Count
+    """`seq` of the newest event of the log; 0 if the log is empty."""
+    resume: Literal["live", "continued", "reset"]
+    """Events that follow this snapshot.
+    - `live`: only new events, because no `afterSeq` was given.
+    - `continued`: the events after `afterSeq`.
+    - `reset`: all events from 1, because the given cursor does not belong to this log. The client MUST discard the
+    events that it has stored.
+    """
+    replayFrom: Seq
+    """`seq` of the first event that follows."""
+    activeTurn: Optional[ActiveTurn]
+    """The running turn; null if no turn is running."""
+    pendingRequests: list[PendingRequest]
+    """Questions and permission requests that wait for an answer."""
+    queuedTurns: list[QueuedTurn]
+    """Turns that wait for other turns to end, in the order in which they will run. `queue.updated` and `turn_queued` report changes."""
+    settings: AgentSettings
+    """Latest settings of the agent, also while it is not running. `settings.updated` and `commands.updated` report changes."""
+    context: NotRequired[ContextSize]
+    """Latest size of the agent's context, also while it is not running. `usage.updated` reports changes. Absent if the agent has reported
+    none, or turns were rewound since.
+    """
+    plan: NotRequired[PlanUpdated]
+    """Latest plan of the agent. `plan.updated` reports changes. Absent if the agent has made none, or turns were rewound since."""
+    participants: Count
+    """Number of clients that have joined the session, including this one."""
+
+
 class SessionSynced(TypedDict):
     """The replay is complete. Events after `seq` are live."""
 
@@ -8797,24 +8897,84 @@ class SessionSynced(TypedDict):
     """`seq` of the last event covered by the replay; 0 if the log is empty."""
 
 
-class SessionUnarchived(TypedDict):
-    """A session was unarchived."""
+class TurnQueued(TypedDict):
+    """A turn was queued. Sent to the other clients that have joined the session; the sender of the turn receives `ack` with
+    `queued: true`. The turn leaves the queue with its `turn_started`.
+    """
 
-    type: Literal["session_unarchived"]
-    ref: NotRequired[Ref]
-    """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
-    session: Session
-    """The unarchived session."""
+    type: Literal["turn_queued"]
+    sessionId: SessionId
+    turn: QueuedTurn
+    """The queued turn."""
+    position: int
+    """Position in the turn queue, starting at 1. The running turn is not counted."""
 
 
-class SessionUpdated(TypedDict):
-    """The name, project or metadata of a session was changed."""
-
-    type: Literal["session_updated"]
-    ref: NotRequired[Ref]
-    """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
-    session: Session
-    """The session after the change."""
+SessionStreamEvent: TypeAlias = Union[
+    StateSnapshot,
+    SessionState,
+    TurnStarted,
+    TextDelta,
+    TurnComplete,
+    TurnStopped,
+    TurnError,
+    Steered,
+    ThinkingStart,
+    ThinkingProgress,
+    ThinkingComplete,
+    ToolCallStart,
+    ToolCallDelta,
+    ToolCall,
+    ToolCallUpdate,
+    ToolResult,
+    ToolError,
+    QuestionRequested,
+    PermissionRequested,
+    QuestionAnswered,
+    ApprovalResolved,
+    TerminalStream,
+    TerminalComplete,
+    SandboxProvisioning,
+    SandboxInit,
+    SandboxRemoved,
+    SandboxLimitExceeded,
+    PlanUpdated,
+    CommandsUpdated,
+    SettingsUpdated,
+    UsageUpdated,
+    FileChanged,
+    AgentStarting,
+    AgentRetrying,
+    QueueUpdated,
+    FilesSkipped,
+    SubagentText,
+    AgentNotice,
+    ContextRestored,
+    McpServerFailed,
+    FileRestored,
+    FileSaved,
+    SessionRewound,
+    ConversationStarted,
+    CheckpointCreated,
+    CheckpointFailed,
+    ChangesDiscarded,
+    ChangesRestored,
+    CommitCreated,
+    CommitDelivered,
+    BranchUpdated,
+    PullRequestUpdated,
+    ComparisonUpdated,
+    ReviewUpdated,
+    ProcessStarted,
+    ProcessOutput,
+    ProcessExited,
+    SessionSynced,
+    TurnQueued,
+    SessionDeleted,
+    ServerShutdown,
+    Error,
+]
+"""An event of a session's stream."""
 
 
 class SetMode(TypedDict):
@@ -9068,44 +9228,6 @@ class StartConversation(TypedDict):
     """
     settings: NotRequired[SettingValues]
     """Mode, model and other options of another agent, as in `NewSession`. Fails with `INVALID_MESSAGE` if the agent stays."""
-
-
-class StateSnapshot(TypedDict):
-    """State of a session as of `lastSeq`. Sent first when a client joins the session or opens its event stream."""
-
-    type: Literal["state_snapshot"]
-    ref: NotRequired[Ref]
-    """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
-    session: Session
-    """The session as of `lastSeq`."""
-    epoch: Epoch
-    lastSeq: Count
-    """`seq` of the newest event of the log; 0 if the log is empty."""
-    resume: Literal["live", "continued", "reset"]
-    """Events that follow this snapshot.
-    - `live`: only new events, because no `afterSeq` was given.
-    - `continued`: the events after `afterSeq`.
-    - `reset`: all events from 1, because the given cursor does not belong to this log. The client MUST discard the
-    events that it has stored.
-    """
-    replayFrom: Seq
-    """`seq` of the first event that follows."""
-    activeTurn: Optional[ActiveTurn]
-    """The running turn; null if no turn is running."""
-    pendingRequests: list[PendingRequest]
-    """Questions and permission requests that wait for an answer."""
-    queuedTurns: list[QueuedTurn]
-    """Turns that wait for other turns to end, in the order in which they will run. `queue.updated` and `turn_queued` report changes."""
-    settings: AgentSettings
-    """Latest settings of the agent, also while it is not running. `settings.updated` and `commands.updated` report changes."""
-    context: NotRequired[ContextSize]
-    """Latest size of the agent's context, also while it is not running. `usage.updated` reports changes. Absent if the agent has reported
-    none, or turns were rewound since.
-    """
-    plan: NotRequired[PlanUpdated]
-    """Latest plan of the agent. `plan.updated` reports changes. Absent if the agent has made none, or turns were rewound since."""
-    participants: Count
-    """Number of clients that have joined the session, including this one."""
 
 
 class Steer(TypedDict):
@@ -9489,19 +9611,6 @@ class TurnQueue(TypedDict):
 
     items: list[QueuedTurn]
     """At most `queuedTurns` turns, in the order in which they will run."""
-
-
-class TurnQueued(TypedDict):
-    """A turn was queued. Sent to the other clients that have joined the session; the sender of the turn receives `ack` with
-    `queued: true`. The turn leaves the queue with its `turn_started`.
-    """
-
-    type: Literal["turn_queued"]
-    sessionId: SessionId
-    turn: QueuedTurn
-    """The queued turn."""
-    position: int
-    """Position in the turn queue, starting at 1. The running turn is not counted."""
 
 
 class TurnReceipt(TypedDict):
