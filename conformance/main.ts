@@ -72,7 +72,11 @@ async function main(args: readonly string[]): Promise<number> {
       process.exit(EXIT_SIGNAL + constants.signals[signal]);
     });
   }
-  target = await targetOf(spec, options);
+  target = await targetOf(
+    spec,
+    options,
+    checks.every(({ needs }) => needs.core),
+  );
   try {
     const outcomes = await runChecks(spec, target, checks, (outcome) => {
       // Checks fail when their sessions are deleted under them.
@@ -91,9 +95,8 @@ async function main(args: readonly string[]): Promise<number> {
     if (target instanceof RemoteTarget && target.leftBehind.length > 0) {
       process.stderr.write(`These sessions of the checks were not deleted: ${target.leftBehind.join(" ")}\n`);
     }
-    const failures = results.filter(({ isFailure }) => isFailure);
-    if (failures.length === 0) return 0;
-    return failures.every(({ status }) => status === "missing") ? EXIT_INCOMPLETE : EXIT_DEPARTS;
+    if (results.some(({ isFailure }) => isFailure)) return EXIT_DEPARTS;
+    return results.some(({ status }) => status === "missing") ? EXIT_INCOMPLETE : 0;
   } finally {
     await target.end();
   }
@@ -112,10 +115,14 @@ async function expectedIn(file: string): Promise<ExpectedFailure[]> {
 }
 
 /** @throws UnusableTarget */
-async function targetOf(spec: Spec, { url, concordance, tokens, tenant, start, startConcordance, report }: SuiteOptions): Promise<Target> {
+async function targetOf(
+  spec: Spec,
+  { url, concordance, tokens, tenant, start, startConcordance, report }: SuiteOptions,
+  isCoreOnly: boolean,
+): Promise<Target> {
   if (start !== null || startConcordance !== null) return StartedTarget.start({ gateway: start, concordance: startConcordance });
   if (url === null) return new RemoteTarget({ gateway: null, concordance, tokens, tenant });
-  const offer = await probeGateway(spec, url, tokens);
+  const offer = await probeGateway(spec, url, tokens, isCoreOnly);
   const { tenantId } = offer.identities[0];
   if (tenant !== null && tenant !== tenantId) throw new UnusableTarget(`The owner's token is of tenant ${tenantId}, not of ${tenant}.`);
   if (report === "text") process.stdout.write(`${describeOffer(offer)}\n`);

@@ -1,13 +1,14 @@
 import { expect, test } from "vitest";
 import { readOptions, UsageError } from "./options.ts";
 
-const GATEWAY = ["gateway", "rest"];
+const GATEWAY = ["core", "gateway", "rest"];
 const ACP = ["acp"];
 const CONCORDANCE = ["concordance"];
 const URL_ = ["--url", "http://127.0.0.1:8080"];
 
 test.each<[string[], string[]]>([
   [URL_, GATEWAY],
+  [[...URL_, "--profile", "core"], ["core"]],
   [["--acp", "ws://127.0.0.1:8080/acp"], ACP],
   [
     [...URL_, "--acp", "http://127.0.0.1:8080/acp"],
@@ -38,6 +39,16 @@ test("a command is its words; quotes keep words together", () => {
   expect(readOptions(["--start", `node "my server/main.ts" --name 'a b'`]).start).toEqual(["node", "my server/main.ts", "--name", "a b"]);
 });
 
+test.each([
+  ["http://a/agents/", "http://a/agents"],
+  ["wss://a/my/agents/ws?x=1", "https://a/my/agents"],
+  ["ws://a/agents/acp", "http://a/agents"],
+  ["http://a/store/api/v1", "http://a/store"],
+  ["http://a/ws/", "http://a/ws"],
+])("the address %s keeps its prefix: %s", (given, url) => {
+  expect(readOptions(["--url", given, "--acp", given, "--concordance", given])).toMatchObject({ url, concordance: [url] });
+});
+
 test("several nodes may be given apart or together", () => {
   const { concordance } = readOptions(["--concordance", "http://a:1,http://b:2", "--concordance", "http://c:3/"]);
   expect(concordance).toEqual(["http://a:1", "http://b:2", "http://c:3"]);
@@ -51,6 +62,7 @@ test.each([
   [[...URL_, "--acp", "http://127.0.0.1:9/acp"], "--url and --acp must name the same gateway."],
   [[...URL_, "--report", "xml"], "--report must be one of text, json, junit."],
   [[...URL_, "--speed"], /--speed/],
+  [[...URL_, "--profile", "acp"], "Cannot check --profile acp. Choose from core, gateway, rest."],
   [["serve"], /serve/],
 ])("%j is rejected with a message", (args, message) => {
   expect(() => readOptions(args)).toThrow(UsageError);

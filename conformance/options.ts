@@ -8,7 +8,7 @@ export const USAGE = `Usage: diminuendo-conformance [options]
 Checks from outside whether a server follows the protocol. Give the address of a running server, or a command that starts it.
 
 Running server. On a gateway, checks create and delete sessions of their own, and change nothing else:
-  --url URL               gateway, for example http://127.0.0.1:8080. Checks the profiles gateway-v* and rest-v*
+  --url URL               gateway, such as http://127.0.0.1:8080 or https://example.com/agents. Checks core-v*, gateway-v* and rest-v*
   --acp URL               the same gateway's /acp. Checks the profiles acp-v*
   --concordance URL       Concordance node. Checks the profiles concordance-v*. Repeat for further nodes
   --token [NAME=]TOKEN    credentials of an identity: owner (the default), admin, billing_admin, member, viewer, stranger (the
@@ -16,9 +16,11 @@ Running server. On a gateway, checks create and delete sessions of their own, an
   --tenant ID             tenant that the owner's token must be of, and whose entries the checks of Concordance change
 
 Server started by the suite, which also restarts it and signs its tokens:
-  --start COMMAND         gateway, for example "node server/main.ts". Checks the profiles gateway-v*, rest-v* and acp-v*
+  --start COMMAND         gateway, for example "node server/main.ts". Checks the profiles core-v*, gateway-v*, rest-v* and acp-v*
   --start-concordance COMMAND   Concordance node. Checks the profiles concordance-v*
 
+  --profile NAME          check only this profile: core, gateway, rest, acp or concordance. Repeat for more. core needs only /ws
+                          and an echo agent
   --only GLOB             run only checks with a matching id, or that cover the requirement with this id. Repeat for more
   --report FORMAT         format of the report on standard output: text (the default), json or junit
   --expected FILE         known failures, as a JSON array of {check, rule, reason}. The run fails if one of them passes
@@ -27,7 +29,7 @@ Server started by the suite, which also restarts it and signs its tokens:
   --help                  show this help
 
 Exit status: 0 if the server conforms, 1 if not, 2 if the command line, the address or a token cannot be used, 3 if no rule is
-violated, but the target lacks what some checks require.
+violated, but checks were skipped, because the target lacks what they require.
 `;
 
 /** The command line is invalid. */
@@ -53,6 +55,7 @@ export interface SuiteOptions {
   help: boolean;
 }
 
+const PROFILES = ["core", "gateway", "rest", "acp", "concordance"];
 const REPORTS = ["text", "json", "junit"] as const;
 
 /** Parses the command line. @throws UsageError */
@@ -64,21 +67,26 @@ export function readOptions(args: readonly string[]): SuiteOptions {
   if (isStarted && (url !== null || acp !== null || concordance.length > 0)) {
     throw new UsageError("Give either addresses of running servers or commands that start them, not both.");
   }
-  if (url !== null && acp !== null && originOf(url) !== originOf(acp)) throw new UsageError("--url and --acp must name the same gateway.");
+  if (url !== null && acp !== null && baseUrlOf(url) !== baseUrlOf(acp))
+    throw new UsageError("--url and --acp must name the same gateway.");
   const reported = REPORTS.find((one) => one === report);
   if (reported === undefined) throw new UsageError(`--report must be one of ${REPORTS.join(", ")}.`);
-  const profiles = [
-    ...(url !== null || start !== undefined ? ["gateway", "rest"] : []),
+  const reachable = [
+    ...(url !== null || start !== undefined ? ["core", "gateway", "rest"] : []),
     ...(acp !== null || start !== undefined ? ["acp"] : []),
     ...(concordance.length > 0 || startConcordance !== undefined ? ["concordance"] : []),
   ];
   const { help = false, list = false } = values;
-  if (profiles.length === 0 && !help && !list)
+  if (reachable.length === 0 && !help && !list)
     throw new UsageError("No target given. Use --url, --acp, --concordance, --start or --start-concordance.");
+  const profiles = values.profile ?? reachable;
+  const available = reachable.length === 0 ? PROFILES : reachable;
+  const unknown = profiles.find((name) => !available.includes(name));
+  if (unknown !== undefined) throw new UsageError(`Cannot check --profile ${unknown}. Choose from ${available.join(", ")}.`);
   const gateway = url ?? acp;
   return {
-    url: gateway === null ? null : originOf(gateway),
-    concordance: concordance.flatMap((one) => one.split(",")).map(originOf),
+    url: gateway === null ? null : baseUrlOf(gateway),
+    concordance: concordance.flatMap((one) => one.split(",")).map(baseUrlOf),
     tokens: new Map((values.token ?? []).map(namedToken)),
     tenant: values.tenant ?? null,
     start: start === undefined ? null : words(start),
@@ -105,6 +113,7 @@ function parse(args: readonly string[]) {
         tenant: { type: "string" },
         start: { type: "string" },
         "start-concordance": { type: "string" },
+        profile: { type: "string", multiple: true },
         only: { type: "string", multiple: true },
         report: { type: "string" },
         expected: { type: "string" },
@@ -124,12 +133,12 @@ export function namedToken(text: string): [string, string] {
   return IDENTITIES.includes(name) && rest.join("=") !== "" ? [name, rest.join("=")] : ["owner", text];
 }
 
-/** Returns the origin of an address. @throws UsageError */
-export function originOf(text: string): string {
+/** Returns the origin and path prefix of an address, which can also be that of a transport, such as `/ws`. @throws UsageError */
+export function baseUrlOf(text: string): string {
   const url = URL.parse(text.replace(/^ws/, "http"));
   if (url === null || !/^https?:$/.test(url.protocol))
     throw new UsageError(`Invalid address "${text}". Expected a URL such as http://127.0.0.1:8080.`);
-  return url.origin;
+  return url.origin + url.pathname.replace(/\/(ws|acp|stream|api\/v1\/?)$/, "").replace(/\/+$/, "");
 }
 
 /** Splits a command line into words. Quotes keep words together. */

@@ -34,7 +34,7 @@ test.each(checks.map((check, index) => ({ id: check.id, index })))(
     const outcome = (await run)[index];
     if (outcome === undefined) throw new Error("The check did not run.");
     const [result] = applyExpectedFailures([outcome], expected);
-    if (result?.isFailure) throw new Error(`\n${outcomeText(spec, result)}`);
+    if (result?.isFailure || result?.status === "missing") throw new Error(`\n${outcomeText(spec, result)}`);
   },
   RUN_MS,
 );

@@ -119,6 +119,7 @@ import "./acp/acp.tsp";
 import "./acp/meta.tsp";
 import "./acp/config.tsp";
 import "./requirements/connection.tsp";
+import "./requirements/core.tsp";
 import "./requirements/networks.tsp";
 import "./requirements/sessions.tsp";
 import "./requirements/tenants.tsp";

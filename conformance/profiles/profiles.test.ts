@@ -14,10 +14,10 @@ test.each(frozen)("%s is frozen: its rules are those that it was published with"
   expect(rules, "A rule that is new or says something else belongs to the next version of the profile.").toEqual(published);
 });
 
-test("only a version behind the last frozen one takes new rules", () => {
+test("only a first version, or the one after the last frozen one, takes new rules", () => {
   const next = (profile: string) => profile.replace(/\d+$/, (version) => String(Number(version) + 1));
   const open = new Set(frozen.map(next).filter((profile) => !frozen.includes(profile)));
-  expect(spec.profiles.filter((profile) => !frozen.includes(profile) && !open.has(profile))).toEqual([]);
+  expect(spec.profiles.filter((profile) => !frozen.includes(profile) && !open.has(profile) && !profile.endsWith("-v1"))).toEqual([]);
 });
 
 test("a run on both servers checks every version of every profile", () => {

@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { parseArgs } from "node:util";
-import { namedToken, originOf, UsageError } from "../options.ts";
+import { baseUrlOf, namedToken, UsageError } from "../options.ts";
 import { readSpec } from "../spec/spec.ts";
 import { RecordingProxy } from "./relay/proxy.ts";
 import type { Observed } from "./relay/recording.ts";
@@ -84,7 +84,7 @@ function readRecordOptions(args: readonly string[]): RecordOptions | null {
   if (to === undefined) throw new UsageError("Missing --to, the address of the server to record.");
   if (out === undefined) throw new UsageError("Missing --out, the file for the trace.");
   return {
-    to: originOf(to),
+    to: baseUrlOf(to),
     out,
     port: parseWholeNumber("--listen", listen),
     connections: connections === undefined ? null : parseWholeNumber("--connections", connections),

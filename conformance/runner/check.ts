@@ -20,7 +20,7 @@ export interface Check {
 /** Result of a check. */
 export interface Outcome {
   check: Check;
-  /** `missing`: the target cannot provide what the check needs, which also counts as a failure. `broken`: the check itself failed. */
+  /** `missing`: the target cannot provide what the check needs, so it is skipped. `broken`: the check itself failed. */
   status: "passed" | "failed" | "missing" | "broken";
   /** Id of the violated requirement. */
   rule?: string;

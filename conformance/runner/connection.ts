@@ -68,7 +68,7 @@ export class Connection {
     const deadline = performance.now() + withinMs;
     for (;;) {
       const frame = await this.#fresh(deadline - performance.now());
-      if (frame === null) throw this.#nothing(rule, withinMs);
+      if (frame === null) throw new RuleBroken({ ...this.#nothing(rule, withinMs).violation, expected: pattern });
       if (isWanted(frame)) return frame;
       this.#kept.push(frame);
     }
@@ -199,7 +199,8 @@ function describe({ path, expected, received }: Mismatch, more: number): string 
   return `${where} is ${received === undefined ? "missing" : short(received)}, not ${short(expected)}${rest}.`;
 }
 
-function short(value: unknown): string {
+/** Formats a value for a sentence of a report. */
+export function short(value: unknown): string {
   const text = JSON.stringify(redact(value));
   return text.length > 120 ? `${text.slice(0, 117)}…` : text;
 }

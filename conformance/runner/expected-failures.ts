@@ -27,6 +27,7 @@ export interface ReportedOutcome extends Outcome {
 /** Compares outcomes with the expected failures. An expected failure is accepted; if it does not occur, the run fails. */
 export function applyExpectedFailures(outcomes: readonly Outcome[], expected: readonly ExpectedFailure[]): ReportedOutcome[] {
   return outcomes.map((outcome) => {
+    if (outcome.status === "missing") return { ...outcome, isFailure: false };
     const known = expected.find(({ check }) => check === outcome.check.id);
     if (known === undefined) return { ...outcome, isFailure: outcome.status !== "passed" };
     if (outcome.status === "passed") {

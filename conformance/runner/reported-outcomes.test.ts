@@ -29,10 +29,17 @@ test("a failure that is expected is borne, one on another rule is not, and one t
     isFailure: true,
     note: expect.stringContaining("Remove it from the list"),
   });
-  expect(applyExpectedFailures([{ ...FAILED, status: "missing" }], KNOWN)[0]?.isFailure).toBe(true);
 });
 
-test.each(["failed", "missing", "broken"] as const)("%s is a failure", (status) => {
+test.each([[[]], [KNOWN]])("a check that cannot run is skipped in every format, with the expected failures %j", (known) => {
+  const results = applyExpectedFailures([{ check: PING, status: "missing", what: "A <token>.", ms: 0 }], known);
+  expect(summaryText(spec, results)).toContain("0 passed, 0 failed, 1 skipped");
+  expect(junitReport(spec, results)).toMatch(/failures="0" skipped="1".*<skipped message="A &lt;token&gt;."\/>/s);
+  const checks = [{ status: "missing", skipped: true, isFailure: false }];
+  expect(JSON.parse(jsonReport(spec, results))).toMatchObject({ passed: 0, failed: 0, skipped: 1, missing: 1, checks });
+});
+
+test.each(["failed", "broken"] as const)("%s is a failure", (status) => {
   expect(applyExpectedFailures([{ ...FAILED, status }], [])[0]?.isFailure).toBe(true);
 });
 

@@ -1,8 +1,9 @@
+import { CORE_PROFILE } from "../../spec/core/profile.ts";
 import type { Spec } from "../spec/spec.ts";
 import { profileOf } from "./check.ts";
 import type { ReportedOutcome } from "./expected-failures.ts";
 
-const MARKS = { passed: "✓", failed: "✗", missing: "!", broken: "!" } as const;
+const MARKS = { passed: "✓", failed: "✗", missing: "-", broken: "!" } as const;
 /** Maximum length of a value shown in the text report. */
 const MAX_SHOWN_LENGTH = 1500;
 /** Number of checks that are named for each thing that the target lacks. */
@@ -11,7 +12,7 @@ const NAMED_CHECKS = 3;
 /** Formats the outcome of a check: one line, followed by the details of a failure. */
 export function outcomeText(spec: Spec, result: ReportedOutcome): string {
   const { check, status, isFailure, ms, note } = result;
-  const mark = isFailure && status === "passed" ? "✗" : isFailure ? MARKS[status] : status === "passed" ? "✓" : "~";
+  const mark = isFailure && status === "passed" ? "✗" : isFailure || status === "missing" ? MARKS[status] : status === "passed" ? "✓" : "~";
   const head = `${mark} ${check.id} (${Math.round(ms)} ms)`;
   if (status === "passed") return note === undefined ? head : `${head}\n    ${note}`;
   return [head, ...details(spec, result).map(([name, text]) => `    ${name.padEnd(10)}${text}`)].join("\n");
@@ -19,29 +20,41 @@ export function outcomeText(spec: Spec, result: ReportedOutcome): string {
 
 /** Formats the summary at the end of a run. */
 export function summaryText(spec: Spec, results: readonly ReportedOutcome[]): string {
-  const failures = results.filter(({ isFailure }) => isFailure);
-  const rules = new Set(failures.flatMap(({ rule }) => (rule === undefined ? [] : [rule])));
   const missing = results.filter(({ status }) => status === "missing");
-  const covered = (...statuses: string[]) =>
-    new Set(results.filter(({ status }) => statuses.includes(status)).flatMap(({ check }) => check.covers));
-  // If one of the checks that cover a requirement could not run, the requirement is not known to hold.
-  const [held, failed, unknown] = [covered("passed"), covered("failed", "broken"), covered("missing")];
-  const counts = spec.profiles.map((profile) => {
-    const all = spec.ofProfile(profile);
-    const checked = all.filter(({ id }) => (held.has(id) && !unknown.has(id)) || failed.has(id) || rules.has(id));
-    const holding = checked.filter(({ id }) => !failed.has(id) && !rules.has(id));
-    if (checked.length === 0) return `${profile}: not checked`;
-    const rest = checked.length === all.length ? "" : `, ${all.length - checked.length} not checked`;
-    return `${profile}: ${holding.length} of ${checked.length} requirements held${rest}`;
-  });
-  const total = `${results.length - failures.length} passed, ${failures.length - missing.length} failed`;
+  const { passed, failed, skipped } = countsOf(results);
   return [
     ...missingPrerequisiteLines(missing),
     "",
-    ...counts,
+    ...spec.profiles.map((profile) => `${profile}: ${profileSummary(spec, profile, results)}`),
     "",
-    missing.length === 0 ? total : `${total}, ${missing.length} could not run`,
+    `${passed} passed, ${failed} failed${skipped === 0 ? "" : `, ${skipped} skipped`}`,
   ].join("\n");
+}
+
+function countsOf(results: readonly ReportedOutcome[]): { passed: number; failed: number; skipped: number } {
+  const failed = results.filter(({ isFailure }) => isFailure).length;
+  const skipped = results.filter(({ status }) => status === "missing").length;
+  return { passed: results.length - failed - skipped, failed, skipped };
+}
+
+function profileSummary(spec: Spec, profile: string, all: readonly ReportedOutcome[]): string {
+  const own = all.filter(({ check }) => profileOf(check) === profile);
+  // Other profiles demand more than the core of the rules that they share with it.
+  const results = profile === CORE_PROFILE || own.length === 0 ? own : all;
+  const violated = new Set(results.map(({ status, rule }) => (status === "failed" ? rule : undefined)));
+  const covered = (...statuses: string[]) =>
+    new Set(results.filter(({ status }) => statuses.includes(status)).flatMap(({ check }) => check.covers));
+  // If one of the checks that cover a requirement did not reach its end, the requirement is not known to hold.
+  const [passed, unknown] = [covered("passed"), covered("missing", "failed", "broken")];
+  const rules = spec.ofProfile(profile).map(({ id }) => id);
+  const broken = rules.filter((id) => violated.has(id));
+  const checked = rules.filter((id) => violated.has(id) || (passed.has(id) && !unknown.has(id))).length;
+  if (checked === 0) return "not checked";
+  return [
+    `${checked - broken.length} of ${checked} requirements held`,
+    ...(checked === rules.length ? [] : [`${rules.length - checked} not checked`]),
+    ...(broken.length === 0 ? [] : [`violated: ${broken.join(" ")}`]),
+  ].join(", ");
 }
 
 /** Lists what the target lacks, with the checks that could not run for that reason, the most first. */
@@ -52,7 +65,7 @@ function missingPrerequisiteLines(missing: readonly ReportedOutcome[]): string[]
     const ids = group.slice(0, NAMED_CHECKS).map(({ check }) => check.id);
     return [`! ${what}`, `    ${ids.join(", ")}${group.length > ids.length ? ` and ${group.length - ids.length} more` : ""}`];
   });
-  return ["", "Some checks could not run, which violates no rule. They need:", ...lines];
+  return ["", "Some checks were skipped, which violates no rule. They need:", ...lines];
 }
 
 function details(spec: Spec, { status, rule, what, place, expected, received, note }: ReportedOutcome): [string, string][] {
@@ -80,6 +93,7 @@ export function jsonReport(spec: Spec, results: readonly ReportedOutcome[]): str
     check: check.id,
     covers: check.covers,
     status,
+    skipped: status === "missing",
     isFailure,
     ms: Math.round(ms),
     rule,
@@ -91,9 +105,8 @@ export function jsonReport(spec: Spec, results: readonly ReportedOutcome[]): str
     received,
     note,
   }));
-  const failed = results.filter(({ isFailure }) => isFailure).length;
-  const missing = results.filter(({ status }) => status === "missing").length;
-  return `${JSON.stringify({ passed: results.length - failed, failed, missing, checks }, null, 2)}\n`;
+  const counts = countsOf(results);
+  return `${JSON.stringify({ ...counts, missing: counts.skipped, checks }, null, 2)}\n`;
 }
 
 /** Formats the outcomes as JUnit XML for CI systems. */
@@ -102,16 +115,17 @@ export function junitReport(spec: Spec, results: readonly ReportedOutcome[]): st
     .map((profile) => ({ profile, own: results.filter(({ check }) => profileOf(check) === profile) }))
     .filter(({ own }) => own.length > 0)
     .map(({ profile, own }) => {
-      const failures = own.filter(({ isFailure }) => isFailure).length;
+      const { failed, skipped } = countsOf(own);
       const time = own.reduce((sum, { ms }) => sum + ms, 0) / 1000;
-      const head = `  <testsuite name="${escapeXml(profile)}" tests="${own.length}" failures="${failures}" time="${time.toFixed(3)}">`;
+      const head = `  <testsuite name="${escapeXml(profile)}" tests="${own.length}" failures="${failed}" skipped="${skipped}" time="${time.toFixed(3)}">`;
       return [head, ...own.map((result) => junitTestCase(spec, result)), "  </testsuite>"].join("\n");
     });
   return ['<?xml version="1.0" encoding="UTF-8"?>', "<testsuites>", ...suites, "</testsuites>", ""].join("\n");
 }
 
-function junitTestCase(spec: Spec, { check, ms, isFailure, rule, what, place, expected, received, note }: ReportedOutcome): string {
+function junitTestCase(spec: Spec, { check, status, ms, isFailure, rule, what, place, expected, received, note }: ReportedOutcome): string {
   const head = `    <testcase classname="${escapeXml(check.id.split("/").slice(0, -1).join("."))}" name="${escapeXml(check.id)}" time="${(ms / 1000).toFixed(3)}"`;
+  if (status === "missing") return `${head}>\n      <skipped message="${escapeXml(what ?? "")}"/>\n    </testcase>`;
   if (!isFailure) return `${head}/>`;
   const requirement = rule === undefined ? undefined : spec.requirements.get(rule);
   const text = [

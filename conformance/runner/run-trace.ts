@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { CORE_PROFILE } from "../../spec/core/profile.ts";
 import { MissingPrerequisite } from "../target/target.ts";
 import { expand, limitOf, padded } from "../trace/expand.ts";
 import type { Json, JsonObject, ServiceName, Step, Trace } from "../trace/format.ts";
@@ -22,6 +23,7 @@ export function traceCheck(trace: Trace): Check {
     covers,
     about,
     needs: {
+      ...(trace.profile === CORE_PROFILE ? { core: true } : {}),
       ...(env ? { env } : {}),
       ...(restarts ? { restarts } : {}),
       ...(nodes ? { nodes } : {}),

@@ -15,11 +15,11 @@ function fits({ id, covers }: Check, pattern: string): boolean {
 }
 
 /** Reports checks with a duplicate id, and covered requirements that the spec does not have. */
-export function mistakesIn(checks: readonly Check[], { requirements }: Spec): string[] {
+export function mistakesIn(checks: readonly Check[], spec: Spec): string[] {
   const seen = new Set<string>();
   return checks.flatMap((check) => {
     const mistakes = check.covers
-      .filter((rule) => requirements.get(rule)?.profile !== profileOf(check))
+      .filter((rule) => !spec.ofProfile(profileOf(check)).some(({ id }) => id === rule))
       .map((rule) => `${check.id} covers ${rule}, which is not a requirement of ${profileOf(check)}.`);
     if (seen.has(check.id)) mistakes.push(`Duplicate check id ${check.id}.`);
     seen.add(check.id);

@@ -20,13 +20,17 @@ export function traceability(spec: Spec, outcomes: readonly Outcome[]): Record<s
   return Object.fromEntries(
     spec.profiles.map((profile) => [
       profile,
-      spec.ofProfile(profile).map(({ id, level, sentence, source }) => ({
-        id,
-        level,
-        sentence,
-        source,
-        checks: passed.filter(({ covers }) => covers.includes(id)).map((check) => check.id),
-      })),
+      // A rule that the core shares is listed once, in its own profile.
+      spec
+        .ofProfile(profile)
+        .filter((rule) => rule.profile === profile)
+        .map(({ id, level, sentence, source }) => ({
+          id,
+          level,
+          sentence,
+          source,
+          checks: passed.filter(({ covers }) => covers.includes(id)).map((check) => check.id),
+        })),
     ]),
   );
 }

@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import type { ProtocolDocument, ProtocolModel, RequirementModel } from "@diminuendo/typespec-protocol/model";
+import { belongsTo } from "../../spec/core/profile.ts";
 
 const PROTOCOL = fileURLToPath(new URL("../../generated/protocol.json", import.meta.url));
 
@@ -30,7 +31,7 @@ export class Spec {
 
   /** Returns the requirements of a profile, in spec order. */
   ofProfile(profile: string): RequirementModel[] {
-    return [...this.requirements.values()].filter((one) => one.profile === profile);
+    return [...this.requirements.values()].filter((one) => belongsTo(profile, one));
   }
 
   /** Names of all profiles, in spec order. */

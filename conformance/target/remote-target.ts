@@ -3,8 +3,8 @@ import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { ServiceName } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
 import { call } from "../wire/http.ts";
-import { objectMembers } from "./running/actions.ts";
-import { type Identity, LACKS, type Offer } from "./running/offer.ts";
+import { LACKS, type Offer } from "./running/offer.ts";
+import { removeSessions } from "./running/remove-sessions.ts";
 import { SharedTenant } from "./running/shared-tenant.ts";
 import {
   IDENTITIES,
@@ -16,9 +16,6 @@ import {
   type TargetServers,
   type TrafficFilter,
 } from "./target.ts";
-
-const NOT_FOUND = 404;
-const FIRST_ERROR = 400;
 
 /** Addresses and credentials of a running target. */
 export interface RemoteOptions {
@@ -54,7 +51,7 @@ export class RemoteTarget implements Target {
     this.parallel = options.concordance.length === 0 ? PARALLEL : 1;
   }
 
-  async servers({ env, restarts, nodes, ownTenant, fullOwner, authentication }: ServerRequirements): Promise<TargetServers> {
+  async servers({ env, restarts, nodes, ownTenant, fullOwner, authentication, core = false }: ServerRequirements): Promise<TargetServers> {
     const { gateway, concordance } = this.#options;
     if (this.#hasEnded) throw new Error("The run has ended.");
     if (env !== undefined || restarts) throw new MissingPrerequisite(LACKS.ownServer);
@@ -68,7 +65,7 @@ export class RemoteTarget implements Target {
     }
     const tenant = this.#options.tenant ?? `conformance-${randomBytes(4).toString("hex")}`;
     if (gateway === null) return new RemoteServers(this.#options, tenant, undefined, async () => undefined);
-    const filter = new SharedTenant({ ...gateway, tenant, takeAttempt: () => ++this.#failedAttempts <= FAILED_ATTEMPTS });
+    const filter = new SharedTenant({ ...gateway, tenant, core, takeAttempt: () => ++this.#failedAttempts <= FAILED_ATTEMPTS });
     const cleanUp = async () => {
       this.leftBehind.push(...(await removeSessions(gateway.url, gateway.offer, filter.sessions)));
       this.#running.delete(filter);
@@ -132,24 +129,4 @@ class RemoteServers implements TargetServers {
     }
     throw new MissingPrerequisite(`A ${role} among the given nodes: give --concordance for each node.`);
   }
-}
-
-/** Deletes the sessions that a check has created. Returns the IDs of those that remain. */
-async function removeSessions(url: string, offer: Offer, sessions: ReadonlyMap<string, Identity>): Promise<string[]> {
-  const remaining: string[] = [];
-  for (const [id, creator] of sessions) {
-    const { token } = creator.name === "stranger" ? creator : offer.identities[0];
-    const send = (method: string) =>
-      call({ url: `${url}/api/v1/sessions/${encodeURIComponent(id)}`, method, headers: { authorization: `Bearer ${token}` } });
-    try {
-      const { status, body } = await send("GET");
-      if (status === NOT_FOUND) continue;
-      // A faulty server may have answered with a session that existed before.
-      const isNew = new Date(objectMembers(body)["createdAt"] as string | number).getTime() >= offer.time;
-      if (!isNew || (await send("DELETE")).status >= FIRST_ERROR) remaining.push(id);
-    } catch {
-      remaining.push(id);
-    }
-  }
-  return remaining;
 }

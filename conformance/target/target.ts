@@ -1,7 +1,7 @@
 import type { JsonObject, ServiceName } from "../trace/format.ts";
 import type { HttpResponse } from "../wire/peer.ts";
 
-/** A check needs something that the target cannot provide. The check then fails, since a rule that was not checked is not known to hold. */
+/** A check needs something that the target cannot provide. The check is skipped, and its rules are not known to hold. */
 export class MissingPrerequisite extends Error {
   override readonly name = "MissingPrerequisite";
 }
@@ -37,6 +37,8 @@ export interface ServerRequirements {
   fullOwner?: boolean;
   /** Expects what only a gateway with authentication offers. */
   authentication?: boolean;
+  /** Belongs to the core profile: works with or without authentication, and whatever else the lists of its tenant contain. */
+  core?: boolean;
 }
 
 /** An HTTP request of a check, or one that opens a connection. */

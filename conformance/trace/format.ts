@@ -5,7 +5,7 @@
 export type Json = null | boolean | number | string | Json[] | { [name: string]: Json };
 export type JsonObject = { [name: string]: Json };
 
-/** Header of a trace: what it covers, and what it requires. A target that cannot provide that fails the check. */
+/** Header of a trace: what it covers, and what it requires. The check is skipped on a target that cannot provide that. */
 export interface TraceHeader {
   /** Subject of the trace, in a sentence. */
   trace: string;

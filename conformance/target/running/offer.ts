@@ -12,6 +12,7 @@ export const LACKS = {
     name === "stranger"
       ? "A second tenant: give the token of its owner with --token stranger=TOKEN."
       : `A token for "${name}": give it with --token ${name}=TOKEN.`,
+  rest: "The REST API, which the server does not offer. To check a server that has only /ws, use --profile core.",
   signedToken: "Tokens with special claims, which the suite has to sign: use --start.",
   modelAgent: "An agent whose model the suite plays: use --start.",
 } as const;
@@ -45,6 +46,8 @@ export interface Offer {
   readonly requiresAuth: boolean;
   /** The identities with valid tokens. The first is `owner`. */
   readonly identities: readonly [Identity, ...Identity[]];
+  /** False if the server has no REST API, or was not asked for it. Its agents and rate limit are then unknown. */
+  readonly hasRest: boolean;
   readonly agents: readonly OfferedAgent[];
   /** The header `RateLimit-Policy` of a request that reads; null if there is none. */
   readonly ratePolicy: string | null;
@@ -53,15 +56,19 @@ export interface Offer {
 }
 
 /** Describes an offer for the beginning of a report. */
-export function describeOffer({ requiresAuth, identities, agents, ratePolicy }: Offer): string {
+export function describeOffer({ requiresAuth, identities, hasRest, agents, ratePolicy }: Offer): string {
   const rows = [
     ["authentication", requiresAuth ? "required" : "off"],
     ...identities.map(({ name, userId, role, tenantId, permissions, withheld }) => [
       name,
       `user ${userId}, ${role} of tenant ${tenantId}${withheld.length === 0 ? "" : `, with only ${permissions.join(" ")}`}`,
     ]),
-    ["agents", agents.map(({ agentType }) => agentType).join(", ") || "none"],
-    ["rate limit", ratePolicy ?? "none for reading"],
+    ...(hasRest
+      ? [
+          ["agents", agents.map(({ agentType }) => agentType).join(", ") || "none"],
+          ["rate limit", ratePolicy ?? "none for reading"],
+        ]
+      : []),
   ];
   return ["The gateway offers:", ...rows.map(([name = "", text]) => `    ${name.padEnd(16)}${text}`), ""].join("\n");
 }

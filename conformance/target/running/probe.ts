@@ -20,32 +20,35 @@ export class UnusableTarget extends Error {
   override readonly name = "UnusableTarget";
 }
 
-/** Finds out what a running gateway offers. Only reads. @throws UnusableTarget */
-export async function probeGateway(spec: Spec, url: string, tokens: ReadonlyMap<string, string>): Promise<Offer> {
+/** Finds out what a running gateway offers. Only reads, and with `isCoreOnly` only from `/ws` if that works. @throws UnusableTarget */
+export async function probeGateway(spec: Spec, url: string, tokens: ReadonlyMap<string, string>, isCoreOnly = false): Promise<Offer> {
   // `requiresAuth` is false for every connection that has a token.
   const greeting = await readGreeting(url, undefined);
   const requiresAuth = greeting.get("welcome")?.["requiresAuth"] !== false;
   const token = tokens.get("owner") ?? (requiresAuth ? undefined : ANY_TOKEN);
   if (token === undefined) {
-    const answer = await get(url, ME, undefined);
-    if (!greeting.has("welcome") && answer.status !== UNAUTHORIZED) throw noGateway(url, answer);
+    const answer = greeting.has("welcome") ? null : await get(url, ME, undefined);
+    if (answer !== null && answer.status !== UNAUTHORIZED) throw noGateway(url, answer);
     throw new UnusableTarget(`${url} requires authentication: give an owner's token or API key with --token.`);
   }
-  const me = await get(url, ME, token);
+  const readMe = async (given: string) => (isCoreOnly ? null : get(url, ME, given).catch(() => null));
+  const me = await readMe(token);
+  const agents = me === null ? [] : await readAgents(url, token);
   const owner = identityOf(spec, "owner", token, await readUser(url, "owner", token, me));
   const others: Identity[] = [];
   for (const [name, given] of tokens) {
     if (name === "owner" || (name !== "stranger" && !spec.gateway.roles.some((role) => role.name === name))) continue;
-    const other = await readUser(url, name, given, await get(url, ME, given));
+    const other = await readUser(url, name, given, await readMe(given));
     verifyPart(name, other, owner);
     others.push(identityOf(spec, name, given, other));
   }
   return {
     requiresAuth,
     identities: [owner, ...others],
-    agents: await readAgents(url, token),
-    ratePolicy: me.headers["ratelimit-policy"] ?? null,
-    time: Number(greeting.get("connected")?.["ts"]) || Date.parse(me.headers["date"] ?? "") || Date.now(),
+    hasRest: userIn(me?.body) !== null || agents.length > 0,
+    agents,
+    ratePolicy: me?.headers["ratelimit-policy"] ?? null,
+    time: Number(greeting.get("connected")?.["ts"]) || Date.parse(me?.headers["date"] ?? "") || Date.now(),
   };
 }
 
@@ -62,18 +65,21 @@ function identityOf({ gateway }: Spec, name: string, token: string, user: User):
   return { ...user, name, token, withheld: expected.filter((permission) => !user.permissions.includes(permission)) };
 }
 
-/** Returns the user of a token. @param me the answer to `GET /api/v1/me` with it @throws UnusableTarget */
-async function readUser(url: string, name: string, token: string, me: HttpResponse): Promise<User> {
+/** Returns the user of a token. @param known the answer to `GET /api/v1/me` with it, if any @throws UnusableTarget */
+async function readUser(url: string, name: string, token: string, known: HttpResponse | null): Promise<User> {
   // A server may implement only one of the two transports.
-  const user = userIn(me.body) ?? userIn((await readGreeting(url, token)).get("authenticated")?.["identity"]);
+  const user = userIn(known?.body) ?? userIn((await readGreeting(url, token)).get("authenticated")?.["identity"]);
   if (user !== null) return user;
+  const me = known ?? (await get(url, ME, token));
   const code = isObject(me.body) ? me.body["code"] : undefined;
   if (typeof code !== "string") throw noGateway(url, me);
   throw new UnusableTarget(`${url} rejects the token of "${name}" with ${me.status} ${code.slice(0, 64)}.`);
 }
 
 function noGateway(url: string, { status }: HttpResponse): UnusableTarget {
-  return new UnusableTarget(`${url} is no gateway: /ws does not authenticate, and GET ${ME} answers ${status} without a user.`);
+  return new UnusableTarget(
+    `${url} is no gateway: /ws does not send \`welcome\`, \`connected\` and \`authenticated\` with an identity (WS-HELLO-1, WS-AUTH-1), and GET ${ME} answers ${status} without a user.`,
+  );
 }
 
 function userIn(value: Json | undefined): User | null {

@@ -67,7 +67,7 @@ describe("a gateway in dev mode", async () => {
     expect(output).toMatch(/authentication +off\n +owner +user dev-user-001, owner of tenant dev/);
     expect(output).toMatch(/AGENTS_FILE=agents.json.\n +gateway-v1\/turns\/scripted/);
     expect(output).toMatch(/NODE_ENV=production.*\n +gateway-v1\/connection\/hello/);
-    expect([status, output.trim().split("\n").at(-1)]).toEqual([3, "1 passed, 0 failed, 2 could not run"]);
+    expect([status, output.trim().split("\n").at(-1)]).toEqual([3, "1 passed, 0 failed, 2 skipped"]);
   });
 
   test("an interrupted run deletes its sessions", LONG, async () => {

@@ -17,6 +17,8 @@ const DEMO_AGENTS: ReadonlySet<Json> = new Set(["echo", "coding-agent"]);
 const DEFAULT_AGENT = "coding-agent";
 const TEST_AGENTS: ReadonlySet<Json> = new Set(Object.keys(agentsFile(null)));
 const MODEL_AGENTS: ReadonlySet<Json> = new Set(Object.keys(agentsFile("")).filter((name) => !TEST_AGENTS.has(name)));
+/** Messages about the whole tenant, with which checks of the core profile change nothing. */
+const CORE_LISTS: ReadonlySet<Json | undefined> = new Set(["list_sessions", "manage_members"]);
 const TOO_MANY_REQUESTS = 429;
 const CREATED = 201;
 
@@ -30,6 +32,8 @@ export interface SharedTenantOptions {
   offer: Offer;
   /** Name by which the check knows the tenant. */
   tenant: string;
+  /** True for a check of the core profile. */
+  core: boolean;
   /** Takes one of the failed attempts to authenticate that the run may make. Returns false if none is left. */
   takeAttempt(): boolean;
 }
@@ -55,7 +59,10 @@ export class SharedTenant implements TrafficFilter {
     const token = bearerIn(headers) ?? offered?.find((one) => one.startsWith("bearer."))?.slice("bearer.".length);
     let caller = this.#identify(token);
     const isAcp = isAcpPath(path);
-    if (offered === null && !isAcp) this.#permit(actionOfRequest(protocol, "GET", path, undefined), caller);
+    if (offered === null && !isAcp) {
+      this.#requireRest();
+      this.#permit(actionOfRequest(protocol, "GET", path, undefined), caller);
+    }
     const creating = isAcp && offered === null ? this.#creatingOverHttp : new Set<Json | undefined>();
     return {
       sending: (message) => {
@@ -63,7 +70,8 @@ export class SharedTenant implements TrafficFilter {
         const named = typeof action.token === "string" ? this.#identify(action.token) : undefined;
         // A connection cannot become somebody else's.
         caller ??= named;
-        this.#permit(action, caller);
+        const isCoreList = this.#options.core && CORE_LISTS.has(message["type"]);
+        this.#permit({ ...action, isConfined: action.isConfined || isCoreList }, caller);
         if (action.creates) creating.add(message[isAcp ? "id" : "ref"]);
       },
       isForeign: (frame) => {
@@ -87,6 +95,7 @@ export class SharedTenant implements TrafficFilter {
     const body = outgoing.body === undefined ? undefined : jsonOrText(outgoing.body);
     const token = bearerIn(headers);
     const isAcp = isAcpPath(path);
+    if (!isAcp) this.#requireRest();
     const isPublic = token === undefined && !isAcp && findOperation(protocol, method, path)?.authenticated !== true;
     const caller = isPublic ? undefined : this.#identify(token);
     const action = isAcp ? actionOfCall(objectMembers(body)) : actionOfRequest(protocol, method, path, body);
@@ -100,9 +109,10 @@ export class SharedTenant implements TrafficFilter {
 
   /** Returns the identity of a token; undefined if the gateway must not accept it. @throws MissingPrerequisite */
   #identify(token: string | undefined): Identity | undefined {
-    const { offer, takeAttempt } = this.#options;
+    const { offer, core, takeAttempt } = this.#options;
     const identity = offer.identities.find((one) => one.token === token);
     if (identity !== undefined) return identity;
+    if (!offer.requiresAuth && core) return offer.identities[0];
     if (!offer.requiresAuth) throw new MissingPrerequisite(LACKS.authentication);
     if (token !== undefined && !takeAttempt()) throw new MissingPrerequisite(LACKS.failedAttempts);
     return undefined;
@@ -122,6 +132,8 @@ export class SharedTenant implements TrafficFilter {
   /** @throws MissingPrerequisite */
   #permitAgent(agentType: Json): void {
     const name = agentType ?? DEFAULT_AGENT;
+    // Without a catalogue, rely on CORE-ECHO-1.
+    if (name === "echo" && !this.#options.offer.hasRest) return;
     if (MODEL_AGENTS.has(name)) throw new MissingPrerequisite(LACKS.modelAgent);
     const agent = this.#options.offer.agents.find((one) => one.agentType === name);
     const isUsable = DEMO_AGENTS.has(name)
@@ -129,6 +141,11 @@ export class SharedTenant implements TrafficFilter {
       : // Checks use any other name as that of an unknown agent.
         TEST_AGENTS.has(name) === (agent !== undefined);
     if (!isUsable) throw new MissingPrerequisite(LACKS.testAgents);
+  }
+
+  /** @throws MissingPrerequisite */
+  #requireRest(): void {
+    if (!this.#options.offer.hasRest) throw new MissingPrerequisite(LACKS.rest);
   }
 
   #created(id: Json | undefined, caller: Identity | undefined): void {

@@ -42,7 +42,7 @@ if (values.help) {
       onRepeat: ({ check, what }) => print(`↻ ${check.id} has met a drain, and runs again: ${what}`),
     });
     print(results.length === 0 ? "No check matches --only." : summaryText(spec, results));
-    if (results.length === 0 || results.some(({ isFailure }) => isFailure)) process.exitCode = 1;
+    if (results.length === 0 || results.some(({ isFailure, status }) => isFailure || status === "missing")) process.exitCode = 1;
   };
   try {
     if (values.steady || !values.replaced) await pass("Three gateways");

@@ -1,5 +1,6 @@
 import type { ProtocolDocument, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { ExampleSource } from "../openapi-details.ts";
+import { corePage } from "./core-page.ts";
 import { indexPage, type PageGroup } from "./index-page.ts";
 import { heading, page } from "./markdown.ts";
 import { eventsPage, messagesPage } from "./message-pages.ts";
@@ -87,7 +88,7 @@ function protocolPages(
   return [
     ...(messageSocket === undefined
       ? []
-      : [messagesPage(protocol, socket(messageSocket), full), eventsPage(protocol, socket(messageSocket), full)]),
+      : [messagesPage(protocol, socket(messageSocket), full), eventsPage(protocol, socket(messageSocket), full), corePage(protocol)]),
     ...(introduction === undefined ? [] : [introductionPage(protocol, introduction)]),
     ...operationPages(protocol, surfaces, full),
     methodsPage(protocol, socket(rpcSocket), protocol.accessTables, protocol.published.filter(rpcTypes), full),
