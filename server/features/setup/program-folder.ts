@@ -90,11 +90,12 @@ export class ProgramFolder {
       // After a power cut, empty files would count as installed.
       await syncDisk(folder);
       await mkdir(this.versions, { recursive: true });
-      // A cleaner of `node_modules` may have left the rest.
-      if (!this.has(version)) await this.#remove(version);
-      await rename(folder, join(this.versions, version)).catch((error: unknown) => {
-        if (!this.has(version)) throw error;
-      });
+      const publish = () =>
+        rename(folder, join(this.versions, version)).catch((error: unknown) => {
+          if (!this.has(version)) throw error;
+        });
+      // A cleaner of `node_modules` may have left the rest. Removing it in advance could remove what another gateway has just added.
+      await publish().catch(() => this.#remove(version).then(publish));
       await syncPath(this.versions);
     });
   }
