@@ -25,7 +25,10 @@ export function itemKey({ protocol, kind, name }: Pick<Item, "protocol" | "kind"
 
 /** Lists all items that traces can exercise. */
 export function specItems({ protocols }: ProtocolDocument): Item[] {
-  return protocols.flatMap((protocol) => KINDS.flatMap((kind) => itemNames(protocol, kind).map((name) => itemOf(protocol, kind, name))));
+  // A protocol without requirements is not part of the suite.
+  return protocols
+    .filter(({ requirements }) => requirements.length > 0)
+    .flatMap((protocol) => KINDS.flatMap((kind) => itemNames(protocol, kind).map((name) => itemOf(protocol, kind, name))));
 }
 
 /** Returns the methods of the Agent Client Protocol that a protocol supports. */

@@ -3,8 +3,9 @@ import { Correlation } from "../monitors/correlation.ts";
 import { Greeting, LogOrder, StateTransitions, TurnOrder } from "../monitors/event-order.ts";
 import { EventShape } from "../monitors/event-shape.ts";
 import type { Monitor } from "../monitors/monitor.ts";
-import { type RestRules, restViolations } from "../monitors/rest-shape.ts";
+import { findOperation, type RestRules, restViolations } from "../monitors/rest-shape.ts";
 import { RpcShape } from "../monitors/rpc-shape.ts";
+import { StreamShape } from "../monitors/stream-shape.ts";
 import { Schemas } from "../spec/schemas.ts";
 import type { Spec } from "../spec/spec.ts";
 import type { Outgoing, TargetServers } from "../target/target.ts";
@@ -74,7 +75,11 @@ export class CheckContext {
       : await openSocket({ url, headers, offer: step.offer ?? [], ...own });
     if ("status" in opened) return opened;
     const name = step.sse ? "" : socketName(this.spec, service, path);
-    const connection = new Connection(opened, this.#monitors(name), ignore, FRAME_RULES[name] ?? REST_RULES[service].shape, filter);
+    const { gateway } = this.spec;
+    const monitors = step.sse
+      ? [new StreamShape(gateway, this.#schemas.gateway, findOperation(gateway, "GET", path))]
+      : this.#monitors(name);
+    const connection = new Connection(opened, monitors, ignore, FRAME_RULES[name] ?? REST_RULES[service].shape, filter);
     this.#connections.push(connection);
     // A check that opens several connections at once ends with the first failure.
     if (this.#hasEnded) opened.cut();

@@ -7,6 +7,80 @@ export interface AcceptedInvitation {
   role: RoleName;
 }
 
+/** An access token for one tenant. */
+export interface AccessToken {
+  /** Token for `Authorization: Bearer`. */
+  accessToken: string;
+  /** Lifetime of the token, in seconds. */
+  expiresIn: Count;
+  /** Replaces the refresh token of the request. Absent if another request has just replaced that. */
+  refreshToken?: string;
+}
+
+/** Request for an access token. */
+export interface AccessTokenRequest {
+  /** Tenant that the token opens. */
+  tenantId: string;
+  /** Latest refresh token of a program. A browser sends its cookie instead. */
+  refreshToken?: string;
+}
+
+/** A single sign-on provider, as people see it. */
+export interface AccountProvider {
+  /** Tenant and name of the provider, such as `main.acme`. */
+  id: string;
+  tenantId: TenantId;
+  /** Name of the company. */
+  company: string;
+}
+
+/** Single sign-on providers. */
+export interface AccountProviders {
+  /** The providers. */
+  providers: AccountProvider[];
+  /** Whether there are providers that the page for signing in does not show. */
+  hasOthers?: boolean;
+}
+
+/** A browser or program in which a person is signed in. */
+export interface AccountSession {
+  /** ID of the sign-in. */
+  id: string;
+  /** Time of the sign-in. */
+  createdAt: Instant;
+  /** Time of its last renewal. */
+  updatedAt: Instant;
+  /** IP address of the client; empty if it is unknown. */
+  address: string;
+  /** `User-Agent` of the client; empty if it is unknown. */
+  userAgent: string;
+  /** Whether this is the caller. */
+  isCurrent: boolean;
+}
+
+/** The sign-ins of a person. */
+export interface AccountSessions {
+  /** All sign-ins. After single sign-on, only those at the same provider. */
+  sessions: AccountSession[];
+}
+
+/** A tenant of a person. */
+export interface AccountTenant {
+  tenantId: TenantId;
+  /** Role of the person in the tenant. */
+  role: string;
+  /** Present if the sign-in is older than the tenant allows. */
+  needsSignIn?: true;
+}
+
+/** The tenants of a person. */
+export interface AccountTenants {
+  /** Tenants that accept this kind of sign-in. */
+  tenants: AccountTenant[];
+  /** Present if further tenants require single sign-on. */
+  needsSso?: true;
+}
+
 /** Confirms that a message was accepted and its effect recorded. */
 export interface Ack {
   type: "ack";
@@ -777,6 +851,14 @@ export type AgentValue = string;
  * same name.
  */
 export type AgentsFile = Record<string, AgentConfig>;
+
+/** An answer in the form of an answer link. */
+export interface AnswerForm {
+  /** Value of one of the page's buttons. */
+  choice?: string;
+  /** Answer in the person's own words, if the question takes one. */
+  text?: string;
+}
 
 /**
  * Answers a question or permission request of the agent. A question takes `answers`, or `optionId` if it offers
@@ -2701,6 +2783,27 @@ export interface Device {
   updatedAt: Instant;
 }
 
+/** Request for the codes of the device flow. */
+export interface DeviceCodeRequest {
+  client_id: "diminuendo-cli";
+}
+
+/** Codes of the device flow. */
+export interface DeviceCodes {
+  /** Secret with which the program asks for its token. */
+  device_code: string;
+  /** Code that the person compares in the browser. */
+  user_code: string;
+  /** Page at which the person enters the code. */
+  verification_uri: string;
+  /** The same page, with the code. */
+  verification_uri_complete: string;
+  /** Lifetime of the codes, in seconds. */
+  expires_in: Count;
+  /** Time to wait between requests for the token, in seconds. */
+  interval: Count;
+}
+
 /** Device ID, chosen by the client. Unique among the devices of a user. */
 export type DeviceId = string;
 
@@ -2710,6 +2813,21 @@ export interface DevicePage {
   items: Device[];
   /** Pass it as `cursor` to get the next page. Null on the last page. */
   nextCursor: Cursor | null;
+}
+
+/** First refresh token of a sign-in. */
+export interface DeviceToken {
+  token_type: "refresh_token";
+  /** Token for `POST /auth/access-token`. */
+  refresh_token: string;
+}
+
+/** Request for the first refresh token. */
+export interface DeviceTokenRequest {
+  grant_type: "urn:ietf:params:oauth:grant-type:device_code";
+  client_id: "diminuendo-cli";
+  /** The `device_code` of the codes. */
+  device_code: string;
 }
 
 /** A change to a file. */
@@ -4544,6 +4662,14 @@ export interface InvitationPage {
   items: Invitation[];
   /** Pass it as `cursor` to get the next page. Null on the last page. */
   nextCursor: Cursor | null;
+}
+
+/** An invitation that a browser opens. */
+export interface InvitationToOpen {
+  /** Token in the link of the invitation. */
+  token: string;
+  /** If true, a new account may take the invited address from an account that has not confirmed it. */
+  isNotMine?: boolean;
 }
 
 /** Request body for accepting an invitation. */
@@ -6431,6 +6557,13 @@ export interface OmittedParts {
   reason: string;
   /** Number of parts. */
   count: Count;
+}
+
+/** A valid invitation. */
+export interface OpenedInvitation {
+  success: true;
+  /** Invited address, if it has an account already. */
+  account?: string;
 }
 
 /** Authority of the caller above tenants. */
@@ -9013,11 +9146,29 @@ export interface SignInData {
   signInId: string;
 }
 
+/** Error of a sign-in. */
+export interface SignInError {
+  /** Kind of the error, such as `NOT_SIGNED_IN` or `VALIDATION_ERROR`. */
+  code?: string;
+  /** Human-readable error message. */
+  message?: string;
+  /** Kind of the error in the terms of OAuth, in place of `code`, in the device flow. */
+  error?: string;
+  /** Human-readable error message that belongs to `error`. */
+  error_description?: string;
+}
+
 /**
  * A way to sign in: `password`, `passkey`, `sso` for the provider of a tenant, `github`, `google`, `microsoft`, or `device` for a command
  * line that another sign-in has approved. Later versions may add others.
  */
 export type SignInMethod = string;
+
+/** Proof of a sign-in. */
+export interface SignInProof {
+  /** Latest refresh token of a program. A browser sends its cookie instead. */
+  refreshToken?: string;
+}
 
 /** An OpenID Connect provider for single sign-on (SSO). */
 export interface SignInProvider {
@@ -9048,6 +9199,22 @@ export interface SignInProviderPage {
   items: SignInProvider[];
   /** Pass it as `cursor` to get the next page. Null on the last page. */
   nextCursor: Cursor | null;
+}
+
+/** Selects sign-ins to end. Without `id` and `others`, that is the caller's own. */
+export interface SignOutRequest {
+  /** ID of a sign-in. */
+  id?: string;
+  /** Selects all except the caller's own. */
+  others?: true;
+  /** Latest refresh token of a program. A browser sends its cookie instead. */
+  refreshToken?: string;
+}
+
+/** Result of ending sign-ins. */
+export interface SignOutResult {
+  /** Number of sign-ins that have ended. */
+  ended: Count;
 }
 
 /** An agent whose sign-in the gateway has stored. */
@@ -9181,6 +9348,38 @@ export interface SkippedPath {
  * - `stopped`: the turn was stopped or the gateway shut down before all files were checked.
  */
 export type SkippedReason = string | "files" | "bytes" | "unreadable" | "storage" | "stopped";
+
+/** A service that opens an account. */
+export interface SocialLink {
+  provider: SocialService;
+}
+
+/** A service with whose accounts people can sign in. */
+export type SocialService = "github" | "google" | "microsoft";
+
+/** Services with whose accounts people can sign in. */
+export interface SocialServices {
+  /** The services. */
+  services: SocialService[];
+  /** Whether the caller also has a password. */
+  hasPassword?: boolean;
+}
+
+/** Next step of a sign-in at a service. */
+export interface SocialSignInPage {
+  /** Page of the service that the browser has to open. */
+  url: string;
+}
+
+/** Beginning of a sign-in at a service. */
+export interface SocialSignInRequest {
+  /** One of the services that the gateway offers. */
+  provider: string;
+  /** Page of the gateway that the browser returns to. */
+  callbackURL: string;
+  /** Page that it returns to after a failure, with the query parameters `error` and `service`. */
+  errorCallbackURL?: string;
+}
 
 /** A registered repository that a session begins with. */
 export interface SourceReference {

@@ -5,6 +5,11 @@ import { schemaReferences } from "../../spec/protocol/src/emit/schema-references
  * Selects the parts of a protocol that a client needs.
  */
 
+/** Returns a protocol as documents describe it: its operations include the custom ones, for which no handlers and clients are generated. */
+export function documented({ customOperations = [], ...protocol }: ProtocolModel): ProtocolModel {
+  return { ...protocol, operations: [...protocol.operations, ...customOperations] };
+}
+
 /** Returns the given types and all types that they reference. */
 export function reachableDefinitions(protocol: ProtocolModel, roots: string[]): ProtocolModel["$defs"] {
   const reached = new Set(schemaReferences(protocol, roots));

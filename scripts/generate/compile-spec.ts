@@ -1,11 +1,12 @@
 import { readFileSync, realpathSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
-import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
+import type { ProtocolDocument, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { CompilerHost } from "@typespec/compiler";
 import type { StepRunner } from "./cache.ts";
 import { ROOT } from "./files.ts";
 import type { OpenApi } from "./openapi.ts";
 
+const PROTOCOL = "@diminuendo/typespec-protocol";
 const OUTPUT = "/output";
 const WITHOUT_CONTENT = "without-content.json";
 
@@ -32,24 +33,36 @@ export interface CompiledSpec {
  * @throws Error with the diagnostics of the compiler if the spec has errors or warnings
  */
 export async function compileSpec(main: string, runStep: StepRunner): Promise<CompiledSpec> {
-  const files = await runStep({
-    name: main,
-    code: ["scripts/generate/compile-spec.ts", "spec/protocol/src"],
-    run: (dependOn) => emittedFiles(main, dependOn),
-  });
+  const files = await compiled(main, [PROTOCOL, "@typespec/openapi3", "@typespec/json-schema"], runStep);
   return {
-    document: JSON.parse(read(files, "@diminuendo/typespec-protocol/protocol.json")) as ProtocolDocument,
+    document: documentIn(files),
     openapi: openapi(files),
     jsonSchemas: below(files, "@typespec/json-schema/"),
     withoutContent: JSON.parse(read(files, WITHOUT_CONTENT)) as string[],
   };
 }
 
-async function emittedFiles(main: string, dependOn: (path: string) => void): Promise<Map<string, string>> {
+/** Compiles a spec with one protocol that has no endpoints. @throws Error as `compileSpec` */
+export async function compileProtocol(main: string, runStep: StepRunner): Promise<ProtocolModel> {
+  const [protocol] = documentIn(await compiled(main, [PROTOCOL], runStep)).protocols;
+  if (protocol === undefined) throw new Error(`${main} declares no protocol.`);
+  return protocol;
+}
+
+function compiled(main: string, emit: string[], runStep: StepRunner): Promise<Map<string, string>> {
+  const code = ["scripts/generate/compile-spec.ts", "spec/protocol/src"];
+  return runStep({ name: main, code, run: (dependOn) => emittedFiles(main, emit, dependOn) });
+}
+
+function documentIn(files: Map<string, string>): ProtocolDocument {
+  return JSON.parse(read(files, `${PROTOCOL}/protocol.json`)) as ProtocolDocument;
+}
+
+async function emittedFiles(main: string, emit: string[], dependOn: (path: string) => void): Promise<Map<string, string>> {
   const { compile, formatDiagnostic } = await import("@typespec/compiler");
   const files = new Map<string, string>();
   const program = await compile(await capturingHost(files, dependOn), join(ROOT, main), {
-    emit: ["@diminuendo/typespec-protocol", "@typespec/openapi3", "@typespec/json-schema"],
+    emit,
     outputDir: OUTPUT,
     warningAsError: true,
     options: {

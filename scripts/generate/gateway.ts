@@ -18,6 +18,7 @@ import { emitTypes } from "../../spec/protocol/src/emit/types.ts";
 import { emitValidatorTypes, type NamedSchemas, schemasOf } from "../../spec/protocol/src/emit/validators.ts";
 import { referencedName } from "../../spec/protocol/src/schema-parts.ts";
 import type { StepRunner } from "./cache.ts";
+import { emitCustomRoutes } from "./emit/custom-routes.ts";
 import { emitEntryTypes } from "./emit/entry-types.ts";
 import { emitLogSerializers } from "./emit/log-serializers.ts";
 import { emitMcpTools } from "./emit/mcp-tools.ts";
@@ -73,6 +74,7 @@ export async function emitGateway(
   put("entry-types.ts", emitEntryTypes(protocol, withoutContent));
   put("operations.ts", emitOperationHandlers(protocol));
   put("paths.ts", emitPaths(protocol));
+  put("custom-routes.ts", emitCustomRoutes(protocol));
   put("routes.ts", emitRoutes(protocol));
   put("mcp-tools.ts", emitMcpTools(protocol));
   const addValidators = async (name: string, schemas: NamedSchemas, coerce = false, discriminate = false) => {

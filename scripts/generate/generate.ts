@@ -6,7 +6,8 @@ import { asyncApi } from "../../spec/protocol/src/emit/asyncapi.ts";
 import { openRpc } from "../../spec/protocol/src/emit/openrpc.ts";
 import { emitAcp } from "./acp.ts";
 import type { StepRunner } from "./cache.ts";
-import { compileSpec } from "./compile-spec.ts";
+import { documented } from "./client-parts.ts";
+import { compileProtocol, compileSpec } from "./compile-spec.ts";
 import { emitConcordance } from "./concordance.ts";
 import { emitConcordanceClient } from "./concordance-client.ts";
 import { readExamples } from "./examples.ts";
@@ -17,8 +18,10 @@ import { withDiscriminators, withErrorResponses, withIntroduction, withSharedErr
 import { type ExampleSource, withDetails } from "./openapi-details.ts";
 import { emitPython } from "./python.ts";
 import { emitReference } from "./reference/emit.ts";
+import { socketIoPage } from "./reference/socket-io-page.ts";
 import { emitSdk } from "./sdk.ts";
 import { withSdkSamples } from "./sdk-samples.ts";
+import { emitSocketIoTypes, socketIoDocument } from "./socket-io.ts";
 
 /**
  * Programs of the spec, with the folders for their schemas and examples. They are separate because both use some of the same type
@@ -39,6 +42,8 @@ export async function generate(runStep: StepRunner): Promise<Map<string, string>
   const withoutContent: string[] = [];
   const examplesOf = new Map<string, ExampleSource>();
   const introductions = new Map([["gateway", await readFile(join(ROOT, "spec/rest/introduction.md"), "utf8")]]);
+  const socketIo = await compileProtocol("spec/socket-io/main.tsp", runStep);
+  generated.set("packages/rooms/src/generated/types.ts", emitSocketIoTypes(socketIo));
   for (const { main, folder, rpcSocket, errorData, messageSocket } of PROGRAMS) {
     const spec = await compileSpec(main, runStep);
     for (const { requirements } of spec.document.protocols) placeBelow(dirname(main), requirements);
@@ -50,7 +55,7 @@ export async function generate(runStep: StepRunner): Promise<Map<string, string>
       const full = readExamples(folderOfExamples, "valid-full");
       const minimal = readExamples(folderOfExamples, "valid-minimal");
       examplesOf.set(name, { full, minimal });
-      const detailed = withDetails(withErrorResponses(spec.openapi, protocol), protocol, { full, minimal });
+      const detailed = withDetails(withErrorResponses(spec.openapi, documented(protocol)), documented(protocol), { full, minimal });
       const openapi = withSharedErrors(withDiscriminators(detailed, protocol));
       const introduction = introductions.get(name);
       const published = name === "gateway" ? withSdkSamples(openapi, protocol, { full, minimal }) : openapi;
@@ -63,6 +68,7 @@ export async function generate(runStep: StepRunner): Promise<Map<string, string>
         json(openRpc(protocol, socketOf(protocol, rpcSocket), openapi, full, errorData)),
       );
       if (messageSocket !== null) {
+        generated.set(`generated/asyncapi/${name}-socket-io.json`, json(socketIoDocument(socketIo, openapi)));
         generated.set(
           `generated/asyncapi/${name}-${messageSocket}.json`,
           json(
@@ -79,9 +85,12 @@ export async function generate(runStep: StepRunner): Promise<Map<string, string>
       }
     }
   }
-  generated.set("generated/protocol.json", json(document));
+  generated.set("generated/protocol.json", json({ protocols: [...document.protocols, socketIo] }));
   const documents = [...generated.keys()].filter((path) => DOCUMENTS.test(path));
-  for (const [path, content] of emitReference(document, examplesOf, introductions, documents)) generated.set(path, content);
+  const reference = emitReference({ protocols: document.protocols.map(documented) }, examplesOf, introductions, documents, [
+    socketIoPage(socketIo),
+  ]);
+  for (const [path, content] of reference) generated.set(path, content);
   for (const [path, content] of await emitGateway(document, withoutContent, runStep)) generated.set(path, content);
   for (const [path, content] of await emitAcp(document)) generated.set(path, content);
   for (const [path, content] of await emitConcordance(document, runStep)) generated.set(path, content);

@@ -64,13 +64,15 @@ function limits({ protocols }: ProtocolDocument): string[] {
   return [
     heading(1, "Limits"),
     "The sizes, counts, timeouts and rate limits that the spec defines. Operators can add [rate limits for REST](variables.md#rate-limits), and tenants [their own](../guides/access.md#rate-limits).",
-    ...protocols.flatMap((protocol) => [
-      heading(2, protocol.name.charAt(0).toUpperCase() + protocol.name.slice(1)),
-      table(
-        ["limit", "value", "meaning"],
-        protocol.limits.map((limit) => [code(limit.name), readable(limit), limit.doc]),
-      ),
-    ]),
+    ...protocols
+      .filter((protocol) => protocol.limits.length > 0)
+      .flatMap((protocol) => [
+        heading(2, protocol.name.charAt(0).toUpperCase() + protocol.name.slice(1)),
+        table(
+          ["limit", "value", "meaning"],
+          protocol.limits.map((limit) => [code(limit.name), readable(limit), limit.doc]),
+        ),
+      ]),
   ];
 }
 

@@ -3,7 +3,7 @@ import type { ErrorCodeModel, JsonSchema, OperationModel, ProtocolModel } from "
 import { permissionsSentence } from "./emit/needed-permissions.ts";
 import type { Examples } from "./examples.ts";
 import { sampleParameter } from "./examples.ts";
-import type { OpenApi, OpenApiOperation, OpenApiResponse } from "./openapi.ts";
+import type { OpenApi, OpenApiContent, OpenApiOperation, OpenApiResponse } from "./openapi.ts";
 import { firstSentence } from "./reference/markdown.ts";
 import { operationError } from "./spec-error.ts";
 

@@ -7,6 +7,7 @@ const OWNED = [
   "generated",
   "clients/typescript/src/generated",
   "clients/concordance/src/generated",
+  "packages/rooms/src/generated",
   "clients/python/src/diminuendo/_generated",
 ];
 

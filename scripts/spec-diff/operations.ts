@@ -6,7 +6,8 @@ import type { SchemaComparison } from "./schemas.ts";
 
 /** Compares the HTTP endpoints. They are matched by method and path, ignoring the names of path parameters. */
 export function compareOperations(changes: Changes, schemas: SchemaComparison, before: ProtocolModel, after: ProtocolModel): void {
-  const { removed, added, both } = paired(before.operations, after.operations, endpointKey);
+  const endpointsOf = ({ operations, customOperations = [] }: ProtocolModel) => [...operations, ...customOperations];
+  const { removed, added, both } = paired(endpointsOf(before), endpointsOf(after), endpointKey);
   for (const one of removed) changes.breaks("endpoint-removed", endpointName(one), endpointName(one), undefined, "clients still call it");
   for (const one of added) changes.keeps("endpoint-added", endpointName(one), undefined, endpointName(one), "no client calls it yet");
   for (const [old, now] of both) new OperationComparison(changes, schemas, old, now).compare();

@@ -41,7 +41,8 @@ export class Spec {
     const bodies = bodyTypes(protocol);
     this.sent = [...new Set([...types.sent, ...bodies])];
     this.written = [...new Set([...types.written, ...responseTypes(protocol)])];
-    this.wire = [...new Set([...this.sent, ...this.written, ...protocol.published])].sort();
+    const custom = { ...protocol, operations: protocol.customOperations ?? [] };
+    this.wire = [...new Set([...this.sent, ...this.written, ...bodyTypes(custom), ...responseTypes(custom), ...protocol.published])].sort();
     this.standalone = new Map([
       ...validators.byType.flatMap((module) => Object.entries(module)),
       ...bodyValidators(protocol, validators.bodies),

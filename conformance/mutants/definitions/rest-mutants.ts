@@ -71,6 +71,9 @@ export const REST_MUTANTS: readonly Mutant[] = [
   onHttp({ name: "last-event-id-ignored", rule: "REST-SSE-1", about: "An event stream ignores `Last-Event-ID`." }, () => ({
     request: (request) => withoutHeader(request, "last-event-id"),
   })),
+  onHttp({ name: "stream-of-other-shape", rule: "REST-SHAPE-1", about: "The events of a stream have their time as a string." }, () => ({
+    event: (block) => block.replace(/"ts":(\d+)/, '"ts":"$1"'),
+  })),
   onHttp({ name: "stream-loses-one", rule: "REST-SSE-1", about: "An event stream omits an event." }, () => {
     let events = 0;
     return {

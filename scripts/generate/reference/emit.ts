@@ -37,14 +37,17 @@ const SURFACES: Readonly<Record<string, Surfaces>> = {
  * @param examples examples by the name of the protocol
  * @param introductions Markdown that introduces the REST API, by the name of the protocol
  * @param documents paths of the machine-readable documents
+ * @param further pages to list with the protocol in whose folder they are
  */
 export function emitReference(
   { protocols }: ProtocolDocument,
   examples: ReadonlyMap<string, ExampleSource>,
   introductions: ReadonlyMap<string, string>,
   documents: readonly string[],
+  further: readonly Page[] = [],
 ): Map<string, string> {
   const groups = protocols.map((protocol) => groupOf(protocol, examples, introductions.get(protocol.name)));
+  for (const group of groups) group.pages = [...group.pages, ...further.filter(({ path }) => path.startsWith(`${group.protocol.name}/`))];
   const pages = [indexPage(groups, documents, FOLDER), ...groups.flatMap((group) => group.pages)];
   return new Map(pages.map(({ path, markdown }) => [`${FOLDER}/${path}.md`, `${BANNER}\n\n${markdown}\n`]));
 }

@@ -65,6 +65,7 @@ export const GENERATED_FOLDERS = [
   "generated",
   "clients/typescript/src/generated",
   "clients/concordance/src/generated",
+  "packages/rooms/src/generated",
   "clients/python/src/diminuendo/_generated",
 ];
 

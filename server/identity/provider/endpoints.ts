@@ -1,7 +1,7 @@
 import type { BetterAuthPlugin, GenericEndpointContext, Session, User } from "better-auth";
 import { APIError, createAuthEndpoint, getSessionFromCtx } from "better-auth/api";
 import { type JwtOptions, signJWT } from "better-auth/plugins";
-import { z } from "zod";
+import { CUSTOM_ROUTES } from "../../../generated/gateway/custom-routes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { SocialService } from "../../core/config/social-sign-in.ts";
 import { freeAddress } from "./address-claims.ts";
@@ -12,6 +12,7 @@ import { SSO_REQUIRED, TOKEN_LIFETIME_S } from "./protocol.ts";
 import type { RefreshTokens } from "./refresh-tokens.ts";
 import { authenticatedAt, type SessionOrigin, signedInAt } from "./session-origins.ts";
 import type { SocialAccounts } from "./social/social-accounts.ts";
+import { withBody } from "./spec-endpoint.ts";
 import { expireSession } from "./sso/directories.ts";
 import type { SsoRegistry } from "./sso/sso-registry.ts";
 import type { Accounts } from "./store/account-store.ts";
@@ -51,16 +52,7 @@ const TOO_OLD = { code: "SIGN_IN_TOO_OLD", message: "Your sign-in is older than 
 const INVITATION_COOKIE = "invitation";
 const DISCLAIMED_COOKIE = "disclaimed";
 const INVITATION_S = 3600;
-const tokenRequest = z.object({ tenantId: z.string().max(64), refreshToken: z.string().max(200).optional() });
-const tenantsRequest = z.object({ refreshToken: z.string().max(200).optional() });
-/** Without a field, the caller's own session ends. */
-const endRequest = z.object({
-  id: z.string().max(100).optional(),
-  others: z.literal(true).optional(),
-  refreshToken: z.string().max(200).optional(),
-});
-/** With `isNotMine`, a new account may take the invited address from its present one. */
-const invitationRequest = z.object({ token: z.string().min(1).max(500), isNotMine: z.boolean().optional() });
+const { signIn: ROUTES } = CUSTOM_ROUTES;
 
 /** The gateway's own endpoints: access tokens, sessions, and joining a tenant by invitation. */
 export function endpoints({ gateway, services, socialAccounts, database, refreshTokens, companies, signing }: EndpointsOptions) {
@@ -107,7 +99,7 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
   return {
     id: "diminuendo",
     endpoints: {
-      accessToken: createAuthEndpoint("/access-token", { method: "POST", body: tokenRequest }, async (context) => {
+      accessToken: createAuthEndpoint("/access-token", withBody(ROUTES.accessToken), async (context) => {
         const { tenantId, refreshToken } = context.body;
         const { user, session } = await callerOf(context, refreshToken);
         // A provider must not redirect the email of other tenants than its own.
@@ -121,7 +113,7 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
         const accessToken = await signJWT(context, { options: signing, payload: tokenClaims({ user, session }, tenantId, expiresIn) });
         return context.json({ accessToken, expiresIn, ...(next === null ? {} : { refreshToken: next }) });
       }),
-      tenants: createAuthEndpoint("/tenants", { method: "POST", body: tenantsRequest }, async (context) => {
+      tenants: createAuthEndpoint("/tenants", withBody(ROUTES.tenants), async (context) => {
         const caller = await callerOf(context, context.body.refreshToken);
         const person = { ...toSignedInPerson(caller), invitation: await invitationOf(context) };
         const all = await askGateway(() => gateway.ask("tenants", person));
@@ -136,7 +128,7 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
         const sessions = visibleSessions(await context.context.internalAdapter.listSessions(user.id), current);
         return context.json({ sessions: sessions.map((session) => toSessionView(session, current.id)) });
       }),
-      endSessions: createAuthEndpoint("/sessions/end", { method: "POST", body: endRequest }, async (context) => {
+      endSessions: createAuthEndpoint("/sessions/end", withBody(ROUTES.endSessions), async (context) => {
         const { id, others, refreshToken } = context.body;
         const { user, session: current } = await callerOf(context, refreshToken);
         const sessions = visibleSessions(await context.context.internalAdapter.listSessions(user.id), current);
@@ -144,7 +136,7 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
         for (const session of ending) await end(session.id);
         return context.json({ ended: ending.length });
       }),
-      invitation: createAuthEndpoint("/invitation", { method: "POST", body: invitationRequest }, async (context) => {
+      invitation: createAuthEndpoint("/invitation", withBody(ROUTES.openInvitation), async (context) => {
         const { name, attributes } = context.context.createAuthCookie(INVITATION_COOKIE, { maxAge: INVITATION_S });
         if (!(await askGateway(() => gateway.ask("may-join", { email: null, invitation: context.body.token })))) throw invalidInvitation();
         await context.setSignedCookie(name, context.body.token, context.context.secret, attributes);
@@ -153,7 +145,7 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
         await noteDisclaimed(context, context.body.isNotMine ? holder?.id : undefined);
         return context.json({ success: true, ...(holder === undefined ? {} : { account: holder.email }) });
       }),
-      accept: createAuthEndpoint("/accept", { method: "POST", body: z.object({}) }, async (context) => {
+      accept: createAuthEndpoint("/accept", withBody(ROUTES.accept), async (context) => {
         const { user, session } = await signedIn(context);
         const invitation = await invitationOf(context);
         const company = session.provider ? companies.find(session.provider) : undefined;

@@ -1,5 +1,9 @@
 import { TOTP } from "otpauth";
 import { expect, test } from "vitest";
+import { EXAMPLES, objectIn } from "../../../spec/test/example-files.ts";
+import { GATEWAY } from "../../../spec/test/gateway-model.ts";
+import { refName } from "../../../spec/test/protocol-model.ts";
+import { modelValidator } from "../../../spec/test/reference-validators.ts";
 import { apiOf } from "../../features/tenants/testing/test-tenants.ts";
 import { CLIENT, CompanyProvider } from "../fixtures/company-provider.ts";
 import { deviceOf, IdentityGateway, PASSWORD, Person } from "../fixtures/identity-gateway.ts";
@@ -182,4 +186,37 @@ test("with open sign-up, only a current address confirms or opens an account, an
   await ada.signIn("ada@example.com");
   await ada.auth("two-factor/verify-backup-code", { code: backupCodes[1] });
   await expect.poll(async () => (await ada.audit()).at(-1)?.data).toMatchObject({ method: "password", secondFactor: true });
+});
+
+test("each endpoint for signing in accepts its example, and answers as the spec says", async () => {
+  const services = await SocialServices.start();
+  const gateway = await IdentityGateway.start(services.env);
+  const [owner, kim] = [await gateway.owner(), new Person(gateway.url)];
+  const unsent = new Map(GATEWAY.customOperations?.filter(({ resource }) => resource === "SignIn").map((one) => [one.name, one]));
+  /** @param secrets replace those of the example */
+  const send = async (name: string, secrets = {}) => {
+    const { path, body, responses } = unsent.get(name) ?? expect.fail(name);
+    const example = body?.$ref ? objectIn(EXAMPLES, refName(body.$ref), "valid-full") : {};
+    const answer = await kim.auth(path.slice("/auth/".length), body === null ? undefined : { ...example, ...secrets });
+    expect(answer, name).toMatchObject({ status: 200 });
+    const $ref = responses[0]?.content["application/json"]?.$ref;
+    if ($ref !== undefined) expect(answer.body, name).toSatisfy(modelValidator(refName($ref)));
+    unsent.delete(name);
+    return answer.body;
+  };
+  await send("openInvitation", { token: await owner.invite("kim@acme.example") });
+  await services.signIn(kim, "github", { id: 1, emails: [primary("kim@acme.example")] });
+  for (const name of ["accept", "sessions", "providers", "linkedProviders", "services", "linkedServices", "signInAtService", "linkService"])
+    await send(name);
+  const { device_code, user_code } = await send("deviceCode");
+  await kim.auth(`device?user_code=${user_code}`);
+  await kim.auth("device/approve", { userCode: user_code });
+  const { refresh_token: first } = await send("deviceToken", { device_code });
+  await send("tenants", { refreshToken: first });
+  const { refreshToken } = await send("accessToken", { refreshToken: first });
+  await send("endSessions", { refreshToken });
+  await services.signIn(kim, "github", { id: 1, emails: [] });
+  await services.signIn(kim, "google", { sub: "2", email: "kim@acme.example", email_verified: true }, "services/link");
+  await send("unlinkService");
+  expect([...unsent.keys()]).toEqual([]);
 });

@@ -1,4 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { CUSTOM_ROUTES } from "../../../generated/gateway/custom-routes.ts";
 import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { ANSWER_POLICY, type AnswerPage, answerPage } from "../../features/notifications/requests/answer-page.ts";
@@ -21,7 +22,7 @@ export function addAnswerRoutes(app: FastifyInstance, answers: RequestAnswers, p
   );
   const sessionUrl = (request: FastifyRequest, { sessionId }: LinkedRequest) => `${proxies.rootFor(request.raw)}s/${sessionId}`;
 
-  app.get<AnswerRoute>("/answer/:token", async (request, reply) => {
+  app.get<AnswerRoute>(CUSTOM_ROUTES.answerLinks.show.path, async (request, reply) => {
     const { choice } = request.query;
     const shown = await attempt(reply, () => answers.show(request.params.token));
     if (shown === null) return reply;
@@ -34,7 +35,7 @@ export function addAnswerRoutes(app: FastifyInstance, answers: RequestAnswers, p
     );
   });
 
-  app.post<AnswerRoute>("/answer/:token", async (request, reply) => {
+  app.post<AnswerRoute>(CUSTOM_ROUTES.answerLinks.answer.path, async (request, reply) => {
     const form = request.body instanceof URLSearchParams ? request.body : new URLSearchParams();
     const given = { choice: form.get("choice"), text: form.get("text") };
     const client = { address: proxies.callerOf(request.raw), requestId: request.id };

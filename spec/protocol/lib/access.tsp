@@ -55,6 +55,12 @@ extern dec expensive(target: Operation);
 /** Marks an operation that has the rate limit of reads, although its method is not GET. */
 extern dec countsAsRead(target: Operation);
 
+/**
+ * Marks operations that the server routes, authenticates and validates by itself, such as callbacks and forms. The model has them in
+ * `customOperations`, without the errors of the namespace.
+ */
+extern dec customRoutes(target: Interface);
+
 /** Offers an operation to agents as a tool of the Model Context Protocol. Its description is that of the operation by default. */
 extern dec tool(target: Operation, name: valueof string, description?: valueof string);
 

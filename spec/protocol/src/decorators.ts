@@ -2,6 +2,7 @@ import type {
   DecoratorContext,
   Enum,
   EnumMember,
+  Interface,
   Model,
   ModelProperty,
   Namespace,
@@ -82,6 +83,7 @@ export const stepUps = stateOf<true>(stateKeys.stepUp);
 export const operatorsOnly = stateOf<true>(stateKeys.forOperators);
 export const expensives = stateOf<true>(stateKeys.expensive);
 export const countedAsReads = stateOf<true>(stateKeys.countsAsRead);
+export const customRoutes = stateOf<true>(stateKeys.customRoutes);
 export const tools = stateOf<{ name: string; description?: string }>(stateKeys.tool);
 export const accessTables = stateOf<true>(stateKeys.accessTable);
 export const neededPermissions = stateOf<EnumMember[]>(stateKeys.needs);
@@ -158,6 +160,7 @@ export const $decorators = {
     forOperators: (context: Context, target: Operation) => operatorsOnly.set(context.program, target, true),
     expensive: (context: Context, target: Operation) => expensives.set(context.program, target, true),
     countsAsRead: (context: Context, target: Operation) => countedAsReads.set(context.program, target, true),
+    customRoutes: (context: Context, target: Interface) => customRoutes.set(context.program, target, true),
     tool: (context: Context, target: Operation, name: string, description?: string) =>
       tools.set(context.program, target, { name, ...(description === undefined ? {} : { description }) }),
     accessTable: (context: Context, target: Enum) => accessTables.set(context.program, target, true),
@@ -187,8 +190,8 @@ export function wireName(member: EnumMember): string {
 }
 
 /** Returns the codes that a method or operation can fail with, including those of the whole protocol, in the order of their table. */
-export function raisedErrorCodes(program: Program, protocol: Namespace, target: Model | Operation): string[] {
-  const raised = new Set([...(raisedErrors.get(program, protocol) ?? []), ...(raisedErrors.get(program, target) ?? [])]);
+export function raisedErrorCodes(program: Program, protocol: Namespace | null, target: Model | Operation): string[] {
+  const raised = new Set([...((protocol && raisedErrors.get(program, protocol)) ?? []), ...(raisedErrors.get(program, target) ?? [])]);
   return errorCodeTables(raised).flatMap((members) => members.filter((member) => raised.has(member)).map(({ name }) => name));
 }
 

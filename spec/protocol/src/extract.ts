@@ -99,7 +99,7 @@ export function extractProtocol(
           moves: (decorated.stateMoves.get(program, member) ?? []).map(wireName),
         })),
       })),
-    operations,
+    ...operations,
     requirements: enums.flatMap((type) => requirementsOf(program, type)),
     published: published.map((type) => definitionName(type) ?? "").sort(),
     $defs: Object.fromEntries([...schemas.definitions].sort(([left], [right]) => (left < right ? -1 : 1))),

@@ -217,6 +217,8 @@ export interface OperationModel {
   takesFiles?: true;
   /** Media type of a body that is a stream of bytes. */
   takesBytes?: string;
+  /** True if `body` is sent as `application/x-www-form-urlencoded`. */
+  takesForm?: true;
   responses: ResponseModel[];
   /** Error codes that it can fail with, in the order of their table. Empty if the spec lists none. */
   errors: string[];
@@ -265,6 +267,8 @@ export interface ProtocolModel {
   limits: LimitModel[];
   stateMachines: StateMachineModel[];
   operations: OperationModel[];
+  /** Endpoints with `@customRoutes`, if there are any. */
+  customOperations?: OperationModel[];
   requirements: RequirementModel[];
   /** Types that no message or operation references, such as those of configuration files. */
   published: string[];

@@ -11,19 +11,30 @@ import {
 import * as decorated from "./decorators.ts";
 import { raisedErrorCodes, wireName } from "./decorators.ts";
 import type { SchemaWriter } from "./json-schema.ts";
-import type { JsonSchema, OperationModel, ParameterModel, ResponseModel } from "./model.ts";
+import type { JsonSchema, OperationModel, ParameterModel, ProtocolModel, ResponseModel } from "./model.ts";
 import { referencedName } from "./schema-parts.ts";
 
 /** Media types whose body is a sequence of JSON values. A type of such a body describes each value. */
 const SEQUENCES = new Set(["text/event-stream", "application/x-ndjson", "application/jsonl"]);
 
 /** Returns the HTTP operations of a service namespace. */
-export function operationsOf(program: Program, namespace: Namespace, schemas: SchemaWriter): OperationModel[] {
+export function operationsOf(
+  program: Program,
+  namespace: Namespace,
+  schemas: SchemaWriter,
+): Pick<ProtocolModel, "operations" | "customOperations"> {
   const [service] = getHttpService(program, namespace);
-  return service.operations.map((http) => operationModel(program, namespace, schemas, http));
+  const { usual = [], custom } = Object.groupBy(service.operations, ({ container }) =>
+    decorated.customRoutes.get(program, container) ? "custom" : "usual",
+  );
+  return {
+    operations: usual.map((http) => operationModel(program, namespace, schemas, http)),
+    ...(custom && { customOperations: custom.map((http) => operationModel(program, null, schemas, http)) }),
+  };
 }
 
-function operationModel(program: Program, namespace: Namespace, schemas: SchemaWriter, http: HttpOperation): OperationModel {
+/** @param namespace adds its errors to those of the operation */
+function operationModel(program: Program, namespace: Namespace | null, schemas: SchemaWriter, http: HttpOperation): OperationModel {
   const { operation } = http;
   const error = errorSchema(schemas, http);
   const [permission = null, ...further] = (decorated.requiredPermissions.get(program, operation) ?? []).map(wireName);
@@ -60,11 +71,14 @@ function bodyModel(
   schemas: SchemaWriter,
   body: HttpOperation["parameters"]["body"],
   visibility: Visibility,
-): Pick<OperationModel, "body" | "takesFiles" | "takesBytes"> {
+): Pick<OperationModel, "body" | "takesFiles" | "takesBytes" | "takesForm"> {
   if (body?.bodyKind === "multipart") return { body: null, takesFiles: true };
   const [mediaType] = body?.contentTypes ?? [];
-  if (mediaType?.endsWith("octet-stream")) return { body: null, takesBytes: mediaType };
-  return { body: body ? schemas.receivedSchema(body.type, visibility) : null };
+  if (mediaType === "*/*" || mediaType?.endsWith("octet-stream")) return { body: null, takesBytes: mediaType };
+  return {
+    body: body ? schemas.receivedSchema(body.type, visibility) : null,
+    ...(mediaType === "application/x-www-form-urlencoded" && { takesForm: true }),
+  };
 }
 
 function parameterModel(

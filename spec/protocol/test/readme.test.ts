@@ -36,7 +36,8 @@ test("the readme's example is right", async () => {
 
 test("the readme's example uses every decorator of messages and tables", () => {
   const decorators = Object.keys($decorators.Protocol).filter(
-    (name) => !["publicAccess", "stepUp", "forOperators", "expensive", "countsAsRead", "tool", "typeProperty"].includes(name),
+    (name) =>
+      !["publicAccess", "stepUp", "forOperators", "expensive", "countsAsRead", "customRoutes", "tool", "typeProperty"].includes(name),
   );
   const unused = decorators.filter((name) => !new RegExp(`@${name}\\b`).test(example));
   expect(unused).toEqual([]);

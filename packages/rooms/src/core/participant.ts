@@ -1,8 +1,4 @@
-/** A person in a room. */
-export interface Participant {
-  readonly userId: string;
-  readonly name?: string;
-}
+export type { Participant } from "../generated/types.ts";
 
 /** A person or program that uses rooms. */
 export interface RoomUser {

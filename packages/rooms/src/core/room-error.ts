@@ -1,18 +1,6 @@
-/** Reason for which a request was rejected. */
-export type RoomErrorCode =
-  /** The room does not exist, or the user may not see it. */
-  | "ROOM_NOT_FOUND"
-  /** The application or the room does not admit the user. */
-  | "JOIN_DENIED"
-  | "ROOM_FULL"
-  /** The room does not define the event. */
-  | "EVENT_NOT_ALLOWED"
-  /** The data does not match the schema of the event, or the application has rejected it. */
-  | "VALIDATION_FAILED"
-  | "RATE_LIMITED"
-  | "INVALID_REQUEST"
-  | "ROOM_EXISTS"
-  | "PERMISSION_DENIED";
+import type { RoomErrorCode } from "../generated/types.ts";
+
+export type { RoomErrorCode };
 
 /** A rejected request. It has changed nothing. */
 export class RoomError extends Error {

@@ -1,7 +1,7 @@
 import type { Client, Joined } from "../core/client.ts";
 import { ANY_EVENT } from "../core/definitions.ts";
 import { RoomError } from "../core/room-error.ts";
-import type { TriggerReply } from "../protocol.ts";
+import type { RequestName, TriggerReply } from "../generated/types.ts";
 import { infoOf, messageOf, numberedMessageOf } from "./packets.ts";
 
 /** Fields of a request, as a client has sent them. */
@@ -120,7 +120,7 @@ export const REQUESTS: Readonly<Record<string, RequestKind>> = {
       reply({ events: events.map(numberedMessageOf) });
     },
   },
-};
+} satisfies Record<RequestName, RequestKind>;
 
 export function isPayload(value: unknown): value is Payload {
   return typeof value === "object" && value !== null && !Array.isArray(value);

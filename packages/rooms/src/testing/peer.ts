@@ -1,6 +1,7 @@
 import { io, type ManagerOptions, type Socket } from "socket.io-client";
 import { expect, onTestFinished } from "vitest";
 import type { Acknowledgement, EventMessage } from "../protocol.ts";
+import { expectAsSpecified } from "./spec-check.ts";
 
 /** A message from the server: its name without `dialogue:`, and its arguments. */
 // biome-ignore lint/suspicious/noExplicitAny: tests compare whole payloads
@@ -23,6 +24,7 @@ export class Peer {
       this.#onMessage();
     };
     this.socket.onAny((name: string, ...args: [unknown, string]) => record(name.replace(/^dialogue:/, ""), ...args));
+    this.socket.onAny((name: string, payload: unknown) => name.startsWith("dialogue:") && expectAsSpecified(name, payload));
     this.socket.on("disconnect", (reason) => record("disconnect", reason));
     this.socket.on("connect_error", (error: Error & { data?: unknown }) => {
       if (!this.socket.active) record("connect_error", { message: error.message, data: error.data });
@@ -63,6 +65,7 @@ export class Peer {
   async ok(name: string, ...args: unknown[]): Promise<Record<string, Message[1]>> {
     const acknowledgement = await this.request(name, ...args);
     expect(acknowledgement).toMatchObject({ ok: true });
+    expectAsSpecified(`dialogue:${name} acknowledgement`, acknowledgement);
     return acknowledgement;
   }
 

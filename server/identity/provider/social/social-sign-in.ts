@@ -11,11 +11,13 @@ import {
 import { setSessionCookie } from "better-auth/cookies";
 import type { twoFactor } from "better-auth/plugins";
 import { z } from "zod";
-import { SOCIAL_SERVICES, type SocialClient } from "../../../core/config/social-sign-in.ts";
+import { CUSTOM_ROUTES } from "../../../../generated/gateway/custom-routes.ts";
+import type { SocialClient } from "../../../core/config/social-sign-in.ts";
 import { freeInvitedAddress, mayJoin, signedIn } from "../endpoints.ts";
 import type { GatewayLink } from "../gateway-link.ts";
 import type { IdentitySettings } from "../protocol.ts";
 import { FIRST_FACTOR_COOKIE, SOCIAL_CALLBACK } from "../session-origins.ts";
+import { withBody } from "../spec-endpoint.ts";
 import type { Accounts } from "../store/account-store.ts";
 import { authorizationUrl, profileOf } from "./services.ts";
 import type { Opened, SocialAccounts } from "./social-accounts.ts";
@@ -32,9 +34,7 @@ export interface SocialSignInOptions {
 
 /** Time within which a person enters their code, in seconds. */
 const CODE_S = 600;
-const page = z.string().min(1).max(2000);
-const beginning = z.object({ provider: z.string(), callbackURL: page, errorCallbackURL: page.optional() });
-const unlinking = z.object({ provider: z.enum(SOCIAL_SERVICES) });
+const { signIn: ROUTES } = CUSTOM_ROUTES;
 const returning = z.object({ state: z.string().optional(), code: z.string().optional() });
 
 /**
@@ -104,14 +104,14 @@ export function socialSignIn({ settings, accounts, store, gateway, codes, onProb
   return {
     id: "social-sign-in",
     endpoints: {
-      signInSocial: createAuthEndpoint("/sign-in/social", { method: "POST", body: beginning }, async (context) => {
+      signInSocial: createAuthEndpoint("/sign-in/social", withBody(ROUTES.signInAtService), async (context) => {
         return context.json(await begin(context, null));
       }),
       // It ends as a sign-in with the service, which the audit shows.
-      linkService: createAuthEndpoint("/services/link", { method: "POST", body: beginning }, async (context) => {
+      linkService: createAuthEndpoint("/services/link", withBody(ROUTES.linkService), async (context) => {
         return context.json(await begin(context, (await signedIn(context)).session.id));
       }),
-      unlinkService: createAuthEndpoint("/services/unlink", { method: "POST", body: unlinking }, async (context) => {
+      unlinkService: createAuthEndpoint("/services/unlink", withBody(ROUTES.unlinkService), async (context) => {
         if (await accounts.unlink(context.body.provider, (await signedIn(context)).session)) return context.json({ success: true });
         throw new APIError("CONFLICT", {
           code: "LAST_LINK",

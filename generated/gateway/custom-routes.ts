@@ -1,0 +1,36 @@
+// Generated from spec/routes/*.tsp by `npm run generate`. Do not edit.
+
+import type { AccessTokenRequest, AnswerForm, DeviceCodeRequest, DeviceTokenRequest, InvitationToOpen, SignInProof, SignOutRequest, SocialLink, SocialSignInRequest } from "./types.ts";
+
+/** JSON Schema of a request body, without references. */
+export type BodySchema<Body> = Record<string, unknown> & { default?: Body };
+
+export const CUSTOM_ROUTES = {
+  signIn: {
+    deviceCode: { method: "POST", path: "/auth/device/code", body: {"type":"object","properties":{"client_id":{"type":"string","const":"diminuendo-cli"}},"required":["client_id"]} as BodySchema<DeviceCodeRequest> },
+    deviceToken: { method: "POST", path: "/auth/device/token", body: {"type":"object","properties":{"grant_type":{"type":"string","const":"urn:ietf:params:oauth:grant-type:device_code"},"client_id":{"type":"string","const":"diminuendo-cli"},"device_code":{"type":"string"}},"required":["grant_type","client_id","device_code"]} as BodySchema<DeviceTokenRequest> },
+    tenants: { method: "POST", path: "/auth/tenants", body: {"type":"object","properties":{"refreshToken":{"type":"string","maxLength":200}},"required":[]} as BodySchema<SignInProof> },
+    accessToken: { method: "POST", path: "/auth/access-token", body: {"type":"object","properties":{"tenantId":{"type":"string","maxLength":64},"refreshToken":{"type":"string","maxLength":200}},"required":["tenantId"]} as BodySchema<AccessTokenRequest> },
+    sessions: { method: "GET", path: "/auth/sessions" },
+    endSessions: { method: "POST", path: "/auth/sessions/end", body: {"type":"object","properties":{"id":{"type":"string","maxLength":100},"others":{"type":"boolean","const":true},"refreshToken":{"type":"string","maxLength":200}},"required":[]} as BodySchema<SignOutRequest> },
+    openInvitation: { method: "POST", path: "/auth/invitation", body: {"type":"object","properties":{"token":{"type":"string","minLength":1,"maxLength":500},"isNotMine":{"type":"boolean"}},"required":["token"]} as BodySchema<InvitationToOpen> },
+    accept: { method: "POST", path: "/auth/accept", body: {"type":"object","properties":{},"required":[]} as BodySchema<{
+}> },
+    providers: { method: "GET", path: "/auth/providers" },
+    linkedProviders: { method: "GET", path: "/auth/providers/linked" },
+    services: { method: "GET", path: "/auth/services" },
+    linkedServices: { method: "GET", path: "/auth/services/linked" },
+    signInAtService: { method: "POST", path: "/auth/sign-in/social", body: {"type":"object","properties":{"provider":{"type":"string"},"callbackURL":{"type":"string","minLength":1,"maxLength":2000},"errorCallbackURL":{"type":"string","minLength":1,"maxLength":2000}},"required":["provider","callbackURL"]} as BodySchema<SocialSignInRequest> },
+    linkService: { method: "POST", path: "/auth/services/link", body: {"type":"object","properties":{"provider":{"type":"string"},"callbackURL":{"type":"string","minLength":1,"maxLength":2000},"errorCallbackURL":{"type":"string","minLength":1,"maxLength":2000}},"required":["provider","callbackURL"]} as BodySchema<SocialSignInRequest> },
+    unlinkService: { method: "POST", path: "/auth/services/unlink", body: {"type":"object","properties":{"provider":{"type":"string","enum":["github","google","microsoft"]}},"required":["provider"]} as BodySchema<SocialLink> },
+  },
+  incomingHooks: {
+    automation: { method: "POST", path: "/hooks/:automationId/:secret" },
+    slack: { method: "POST", path: "/hooks/slack/:tenantId" },
+    linear: { method: "POST", path: "/hooks/linear/:tenantId" },
+  },
+  answerLinks: {
+    show: { method: "GET", path: "/answer/:token" },
+    answer: { method: "POST", path: "/answer/:token", body: {"type":"object","properties":{"choice":{"type":"string"},"text":{"type":"string"}},"required":[]} as BodySchema<AnswerForm> },
+  },
+} as const;

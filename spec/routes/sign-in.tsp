@@ -1,0 +1,339 @@
+using TypeSpec.Http;
+using TypeSpec.OpenAPI;
+using Protocol;
+
+@tagMetadata(
+  "Sign-in",
+  #{
+    description: "Access tokens for people with built-in accounts. A program signs in by the device flow; a browser has a cookie, and sends its `Origin`. Without built-in accounts, these paths do not exist. The paths below `/auth` for passwords, passkeys and second factors are those of Better Auth, and serve the gateway's own pages.",
+  }
+)
+namespace Diminuendo;
+
+/** Error of a sign-in. */
+model SignInError {
+  /** Kind of the error, such as `NOT_SIGNED_IN` or `VALIDATION_ERROR`. */
+  code?: string;
+
+  /** Human-readable error message. */
+  message?: string;
+
+  /** Kind of the error in the terms of OAuth, in place of `code`, in the device flow. */
+  error?: string;
+
+  /** Human-readable error message that belongs to `error`. */
+  error_description?: string;
+}
+
+/** Error response of a sign-in. With status 429, `Retry-After` has the seconds to wait. */
+@error
+model SignInFailure {
+  @body body: SignInError;
+}
+
+/** Request for the codes of the device flow. */
+model DeviceCodeRequest {
+  client_id: "diminuendo-cli";
+}
+
+/** Codes of the device flow. */
+model DeviceCodes {
+  /** Secret with which the program asks for its token. */
+  device_code: string;
+
+  /** Code that the person compares in the browser. */
+  user_code: string;
+
+  /** Page at which the person enters the code. */
+  verification_uri: string;
+
+  /** The same page, with the code. */
+  verification_uri_complete: string;
+
+  /** Lifetime of the codes, in seconds. */
+  expires_in: Count;
+
+  /** Time to wait between requests for the token, in seconds. */
+  interval: Count;
+}
+
+/** Request for the first refresh token. */
+model DeviceTokenRequest {
+  grant_type: "urn:ietf:params:oauth:grant-type:device_code";
+  ...DeviceCodeRequest;
+
+  /** The `device_code` of the codes. */
+  device_code: string;
+}
+
+/** First refresh token of a sign-in. */
+model DeviceToken {
+  token_type: "refresh_token";
+
+  /** Token for `POST /auth/access-token`. */
+  refresh_token: string;
+}
+
+/** Proof of a sign-in. */
+model SignInProof {
+  /** Latest refresh token of a program. A browser sends its cookie instead. */
+  @maxLength(200)
+  refreshToken?: string;
+}
+
+/** Request for an access token. */
+model AccessTokenRequest {
+  /** Tenant that the token opens. */
+  @maxLength(64)
+  tenantId: string;
+
+  ...SignInProof;
+}
+
+/** An access token for one tenant. */
+model AccessToken {
+  /** Token for `Authorization: Bearer`. */
+  accessToken: string;
+
+  /** Lifetime of the token, in seconds. */
+  expiresIn: Count;
+
+  /** Replaces the refresh token of the request. Absent if another request has just replaced that. */
+  refreshToken?: string;
+}
+
+/** A tenant of a person. */
+model AccountTenant {
+  tenantId: TenantId;
+
+  /** Role of the person in the tenant. */
+  role: string;
+
+  /** Present if the sign-in is older than the tenant allows. */
+  needsSignIn?: true;
+}
+
+/** The tenants of a person. */
+model AccountTenants {
+  /** Tenants that accept this kind of sign-in. */
+  tenants: AccountTenant[];
+
+  /** Present if further tenants require single sign-on. */
+  needsSso?: true;
+}
+
+/** A browser or program in which a person is signed in. */
+model AccountSession {
+  /** ID of the sign-in. */
+  id: string;
+
+  /** Time of the sign-in. */
+  createdAt: Instant;
+
+  /** Time of its last renewal. */
+  updatedAt: Instant;
+
+  /** IP address of the client; empty if it is unknown. */
+  address: string;
+
+  /** `User-Agent` of the client; empty if it is unknown. */
+  userAgent: string;
+
+  /** Whether this is the caller. */
+  isCurrent: boolean;
+}
+
+/** The sign-ins of a person. */
+model AccountSessions {
+  /** All sign-ins. After single sign-on, only those at the same provider. */
+  sessions: AccountSession[];
+}
+
+/** Selects sign-ins to end. Without `id` and `others`, that is the caller's own. */
+model SignOutRequest {
+  /** ID of a sign-in. */
+  @maxLength(100)
+  id?: string;
+
+  /** Selects all except the caller's own. */
+  others?: true;
+
+  ...SignInProof;
+}
+
+/** Result of ending sign-ins. */
+model SignOutResult {
+  /** Number of sign-ins that have ended. */
+  ended: Count;
+}
+
+/** An invitation that a browser opens. */
+model InvitationToOpen {
+  /** Token in the link of the invitation. */
+  @minLength(1)
+  @maxLength(500)
+  token: string;
+
+  /** If true, a new account may take the invited address from an account that has not confirmed it. */
+  isNotMine?: boolean;
+}
+
+/** A valid invitation. */
+model OpenedInvitation {
+  success: true;
+
+  /** Invited address, if it has an account already. */
+  account?: string;
+}
+
+/** A single sign-on provider, as people see it. */
+model AccountProvider {
+  /** Tenant and name of the provider, such as `main.acme`. */
+  id: string;
+
+  tenantId: TenantId;
+
+  /** Name of the company. */
+  company: string;
+}
+
+/** Single sign-on providers. */
+model AccountProviders {
+  /** The providers. */
+  providers: AccountProvider[];
+
+  /** Whether there are providers that the page for signing in does not show. */
+  hasOthers?: boolean;
+}
+
+/** A service with whose accounts people can sign in. */
+enum SocialService {
+  github,
+  google,
+  microsoft,
+}
+
+/** Services with whose accounts people can sign in. */
+model SocialServices {
+  /** The services. */
+  services: SocialService[];
+
+  /** Whether the caller also has a password. */
+  hasPassword?: boolean;
+}
+
+/** Beginning of a sign-in at a service. */
+model SocialSignInRequest {
+  /** One of the services that the gateway offers. */
+  provider: string;
+
+  /** Page of the gateway that the browser returns to. */
+  @minLength(1)
+  @maxLength(2000)
+  callbackURL: string;
+
+  /** Page that it returns to after a failure, with the query parameters `error` and `service`. */
+  @minLength(1)
+  @maxLength(2000)
+  errorCallbackURL?: string;
+}
+
+/** Next step of a sign-in at a service. */
+model SocialSignInPage {
+  /** Page of the service that the browser has to open. */
+  url: string;
+}
+
+/** A service that opens an account. */
+model SocialLink {
+  provider: SocialService;
+}
+
+@route("/auth")
+@tag("Sign-in")
+@useAuth(NoAuth)
+@customRoutes
+interface SignIn {
+  /** Begins the sign-in of a program. This is the device flow of RFC 8628, with JSON in place of forms. */
+  @post
+  @route("/device/code")
+  deviceCode(@body body: DeviceCodeRequest): DeviceCodes | SignInFailure;
+
+  /**
+   * Completes the sign-in of a program. Repeat it while it fails with `authorization_pending`, and wait longer after `slow_down`. It succeeds
+   * once.
+   */
+  @post
+  @route("/device/token")
+  deviceToken(@body body: DeviceTokenRequest): DeviceToken | SignInFailure;
+
+  /** Lists the tenants of the caller. The refresh token stays valid. */
+  @post
+  @route("/tenants")
+  tenants(@body body: SignInProof): AccountTenants | SignInFailure;
+
+  /**
+   * Returns an access token. It also replaces the refresh token: using the old one more than 30 seconds later ends the sign-in, with
+   * `REFRESH_REUSED`. Fails with `NOT_A_MEMBER`, `SSO_REQUIRED` or `SIGN_IN_TOO_OLD` if the tenant does not admit the caller.
+   */
+  @post
+  @route("/access-token")
+  accessToken(@body body: AccessTokenRequest): AccessToken | SignInFailure;
+
+  /** Lists the sign-ins of the caller. Needs the cookie. */
+  @get
+  @route("/sessions")
+  sessions(): AccountSessions | SignInFailure;
+
+  /** Ends sign-ins. Their access tokens and connections end with them. */
+  @post
+  @route("/sessions/end")
+  endSessions(@body body: SignOutRequest): SignOutResult | SignInFailure;
+
+  /** Opens an invitation. For an hour, a cookie lets the browser create an account and accept it. Fails with `INVITATION_INVALID`. */
+  @post
+  @route("/invitation")
+  openInvitation(@body body: InvitationToOpen): OpenedInvitation | SignInFailure;
+
+  /** Accepts the opened invitation. Needs the cookies of the sign-in and of the invitation. Fails with `INVITATION_INVALID`. */
+  @post
+  @route("/accept")
+  accept(@body body: {}): AccountTenant | SignInFailure;
+
+  /** Lists the offered single sign-on providers. */
+  @get
+  @route("/providers")
+  providers(): AccountProviders | SignInFailure;
+
+  /** Lists the caller's single sign-on providers. Needs the cookie. */
+  @get
+  @route("/providers/linked")
+  linkedProviders(): AccountProviders | SignInFailure;
+
+  /** Lists the offered services. */
+  @get
+  @route("/services")
+  services(): SocialServices | SignInFailure;
+
+  /** Lists the caller's services. Needs the cookie. */
+  @get
+  @route("/services/linked")
+  linkedServices(): SocialServices | SignInFailure;
+
+  /** Begins a sign-in at a service. Fails with `PROVIDER_NOT_FOUND` if the gateway does not offer it. */
+  @post
+  @route("/sign-in/social")
+  signInAtService(@body body: SocialSignInRequest): SocialSignInPage | SignInFailure;
+
+  /** Begins to link a service to the caller. Needs the cookie of a recent sign-in, or fails with `STEP_UP_REQUIRED`. */
+  @post
+  @route("/services/link")
+  linkService(@body body: SocialSignInRequest): SocialSignInPage | SignInFailure;
+
+  /** Unlinks a service from the caller. Needs the cookie of a recent sign-in. Fails with `LAST_LINK` unless a way to sign in remains. */
+  @post
+  @route("/services/unlink")
+  unlinkService(@body body: SocialLink): {
+    success: true;
+  } | SignInFailure;
+}
