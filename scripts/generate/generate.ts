@@ -10,6 +10,8 @@ import { documented } from "./client-parts.ts";
 import { compileProtocol, compileSpec } from "./compile-spec.ts";
 import { emitConcordance } from "./concordance.ts";
 import { emitConcordanceClient } from "./concordance-client.ts";
+import { emitGo } from "./emit/go/sdk.ts";
+import { emitJava } from "./emit/java/sdk.ts";
 import { readExamples } from "./examples.ts";
 import { ROOT } from "./files.ts";
 import { emitGateway } from "./gateway.ts";
@@ -97,6 +99,9 @@ export async function generate(runStep: StepRunner): Promise<Map<string, string>
   for (const [path, content] of emitSdk(document)) generated.set(path, content);
   for (const [path, content] of emitConcordanceClient(document)) generated.set(path, content);
   for (const [path, content] of emitPython(document)) generated.set(path, content);
+  for (const protocol of document.protocols.filter(({ name }) => name === "gateway")) {
+    for (const [path, content] of [...emitGo(protocol), ...emitJava(protocol)]) generated.set(path, content);
+  }
   generated.set("generated/gateway/console-paths.ts", consolePaths());
   return generated.set("generated/manifest.json", json(buildManifest(ROOT, generated)));
 }

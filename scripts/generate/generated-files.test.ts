@@ -14,7 +14,8 @@ const FILES = await generatedFiles(ROOT);
 const SOURCES = FILES.filter((path) => /\.([jt]s|py)$/.test(path));
 const read = (path: string) => readFileSync(join(ROOT, path), "utf8");
 const READABLE = FILES.filter((path) => path.endsWith(".md"));
-const BANNER = /^(?:\/\/|#|<!--|\/\*) Generated from (\S+) by `npm run generate`\. Do not edit\.(?: -->| \*\/)?\n/;
+const BANNER =
+  /^(?:\/\/|#|<!--|\/\*) (?:G|Code g)enerated from (\S+) by `npm run generate`\. (?:Do not edit|DO NOT EDIT)\.(?: -->| \*\/)?\n/;
 /**
  * Texts of the spec's examples, which look like paths or times but do not come from this machine. Documents contain them, also as
  * nested JSON.
@@ -38,7 +39,7 @@ function withoutExamples(text: string): string {
 }
 
 test("generated files are source code, JSON, Markdown, and nothing else", () => {
-  expect(FILES.filter((path) => !/\.(ts|js|json|py|md)$/.test(path))).toEqual([]);
+  expect(FILES.filter((path) => !/\.(ts|js|json|py|go|java|md)$/.test(path))).toEqual([]);
   expect(SOURCES.length).toBeGreaterThan(20);
   expect(READABLE.length).toBeGreaterThan(40);
 });

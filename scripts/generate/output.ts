@@ -9,6 +9,7 @@ const OWNED = [
   "clients/concordance/src/generated",
   "packages/rooms/src/generated",
   "clients/python/src/diminuendo/_generated",
+  "clients/java/src/generated",
 ];
 
 /** Writes changed files. Returns their number. */

@@ -2,7 +2,13 @@ import { expect, test } from "vitest";
 import { isCounted, sizesOf, sizeTable } from "./sizes.ts";
 
 test("only hand-written code counts", () => {
-  const others = ["generated/types.ts", "clients/python/src/_generated/types.py", "docs/README.md", "spec/examples/Ping/invalid.json"];
+  const others = [
+    "generated/types.ts",
+    "clients/python/src/_generated/types.py",
+    "clients/go/types_generated.go",
+    "docs/README.md",
+    "spec/examples/Ping/invalid.json",
+  ];
   expect(["server/app.ts", "spec/main.tsp", ...others].filter(isCounted)).toEqual(["server/app.ts", "spec/main.tsp"]);
 });
 

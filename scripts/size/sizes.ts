@@ -9,10 +9,10 @@ interface Size {
 export type Sizes = ReadonlyMap<string, Readonly<Record<(typeof KINDS)[number], Size>>>;
 
 const KINDS = ["source", "tests"] as const;
-const CODE = /\.(tsx?|m?js|css|py|tsp)$/;
-const NOT_WRITTEN = /(^|\/)_?generated\/|^scripts\/compatibility\/released\//;
+const CODE = /\.(tsx?|m?js|css|py|go|java|tsp)$/;
+const NOT_WRITTEN = /(^|\/)_?generated\/|_generated\.go$|^scripts\/compatibility\/released\//;
 /** In release 0.2.0, slow tests end in `-test.ts`. */
-const TEST = /[.-]test\.ts$|(^|\/)(test|tests|testing|e2e)\//;
+const TEST = /[.-]test\.ts$|_test\.go$|(^|\/)(test|tests|testing|e2e)\//;
 const TOTAL = "total";
 
 /** Whether a file of the repository is hand-written code. */

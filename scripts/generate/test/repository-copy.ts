@@ -1,4 +1,4 @@
-import { cpSync } from "node:fs";
+import { cpSync, globSync } from "node:fs";
 import { mkdtemp, readdir, rm, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
@@ -67,6 +67,7 @@ export const GENERATED_FOLDERS = [
   "clients/concordance/src/generated",
   "packages/rooms/src/generated",
   "clients/python/src/diminuendo/_generated",
+  "clients/java/src/generated",
 ];
 
 /** Lists all generated files in the repository or a copy. */
@@ -79,13 +80,15 @@ export async function generatedFiles(root: string): Promise<string[]> {
         .map((entry) => relative(root, join(entry.parentPath, entry.name)));
     }),
   );
-  return found.flat().sort();
+  // In Go, a folder is a package, so these are beside the hand-written files.
+  return [...found.flat(), ...globSync("clients/go/*_generated.go", { cwd: root })].sort();
 }
 
 function isNeeded(source: string): boolean {
   const path = relative(ROOT, source);
   const isUnneededExample = /^spec\/examples\/.*\.json$/.test(path) && !SHOWN_EXAMPLES.test(path);
   return (
-    !isUnneededExample && !/\.test\.ts$|(^|\/)(node_modules|\.venv|(server|scripts|conformance)\/dist|compatibility\/released)$/.test(path)
+    !isUnneededExample &&
+    !/\.test\.ts$|(^|\/)(node_modules|\.venv|java\/target|(server|scripts|conformance)\/dist|compatibility\/released)$/.test(path)
   );
 }

@@ -1,0 +1,45 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo;
+
+import diminuendo.model.*;
+
+/** The endpoints of {@link Services#agentSignIns}. */
+public final class AgentSignInsService {
+  private final Caller caller;
+
+  AgentSignInsService(Caller caller) { this.caller = caller; }
+
+  /**
+   * Starts a sign-in of an agent's program. Read the sign-in until it has a {@code url}, and then until it has ended. It fails after
+   * {@code agentSignInTimeout}, and if the agent has no sign-in. A running sign-in of the same agent on the same gateway is cancelled.
+   * <p>{@code POST /api/v1/agent-sign-ins}.
+   */
+  public AgentSignIn start(AgentSignInRequest body, CallOption... options) {
+    return caller.fetch(AgentSignIn.class, new Call("POST", "/api/v1/agent-sign-ins", Call.Mode.PLAIN, options, 202).json(body));
+  }
+
+  /**
+   * Returns a sign-in. Fails with {@code NOT_FOUND} once its gateway has ended, and some minutes after {@code expiresAt}.
+   * <p><code>GET /api/v1/agent-sign-ins/{signInId}</code>.
+   */
+  public AgentSignIn read(String signInId, CallOption... options) {
+    return caller.fetch(AgentSignIn.class, new Call("GET", "/api/v1/agent-sign-ins/{signInId}", Call.Mode.PLAIN, options, 200).path("signInId", signInId));
+  }
+
+  /**
+   * Passes a code to the agent. Fails with {@code CONFLICT} unless {@code needsCode} is true.
+   * <p><code>POST /api/v1/agent-sign-ins/{signInId}/code</code>.
+   */
+  public AgentSignIn sendCode(String signInId, AgentSignInCode body, CallOption... options) {
+    return caller.fetch(AgentSignIn.class, new Call("POST", "/api/v1/agent-sign-ins/{signInId}/code", Call.Mode.PLAIN, options, 200).path("signInId", signInId).json(body));
+  }
+
+  /**
+   * Cancels a sign-in, and ends the agent's program. A sign-in that has ended stays unchanged.
+   * <p><code>POST /api/v1/agent-sign-ins/{signInId}/cancel</code>.
+   */
+  public AgentSignIn cancel(String signInId, CallOption... options) {
+    return caller.fetch(AgentSignIn.class, new Call("POST", "/api/v1/agent-sign-ins/{signInId}/cancel", Call.Mode.PLAIN, options, 200).path("signInId", signInId));
+  }
+}

@@ -1,0 +1,32 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo;
+
+import diminuendo.model.*;
+
+/** The endpoints of {@link Services#mcp}. */
+public final class McpService {
+  private final Caller caller;
+
+  McpService(Caller caller) { this.caller = caller; }
+
+  /**
+   * Handles an MCP message. This is the transport Streamable HTTP, without sessions or streams. Each tool is an endpoint of this API, with
+   * its permission, rate limit and audit entry. Errors of the transport, such as an unsupported version, are JSON-RPC responses with the
+   * status that MCP defines.
+   * <p>{@code POST /api/v1/mcp}. Requires {@code session:read}.
+   */
+  public McpResponse send(McpRequest body, McpSendParams params, CallOption... options) {
+    return caller.fetch(McpResponse.class, new Call("POST", "/api/v1/mcp", Call.Mode.PLAIN, options, 200, 202).header("mcp-protocol-version", params.protocolVersion()).header("mcp-method", params.mcpMethod()).header("mcp-name", params.mcpName()).json(body));
+  }
+
+  /**
+   * Handles an MCP message. This is the transport Streamable HTTP, without sessions or streams. Each tool is an endpoint of this API, with
+   * its permission, rate limit and audit entry. Errors of the transport, such as an unsupported version, are JSON-RPC responses with the
+   * status that MCP defines.
+   * <p>{@code POST /api/v1/mcp}. Requires {@code session:read}.
+   */
+  public McpResponse send(McpRequest body, CallOption... options) {
+    return caller.fetch(McpResponse.class, new Call("POST", "/api/v1/mcp", Call.Mode.PLAIN, options, 200, 202).json(body));
+  }
+}

@@ -1,0 +1,116 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo;
+
+import diminuendo.model.*;
+
+/** The endpoints of {@link Services#members}. */
+public final class MembersService {
+  private final Caller caller;
+
+  MembersService(Caller caller) { this.caller = caller; }
+
+  /**
+   * Lists the members of the tenant.
+   * <p>{@code GET /api/v1/members}. Requires {@code member:read}.
+   */
+  public MemberPage list(MembersListParams params, CallOption... options) {
+    return caller.fetch(MemberPage.class, new Call("GET", "/api/v1/members", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+  }
+
+  /**
+   * Lists the members of the tenant.
+   * <p>{@code GET /api/v1/members}. Requires {@code member:read}.
+   */
+  public MemberPage list(CallOption... options) {
+    return caller.fetch(MemberPage.class, new Call("GET", "/api/v1/members", Call.Mode.PLAIN, options, 200));
+  }
+
+  /** Iterates over the items of all pages of {@code GET /api/v1/members}, and loads the pages on demand. */
+  public Items<Member> listAll(MembersListParams params, CallOption... options) {
+    return new Items<>(caller, Member.class, new Call("GET", "/api/v1/members", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+  }
+
+  /** Iterates over the items of all pages of {@code GET /api/v1/members}, and loads the pages on demand. */
+  public Items<Member> listAll(CallOption... options) {
+    return new Items<>(caller, Member.class, new Call("GET", "/api/v1/members", Call.Mode.PLAIN, options, 200));
+  }
+
+  /**
+   * Adds a member without an invitation. Fails with {@code CONFLICT} if the user is a member already.
+   * <p>{@code POST /api/v1/members}. Requires {@code member:write}.
+   */
+  public Member create(NewMember body, CallOption... options) {
+    return caller.fetch(Member.class, new Call("POST", "/api/v1/members", Call.Mode.PLAIN, options, 201).json(body));
+  }
+
+  /**
+   * Returns a member.
+   * <p><code>GET /api/v1/members/{userId}</code>. Requires {@code member:read}.
+   */
+  public Member read(String userId, CallOption... options) {
+    return caller.fetch(Member.class, new Call("GET", "/api/v1/members/{userId}", Call.Mode.PLAIN, options, 200).path("userId", userId));
+  }
+
+  /**
+   * Gives a member another role. It applies at once, also to open connections.
+   * <p><code>PATCH /api/v1/members/{userId}</code>. Requires {@code member:write}.
+   */
+  public Member update(String userId, MemberPatch body, CallOption... options) {
+    return caller.fetch(Member.class, new Call("PATCH", "/api/v1/members/{userId}", Call.Mode.PLAIN, options, 200).path("userId", userId).json(body));
+  }
+
+  /**
+   * Lists what acts in the name of a current or former member, and what a removal does to it.
+   * <p><code>GET /api/v1/members/{userId}/holdings</code>. Requires {@code member:delete}.
+   */
+  public HoldingPage listHoldings(String userId, MembersListHoldingsParams params, CallOption... options) {
+    return caller.fetch(HoldingPage.class, new Call("GET", "/api/v1/members/{userId}/holdings", Call.Mode.PLAIN, options, 200).path("userId", userId).query("limit", params.limit()).query("cursor", params.cursor()));
+  }
+
+  /**
+   * Lists what acts in the name of a current or former member, and what a removal does to it.
+   * <p><code>GET /api/v1/members/{userId}/holdings</code>. Requires {@code member:delete}.
+   */
+  public HoldingPage listHoldings(String userId, CallOption... options) {
+    return caller.fetch(HoldingPage.class, new Call("GET", "/api/v1/members/{userId}/holdings", Call.Mode.PLAIN, options, 200).path("userId", userId));
+  }
+
+  /** Iterates over the items of all pages of <code>GET /api/v1/members/{userId}/holdings</code>, and loads the pages on demand. */
+  public Items<Holding> listHoldingsAll(String userId, MembersListHoldingsParams params, CallOption... options) {
+    return new Items<>(caller, Holding.class, new Call("GET", "/api/v1/members/{userId}/holdings", Call.Mode.PLAIN, options, 200).path("userId", userId).query("limit", params.limit()).query("cursor", params.cursor()));
+  }
+
+  /** Iterates over the items of all pages of <code>GET /api/v1/members/{userId}/holdings</code>, and loads the pages on demand. */
+  public Items<Holding> listHoldingsAll(String userId, CallOption... options) {
+    return new Items<>(caller, Holding.class, new Call("GET", "/api/v1/members/{userId}/holdings", Call.Mode.PLAIN, options, 200).path("userId", userId));
+  }
+
+  /**
+   * Removes a member. Closes their connections, and stops, deletes or transfers everything that acts in their name. Turns and terminals end
+   * within seconds, also if the gateway is restarted meanwhile. Sessions and files stay.
+   * <p><code>DELETE /api/v1/members/{userId}</code>. Requires {@code member:delete}.
+   */
+  public void delete(String userId, MembersDeleteParams params, CallOption... options) {
+    caller.perform(new Call("DELETE", "/api/v1/members/{userId}", Call.Mode.PLAIN, options, 204).path("userId", userId).query("successor", params.successor()));
+  }
+
+  /**
+   * Removes a member. Closes their connections, and stops, deletes or transfers everything that acts in their name. Turns and terminals end
+   * within seconds, also if the gateway is restarted meanwhile. Sessions and files stay.
+   * <p><code>DELETE /api/v1/members/{userId}</code>. Requires {@code member:delete}.
+   */
+  public void delete(String userId, CallOption... options) {
+    caller.perform(new Call("DELETE", "/api/v1/members/{userId}", Call.Mode.PLAIN, options, 204).path("userId", userId));
+  }
+
+  /**
+   * Erases the personal data of a former member. The tenant forgets their email address at once. A job deletes their preferences, devices and
+   * notifications, and their built-in account unless they are an operator or another tenant still knows them. What they wrote stays under their
+   * user ID. Fails with {@code CONFLICT} for a current member.
+   * <p><code>DELETE /api/v1/members/{userId}/account</code>. Requires {@code member:delete}.
+   */
+  public void erase(String userId, CallOption... options) {
+    caller.perform(new Call("DELETE", "/api/v1/members/{userId}/account", Call.Mode.PLAIN, options, 204).path("userId", userId));
+  }
+}

@@ -1,0 +1,23 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo;
+
+import diminuendo.model.*;
+
+/** The endpoints of {@link Services#sessionDrafts}. */
+public final class SessionDraftsService {
+  private final Caller caller;
+
+  SessionDraftsService(Caller caller) { this.caller = caller; }
+
+  /**
+   * Drafts a commit message, and the title and description of a pull request. The session's agent writes them from the diff and the
+   * conversation, in the style of the repository's log. It does so outside of the conversation and without tools. Its usage is charged to
+   * the caller, once for each state of the work. If it fails, the response has plain texts and a {@code problem}. Fails with {@code INVALID_STATE} if
+   * the workspace is no git repository.
+   * <p><code>POST /api/v1/sessions/{sessionId}/drafts</code>. Requires {@code session:write} and {@code session:read}.
+   */
+  public Draft create(String sessionId, NewDraft body, CallOption... options) {
+    return caller.fetch(Draft.class, new Call("POST", "/api/v1/sessions/{sessionId}/drafts", Call.Mode.SLOW, options, 200).path("sessionId", sessionId).json(body));
+  }
+}

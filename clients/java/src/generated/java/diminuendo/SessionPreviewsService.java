@@ -1,0 +1,22 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo;
+
+import diminuendo.model.*;
+
+/** The endpoints of {@link Services#sessionPreviews}. */
+public final class SessionPreviewsService {
+  private final Caller caller;
+
+  SessionPreviewsService(Caller caller) { this.caller = caller; }
+
+  /**
+   * Creates a link that shows a server or a file of the session in a browser, on a separate origin. The link is valid once, within
+   * {@code previewLink}. The browser then has access for {@code previewAccess}, as long as the caller keeps the permission. Fails with {@code INVALID_STATE} in
+   * a cluster, and outside of development mode if the gateway has no {@code PREVIEW_DOMAIN}.
+   * <p><code>POST /api/v1/sessions/{sessionId}/previews</code>. Requires {@code session:write}.
+   */
+  public SessionPreview create(String sessionId, NewSessionPreview body, CallOption... options) {
+    return caller.fetch(SessionPreview.class, new Call("POST", "/api/v1/sessions/{sessionId}/previews", Call.Mode.PLAIN, options, 201).path("sessionId", sessionId).json(body));
+  }
+}

@@ -1,0 +1,39 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo;
+
+import diminuendo.model.*;
+
+/** The endpoints of {@link Services#sessionProcesses}. */
+public final class SessionProcessesService {
+  private final Caller caller;
+
+  SessionProcessesService(Caller caller) { this.caller = caller; }
+
+  /**
+   * Lists the processes of a session, including those that have exited.
+   * <p><code>GET /api/v1/sessions/{sessionId}/processes</code>. Requires {@code session:write}.
+   */
+  public SessionProcessList list(String sessionId, CallOption... options) {
+    return caller.fetch(SessionProcessList.class, new Call("GET", "/api/v1/sessions/{sessionId}/processes", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
+  }
+
+  /**
+   * Starts a shell or a command on a terminal, in the workspace and the sandbox of the session. Use {@code attach_process} on {@code /ws} to see it.
+   * It outlives the agent and a restart of the gateway. It ends when the session is rewound, archived or deleted, when its user loses the
+   * permission, and after {@code processIdle}. Without a sandbox, fails with {@code FORBIDDEN} unless the gateway is in development mode or the session's
+   * agent runs commands. Fails with {@code INVALID_STATE} beyond {@code sessionProcesses} or {@code tenantProcesses}.
+   * <p><code>POST /api/v1/sessions/{sessionId}/processes</code>. Requires {@code session:write}.
+   */
+  public SessionProcess create(String sessionId, NewSessionProcess body, CallOption... options) {
+    return caller.fetch(SessionProcess.class, new Call("POST", "/api/v1/sessions/{sessionId}/processes", Call.Mode.KEYED, options, 201).path("sessionId", sessionId).json(body));
+  }
+
+  /**
+   * Ends a process as if its terminal were closed, and removes it from the list.
+   * <p><code>DELETE /api/v1/sessions/{sessionId}/processes/{processId}</code>. Requires {@code session:write}.
+   */
+  public void delete(String sessionId, String processId, CallOption... options) {
+    caller.perform(new Call("DELETE", "/api/v1/sessions/{sessionId}/processes/{processId}", Call.Mode.PLAIN, options, 204).path("sessionId", sessionId).path("processId", processId));
+  }
+}

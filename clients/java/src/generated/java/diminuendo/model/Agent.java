@@ -1,0 +1,45 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.List;
+
+/**
+ * An agent that sessions can be created with.
+ * @param agentType Agent type: the name of an entry in the agent catalogue.
+ * @param title Display name.
+ * @param description Description for users; empty if there is none.
+ * @param runtime {@code demo} for demonstration agents that are built into the gateway, {@code acp} for all others.
+ * @param kind Runtime of the agent's catalogue entry, for example {@code acp} or {@code ensemble}. See {@link AgentKind}.
+ * @param isDefault True for the agent that clients propose for new sessions.
+ * @param model Name of the language model. Absent if the agent chooses it by itself. Optional.
+ * @param models Language models that a session can use, {@code model} first. Absent if the agent chooses its model by itself. Optional.
+ * @param modeId Mode that the agent's entry sets for new sessions. Absent if the agent chooses it by itself. Optional.
+ * @param pricing Price of the agent's turns: that of the operator, else that of the tenant's budget. Absent if they cost no credits. Optional.
+ * @param sandbox Isolation of the agent's sessions. Absent if the agent starts no programs on the gateway's machine. Optional.
+ * @param meteredByProxy Whether the key proxy holds the key of the agent's model and counts its tokens. False if the agent uses a sign-in or runs without a
+ * sandbox: usage is then what it reports. Present only for agents of the kind {@code acp}. Optional.
+ * @param personalCredentials Names of the personal credentials that the agent uses if a member stores them. Absent if there are none. Optional.
+ * @param problem Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing. Optional.
+ * @param editable True if the tenant has added the agent, and can replace or delete it. False for built-in agents and those of the operator. Optional.
+ * @param definition Definition of an editable agent. Present only for callers with the permission {@code credential:manage}. Optional.
+ * @param settings Modes and options of a new session. Present only if the agent has reported them to this gateway in the last ten minutes. Optional.
+ */
+public record Agent(
+    String agentType,
+    String title,
+    String description,
+    String runtime,
+    String kind,
+    boolean isDefault,
+    String model,
+    List<AgentModel> models,
+    String modeId,
+    AgentPricing pricing,
+    AgentSandbox sandbox,
+    Boolean meteredByProxy,
+    List<String> personalCredentials,
+    String problem,
+    Boolean editable,
+    AgentDefinition definition,
+    AgentSettings settings) {}

@@ -1,0 +1,37 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.
+ * A notice from outside of a turn is sent in the next turn.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+ * @param ts Time of the event, in Unix milliseconds.
+ * @param turnId Turn ID, assigned by the gateway.
+ * @param severity Importance of the notice. An {@code error} does not end the turn. Values: {@code info}, {@code warning}, {@code error}.
+ * @param title Summary in plain text.
+ * @param description Details or advice in plain text. Optional.
+ * @param code Kind of a notice that the gateway itself adds, for clients that act on it. {@code HOST_NOT_PERMITTED}: the session's sandbox has rejected a
+ * connection, and {@code description} says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
+ * without {@code host} for all further ones. {@code NOT_IN_SANDBOX}: a program may have failed because the sandbox lacks a variable or a service of
+ * the gateway's machine. Optional.
+ * @param host The destination of a rejected connection, as {@code host:port}. Optional.
+ * @param isGrantable True if members could permit {@code host} when it was rejected. The host grants of the session say whether the caller can do so now. Optional.
+ */
+public record AgentNotice(
+    String sessionId,
+    long seq,
+    long ts,
+    String turnId,
+    String severity,
+    String title,
+    String description,
+    String code,
+    String host,
+    Boolean isGrantable) implements DurableEvent, SessionStreamEvent {
+  /** Always {@code agent.notice}. */
+  @JsonProperty("type") public String type() { return "agent.notice"; }
+}

@@ -1,0 +1,19 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.List;
+
+/**
+ * Isolation of an agent's sessions. In a cluster, it has the least isolated state and the exceptions of all gateways.
+ * @param state State of an agent's sandboxes: {@code active} if its sessions have one, {@code off} if the gateway uses none, {@code unavailable} if the gateway's machine
+ * cannot start one, {@code exempt} if the agent's entry runs without one. Later versions may add others. See {@link SandboxState}.
+ * @param cause Reason why sessions have no sandbox. Absent if they have one, and if sandboxes are off in development mode. Optional.
+ * @param remedy Steps by which the operator gives sessions a sandbox. Present together with {@code cause}. Optional.
+ * @param exceptions Exceptions of the sandboxes. Empty unless {@code state} is {@code active}.
+ */
+public record AgentSandbox(
+    String state,
+    String cause,
+    String remedy,
+    List<SandboxException> exceptions) {}

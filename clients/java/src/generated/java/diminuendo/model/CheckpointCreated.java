@@ -1,0 +1,38 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * The gateway has stored the state of the workspace's repository: HEAD, branch, index, and all files that git does not ignore. Only sent
+ * for workspaces that are git repositories.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+ * @param ts Time of the event, in Unix milliseconds.
+ * @param turnId Turn before or after which it was taken. Absent between turns. Optional.
+ * @param moment Occasion of the checkpoint. {@code other} is a new clone, a review, a commit or a rewind. Values: {@code before_turn}, {@code after_turn}, {@code other}.
+ * @param checkpoint ID of the checkpoint. Equal states have equal IDs.
+ * @param tree Tree of the working files.
+ * @param head Commit that was checked out; null if the branch has no commit yet.
+ * @param branch Branch that was checked out. Absent if HEAD was detached. Optional.
+ * @param skipped Paths that it does not contain, at most {@code rewindPaths}. Absent if there are none. Optional.
+ * @param changedPaths Paths of the files that the running turn has changed since the previous checkpoint, up to {@code changedPathsBytes}. Absent if none is known. Optional.
+ */
+public record CheckpointCreated(
+    String sessionId,
+    long seq,
+    long ts,
+    String turnId,
+    String moment,
+    String checkpoint,
+    String tree,
+    @JsonInclude String head,
+    String branch,
+    List<SkippedPath> skipped,
+    List<String> changedPaths) implements DurableEvent, SessionStreamEvent {
+  /** Always {@code checkpoint.created}. */
+  @JsonProperty("type") public String type() { return "checkpoint.created"; }
+}

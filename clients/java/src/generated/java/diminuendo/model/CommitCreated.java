@@ -1,0 +1,25 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * A user has committed files of the workspace.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+ * @param ts Time of the event, in Unix milliseconds.
+ * @param commit Full hash of a commit or tree.
+ * @param subject First line of the commit's message.
+ * @param userId User who made the commit.
+ */
+public record CommitCreated(
+    String sessionId,
+    long seq,
+    long ts,
+    String commit,
+    String subject,
+    String userId) implements DurableEvent, SessionStreamEvent {
+  /** Always {@code commit.created}. */
+  @JsonProperty("type") public String type() { return "commit.created"; }
+}

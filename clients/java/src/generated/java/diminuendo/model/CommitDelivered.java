@@ -1,0 +1,27 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * A user has brought a commit into the repository's folder, or pushed it. A rewind does not undo that.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+ * @param ts Time of the event, in Unix milliseconds.
+ * @param commit Full hash of a commit or tree.
+ * @param how Way of the delivery; see {@code DeliveryKind}. Values: {@code branch}, {@code merge}, {@code apply}, {@code push}.
+ * @param branch Branch that has the commit now. Absent for {@code apply}. Optional.
+ * @param userId User who delivered the commit.
+ */
+public record CommitDelivered(
+    String sessionId,
+    long seq,
+    long ts,
+    String commit,
+    String how,
+    String branch,
+    String userId) implements DurableEvent, SessionStreamEvent {
+  /** Always {@code commit.delivered}. */
+  @JsonProperty("type") public String type() { return "commit.delivered"; }
+}

@@ -1,0 +1,18 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.List;
+
+/**
+ * Result of committing.
+ * @param commit Full hash of a commit or tree.
+ * @param tree Tree of the commit.
+ * @param expectedTree Tree that was to be committed. Present if a hook has changed the commit: review the difference before delivering it. Optional.
+ * @param omitted The {@code personal} files that a commit without {@code paths} has left uncommitted, at most 100. Absent if there are none. Optional.
+ */
+public record CommitReceipt(
+    String commit,
+    String tree,
+    String expectedTree,
+    List<String> omitted) {}

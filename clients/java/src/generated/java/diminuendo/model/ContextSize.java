@@ -1,0 +1,12 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+/**
+ * Size of the conversation that an agent's model reads, in tokens.
+ * @param used Tokens in the context after the latest request to the model. Decreases when the agent compacts the conversation.
+ * @param size Tokens that the context can hold.
+ */
+public record ContextSize(
+    long used,
+    long size) {}

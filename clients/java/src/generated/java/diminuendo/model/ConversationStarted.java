@@ -1,0 +1,28 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * A user started a new conversation. The agent knows none of the turns before this event, which {@code get_history} still returns. A rewind of
+ * one of those turns continues its conversation, with the agent that the session has at the time of the rewind.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+ * @param ts Time of the event, in Unix milliseconds.
+ * @param agentType Agent type of the session from this event on.
+ * @param previousAgentType Agent type of the session before this event. Absent if it is the same. Optional.
+ * @param summary Summary that the agent receives. Absent if there is none. Optional.
+ * @param userId User who started the conversation.
+ */
+public record ConversationStarted(
+    String sessionId,
+    long seq,
+    long ts,
+    String agentType,
+    String previousAgentType,
+    String summary,
+    String userId) implements DurableEvent, SessionStreamEvent {
+  /** Always {@code conversation.started}. */
+  @JsonProperty("type") public String type() { return "conversation.started"; }
+}

@@ -1,0 +1,19 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+
+/**
+ * A page of a session's event log.
+ * @param items Items of this page.
+ * @param nextCursor Pass it as {@code cursor} to get the next page. Null on the last page.
+ * @param lastSeq Sequence number of the newest event in the log. 0 if the log is empty.
+ * @param epoch Epoch of the log that {@code seq} and {@code lastSeq} refer to.
+ */
+public record EventPage(
+    List<DurableEvent> items,
+    @JsonInclude String nextCursor,
+    long lastSeq,
+    String epoch) {}

@@ -1,0 +1,16 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+/**
+ * A stored version of a file.
+ * @param iteration Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file.
+ * @param timestamp Time at which the version was stored, in Unix milliseconds.
+ * @param size Size in bytes.
+ * @param hash SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits.
+ */
+public record FileIteration(
+    long iteration,
+    long timestamp,
+    long size,
+    String hash) {}

@@ -1,0 +1,15 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+
+/**
+ * A page of the files and folders in a workspace folder, sorted by path.
+ * @param items Items of this page.
+ * @param nextCursor Pass it as {@code cursor} to get the next page. Null on the last page.
+ */
+public record FilePage(
+    List<FileEntry> items,
+    @JsonInclude String nextCursor) {}

@@ -1,0 +1,36 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * A user restored a file to an earlier version, by itself or with the whole session. See {@code session_rewound}.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+ * @param ts Time of the event, in Unix milliseconds.
+ * @param path Path relative to the session's workspace, with {@code /} as separator. Requests fail with {@code PATH_OUTSIDE_WORKSPACE} if the
+ * path is absolute, contains a {@code ..} segment or NUL, or leads out of the workspace through a link.
+ * @param iteration Number of the new version, which has the content of the earlier one. For a deleted file, its last version.
+ * @param size Size in bytes; 0 for a deleted file.
+ * @param hash SHA-256 hash of this version. For a deleted file, that of its last version.
+ * @param mode Type of this version. Absent for a deleted file. See {@link FileMode}. Optional.
+ * @param change Kind of change. A file is deleted if it did not exist at that time. Values: {@code created}, {@code modified}, {@code deleted}.
+ * @param baseline Version before this change. Present if no event has reported it. Optional.
+ * @param userId User who restored the file.
+ */
+public record FileRestored(
+    String sessionId,
+    long seq,
+    long ts,
+    String path,
+    long iteration,
+    long size,
+    String hash,
+    String mode,
+    String change,
+    FileBaseline baseline,
+    String userId) implements DurableEvent, SessionStreamEvent {
+  /** Always {@code file_restored}. */
+  @JsonProperty("type") public String type() { return "file_restored"; }
+}

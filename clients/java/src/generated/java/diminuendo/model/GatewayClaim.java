@@ -1,0 +1,18 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+
+/**
+ * Something that a gateway owns. A session that nobody has used for a minute has no owner.
+ * @param kind Kind, for example {@code session}. New versions of the gateway add kinds.
+ * @param id Identifies it among those of its kind; for a session, the session's ID.
+ * @param tenantId Null if it belongs to no tenant.
+ * @param owner The gateway that owns it.
+ */
+public record GatewayClaim(
+    String kind,
+    String id,
+    @JsonInclude String tenantId,
+    GatewayReference owner) {}

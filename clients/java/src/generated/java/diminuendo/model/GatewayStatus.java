@@ -1,0 +1,30 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A running gateway.
+ * @param id ID of a gateway. Each start of its process has a new one.
+ * @param name Host name and public port, for example {@code gateway-1:8080}. A later gateway can have the same name.
+ * @param address URL at which other gateways reach it. Null for a gateway without {@code DATABASE_URL}, which has its data to itself.
+ * @param version Version of the program.
+ * @param state State of a running gateway. See {@link GatewayState}.
+ * @param startedAt Time at which its process started.
+ * @param lastBeatAt Time at which it last reported to the database that it is alive. The current time for a gateway without {@code DATABASE_URL}.
+ * @param owns Numbers of its claims, ordered by kind.
+ * @param runningTurns Number of the turns that it runs. Absent if the gateway does not answer. Optional.
+ */
+public record GatewayStatus(
+    String id,
+    String name,
+    @JsonInclude String address,
+    String version,
+    String state,
+    Instant startedAt,
+    Instant lastBeatAt,
+    List<ClaimCount> owns,
+    Long runningTurns) {}

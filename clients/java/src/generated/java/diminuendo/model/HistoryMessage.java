@@ -1,0 +1,31 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.List;
+
+/**
+ * A message of the conversation.
+ * @param seq Position in the log: {@code seq} of the event that carries a user's message, or of the event that ended the agent's turn.
+ * @param turnId Turn ID, assigned by the gateway.
+ * @param role Author of the message. Values: {@code user}, {@code agent}.
+ * @param text Text of the message.
+ * @param separatedText Text of an agent's message for display: an empty line separates the texts before and after a tool call, question or permission
+ * request. Absent if it equals {@code text}. Optional.
+ * @param ts Time of the message, in Unix milliseconds.
+ * @param attachments Files sent with a user's message. Optional.
+ * @param toolCalls Tool calls of an agent's turn. If they exceed {@code listBytes}, only the last ones. Optional.
+ * @param stopReason End of an agent's turn: the {@code stopReason} of {@code turn_complete}, {@code stopped} for a stopped turn, {@code error} for a failed
+ * one.
+ * <p>Values: {@code end_turn}, {@code max_tokens}, {@code max_turn_requests}, {@code refusal}, {@code stopped}, {@code error}. Optional.
+ */
+public record HistoryMessage(
+    long seq,
+    String turnId,
+    String role,
+    String text,
+    String separatedText,
+    long ts,
+    List<Media> attachments,
+    List<HistoryToolCall> toolCalls,
+    String stopReason) {}

@@ -1,0 +1,20 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+/** Kind of thing that acts in a member's name. */
+public final class HoldingKind {
+  public static final String TURN = "turn";
+  public static final String TERMINAL = "terminal";
+  public static final String AUTOMATION = "automation";
+  public static final String WEBHOOK = "webhook";
+  public static final String API_KEY = "apiKey";
+  public static final String INVITATION = "invitation";
+  public static final String CREDENTIAL = "credential";
+  public static final String AGENT_SIGN_IN = "agentSignIn";
+  public static final String INTEGRATION = "integration";
+  public static final String STRANGERS = "strangers";
+  public static final String ROOM_AGENTS = "roomAgents";
+
+  private HoldingKind() {}
+}

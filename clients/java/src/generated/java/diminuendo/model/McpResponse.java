@@ -1,0 +1,21 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Map;
+
+/**
+ * A JSON-RPC response of the Model Context Protocol.
+ * @param id ID of the request; null if it could not be read.
+ * @param result Result of the method. That of a tool that failed has {@code isError}, and the problem details as its content. Optional.
+ * @param error Error of the protocol, with {@code code} and {@code message}. Optional.
+ */
+public record McpResponse(
+    @JsonInclude Object id,
+    Map<String, Object> result,
+    Map<String, Object> error) {
+  /** Always {@code 2.0}. */
+  @JsonProperty("jsonrpc") public String jsonrpc() { return "2.0"; }
+}

@@ -1,0 +1,52 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Configuration of a server of the Model Context Protocol. It has either {@code command} or {@code url}. A request with other fields here fails with
+ * {@code INVALID_MESSAGE}.
+ * @param command Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in {@code PATH}. Optional.
+ * @param args Command-line arguments. Only with {@code command}. Optional.
+ * @param env Environment variables of the program, by name. Only with {@code command}. Optional.
+ * @param url HTTP or HTTPS URL of the server. Its host must be public, or in a network of {@code WEBHOOK_ALLOW}. Optional.
+ * @param headers HTTP headers of each request, by name. Only with {@code url}. Optional.
+ * @param type Transport of the server. Defaults to {@code stdio} with {@code command}, and to {@code http} with {@code url}. See {@link McpTransport}. Optional.
+ */
+public record McpServerConfig(
+    String command,
+    List<String> args,
+    Map<String, String> env,
+    String url,
+    Map<String, String> headers,
+    String type) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String command;
+    private List<String> args;
+    private Map<String, String> env;
+    private String url;
+    private Map<String, String> headers;
+    private String type;
+
+    private Builder() {}
+
+    /** Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in {@code PATH}. Optional. */
+    public Builder command(String value) { this.command = value; return this; }
+    /** Command-line arguments. Only with {@code command}. Optional. */
+    public Builder args(List<String> value) { this.args = value; return this; }
+    /** Environment variables of the program, by name. Only with {@code command}. Optional. */
+    public Builder env(Map<String, String> value) { this.env = value; return this; }
+    /** HTTP or HTTPS URL of the server. Its host must be public, or in a network of {@code WEBHOOK_ALLOW}. Optional. */
+    public Builder url(String value) { this.url = value; return this; }
+    /** HTTP headers of each request, by name. Only with {@code url}. Optional. */
+    public Builder headers(Map<String, String> value) { this.headers = value; return this; }
+    /** Transport of the server. Defaults to {@code stdio} with {@code command}, and to {@code http} with {@code url}. See {@link McpTransport}. Optional. */
+    public Builder type(String value) { this.type = value; return this; }
+
+    public McpServerConfig build() { return new McpServerConfig(command, args, env, url, headers, type); }
+  }
+}

@@ -1,0 +1,26 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. The next
+ * start of the agent tries the server again.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+ * @param ts Time of the event, in Unix milliseconds.
+ * @param turnId Turn ID, assigned by the gateway.
+ * @param name Name of the server.
+ * @param reason Cause of the failure.
+ */
+public record McpServerFailed(
+    String sessionId,
+    long seq,
+    long ts,
+    String turnId,
+    String name,
+    String reason) implements DurableEvent, SessionStreamEvent {
+  /** Always {@code mcp_server.failed}. */
+  @JsonProperty("type") public String type() { return "mcp_server.failed"; }
+}

@@ -1,0 +1,14 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.List;
+
+/**
+ * The language models of a provider.
+ * @param items Up to 1,000 models, the newest first if the provider lists dates. Omits models that are known not to answer prompts.
+ * @param truncated True if the provider has further models.
+ */
+public record ModelList(
+    List<ListedModel> items,
+    boolean truncated) {}

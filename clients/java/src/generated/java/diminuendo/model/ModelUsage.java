@@ -1,0 +1,22 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+/**
+ * Tokens that a turn has used with one model.
+ * @param model Name of the model, as the agent reports it.
+ * @param inputTokens Input tokens, including cached ones.
+ * @param outputTokens Output tokens, including those of reasoning.
+ * @param cachedInputTokens Number of the input tokens that were read from a cache. Absent if the agent does not report it. Optional.
+ * @param cacheWriteTokens Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none. Optional.
+ * @param credits Credits that these tokens were charged. Absent if they were not charged by themselves. Optional.
+ * @param unchargedCredits Price of these tokens in a turn that is not charged. Absent if they have no price by themselves. Optional.
+ */
+public record ModelUsage(
+    String model,
+    long inputTokens,
+    long outputTokens,
+    Long cachedInputTokens,
+    Long cacheWriteTokens,
+    String credits,
+    String unchargedCredits) {}

@@ -1,0 +1,45 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.Objects;
+
+/**
+ * Request body for creating a pull request from a branch that is at GitHub.
+ * @param title Title of an issue or pull request.
+ * @param body Text in Markdown. Default: {@code ""}. Optional.
+ * @param head Branch with the changes.
+ * @param base Branch that the changes are for.
+ * @param draft Whether it is not ready for review yet. Default: {@code false}. Optional.
+ */
+public record NewGithubPullRequest(
+    String title,
+    String body,
+    String head,
+    String base,
+    Boolean draft) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String title;
+    private String body;
+    private String head;
+    private String base;
+    private Boolean draft;
+
+    private Builder() {}
+
+    /** Title of an issue or pull request. */
+    public Builder title(String value) { this.title = value; return this; }
+    /** Text in Markdown. Default: {@code ""}. Optional. */
+    public Builder body(String value) { this.body = value; return this; }
+    /** Branch with the changes. */
+    public Builder head(String value) { this.head = value; return this; }
+    /** Branch that the changes are for. */
+    public Builder base(String value) { this.base = value; return this; }
+    /** Whether it is not ready for review yet. Default: {@code false}. Optional. */
+    public Builder draft(boolean value) { this.draft = value; return this; }
+
+    public NewGithubPullRequest build() { return new NewGithubPullRequest(Objects.requireNonNull(title, "title is required"), body, Objects.requireNonNull(head, "head is required"), Objects.requireNonNull(base, "base is required"), draft); }
+  }
+}

@@ -1,0 +1,57 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.Objects;
+
+/**
+ * Request body for an import.
+ * @param fileId An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
+ * or tar archive of such logs.
+ * @param dryRun Whether to check everything and change nothing. Default: {@code false}. Optional.
+ * @param copyExisting Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped. Default: {@code false}. Optional.
+ * @param agentType Agent that continues conversations of other products. By default one that runs the program which has written a log, else that of
+ * sessions which are created without one. Optional.
+ * @param visibility Audience of the imported sessions. By default {@code private} for logs of Claude Code and Codex, and otherwise the setting of the tenant.
+ * Sessions that are private in an archive stay private. See {@link SessionVisibility}. Optional.
+ */
+public record NewImport(
+    String fileId,
+    Boolean dryRun,
+    Boolean copyExisting,
+    String agentType,
+    String visibility) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String fileId;
+    private Boolean dryRun;
+    private Boolean copyExisting;
+    private String agentType;
+    private String visibility;
+
+    private Builder() {}
+
+    /**
+     * An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
+     * or tar archive of such logs.
+     */
+    public Builder fileId(String value) { this.fileId = value; return this; }
+    /** Whether to check everything and change nothing. Default: {@code false}. Optional. */
+    public Builder dryRun(boolean value) { this.dryRun = value; return this; }
+    /** Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped. Default: {@code false}. Optional. */
+    public Builder copyExisting(boolean value) { this.copyExisting = value; return this; }
+    /**
+     * Agent that continues conversations of other products. By default one that runs the program which has written a log, else that of
+     * sessions which are created without one. Optional.
+     */
+    public Builder agentType(String value) { this.agentType = value; return this; }
+    /**
+     * Audience of the imported sessions. By default {@code private} for logs of Claude Code and Codex, and otherwise the setting of the tenant.
+     * Sessions that are private in an archive stay private. See {@link SessionVisibility}. Optional.
+     */
+    public Builder visibility(String value) { this.visibility = value; return this; }
+
+    public NewImport build() { return new NewImport(Objects.requireNonNull(fileId, "fileId is required"), dryRun, copyExisting, agentType, visibility); }
+  }
+}

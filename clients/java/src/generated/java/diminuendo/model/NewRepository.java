@@ -1,0 +1,80 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Request body for registering a repository.
+ * @param kind See {@code RepositoryKind}. Values: {@code folder}, {@code git}, {@code github}, {@code gitlab}, {@code gitea}.
+ * @param location Absolute path of a folder on the gateway's machine, or URL of the repository without a user name and password.
+ * @param name Display name. By default the last part of {@code location}. Optional.
+ * @param credential Credential of the tenant with the token for the server, or with {@code USER:PASSWORD}. The caller also needs {@code credential:manage}. Without it,
+ * {@code github} uses the tenant's integration if that is for the same server. Optional.
+ * @param setupCommand Command that runs in each new clone before its first turn, such as {@code npm ci}. Optional.
+ * @param copyFiles Ignored files of a folder that each new clone gets, such as {@code .env}. Optional.
+ * @param runCommand Command that starts the application for a preview, such as {@code npm run dev}. Optional.
+ * @param branchPattern Name of the branch of each new session. By default <code>diminuendo/{slug}-{id}</code>. Optional.
+ * @param testCommand Command that runs the tests and exits with 0 if they pass, such as {@code npm test}. Optional.
+ * @param testPaths Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as {@code tests/} and {@code *.test.*}. Optional.
+ * @param testTimeLimitMs Time after which a run of {@code testCommand} is stopped, in milliseconds. By default 10 minutes. Optional.
+ */
+public record NewRepository(
+    String kind,
+    String location,
+    String name,
+    String credential,
+    String setupCommand,
+    List<String> copyFiles,
+    String runCommand,
+    String branchPattern,
+    String testCommand,
+    List<String> testPaths,
+    Long testTimeLimitMs) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String kind;
+    private String location;
+    private String name;
+    private String credential;
+    private String setupCommand;
+    private List<String> copyFiles;
+    private String runCommand;
+    private String branchPattern;
+    private String testCommand;
+    private List<String> testPaths;
+    private Long testTimeLimitMs;
+
+    private Builder() {}
+
+    /** See {@code RepositoryKind}. Values: {@code folder}, {@code git}, {@code github}, {@code gitlab}, {@code gitea}. */
+    public Builder kind(String value) { this.kind = value; return this; }
+    /** Absolute path of a folder on the gateway's machine, or URL of the repository without a user name and password. */
+    public Builder location(String value) { this.location = value; return this; }
+    /** Display name. By default the last part of {@code location}. Optional. */
+    public Builder name(String value) { this.name = value; return this; }
+    /**
+     * Credential of the tenant with the token for the server, or with {@code USER:PASSWORD}. The caller also needs {@code credential:manage}. Without it,
+     * {@code github} uses the tenant's integration if that is for the same server. Optional.
+     */
+    public Builder credential(String value) { this.credential = value; return this; }
+    /** Command that runs in each new clone before its first turn, such as {@code npm ci}. Optional. */
+    public Builder setupCommand(String value) { this.setupCommand = value; return this; }
+    /** Ignored files of a folder that each new clone gets, such as {@code .env}. Optional. */
+    public Builder copyFiles(List<String> value) { this.copyFiles = value; return this; }
+    /** Command that starts the application for a preview, such as {@code npm run dev}. Optional. */
+    public Builder runCommand(String value) { this.runCommand = value; return this; }
+    /** Name of the branch of each new session. By default <code>diminuendo/{slug}-{id}</code>. Optional. */
+    public Builder branchPattern(String value) { this.branchPattern = value; return this; }
+    /** Command that runs the tests and exits with 0 if they pass, such as {@code npm test}. Optional. */
+    public Builder testCommand(String value) { this.testCommand = value; return this; }
+    /** Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as {@code tests/} and {@code *.test.*}. Optional. */
+    public Builder testPaths(List<String> value) { this.testPaths = value; return this; }
+    /** Time after which a run of {@code testCommand} is stopped, in milliseconds. By default 10 minutes. Optional. */
+    public Builder testTimeLimitMs(long value) { this.testTimeLimitMs = value; return this; }
+
+    public NewRepository build() { return new NewRepository(Objects.requireNonNull(kind, "kind is required"), Objects.requireNonNull(location, "location is required"), name, credential, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs); }
+  }
+}

@@ -1,0 +1,47 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Request body for running a turn. The fields are those of the message {@code run_turn}.
+ * @param text Text of the prompt.
+ * @param clientTurnId Turn ID chosen by the client. A turn that is sent again with the same ID is not run again. Optional.
+ * @param whenBusy Behaviour if another turn is running or queued: fail with {@code TURN_IN_PROGRESS}, queue the turn, or stop the running turn and
+ * run this one next.
+ * <p>Values: {@code reject}, {@code queue}, {@code interrupt}. Default: {@code "reject"}. Optional.
+ * @param attachments Files sent with the text. Optional.
+ */
+public record NewTurn(
+    String text,
+    String clientTurnId,
+    String whenBusy,
+    List<Attachment> attachments) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String text;
+    private String clientTurnId;
+    private String whenBusy;
+    private List<Attachment> attachments;
+
+    private Builder() {}
+
+    /** Text of the prompt. */
+    public Builder text(String value) { this.text = value; return this; }
+    /** Turn ID chosen by the client. A turn that is sent again with the same ID is not run again. Optional. */
+    public Builder clientTurnId(String value) { this.clientTurnId = value; return this; }
+    /**
+     * Behaviour if another turn is running or queued: fail with {@code TURN_IN_PROGRESS}, queue the turn, or stop the running turn and
+     * run this one next.
+     * <p>Values: {@code reject}, {@code queue}, {@code interrupt}. Default: {@code "reject"}. Optional.
+     */
+    public Builder whenBusy(String value) { this.whenBusy = value; return this; }
+    /** Files sent with the text. Optional. */
+    public Builder attachments(List<Attachment> value) { this.attachments = value; return this; }
+
+    public NewTurn build() { return new NewTurn(Objects.requireNonNull(text, "text is required"), clientTurnId, whenBusy, attachments); }
+  }
+}

@@ -1,0 +1,42 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+/**
+ * Notification settings of a person. Stored as the preference {@code notifications}.
+ * @param channels Channels by kind of notification. Default: <code>{}</code>. Optional.
+ * @param quietHours Hours in which emails, push messages and webhooks wait. The inbox is always up to date. Optional.
+ * @param timeZone Time zone of the quiet hours. Default: {@code "UTC"}. Optional.
+ * @param webhookUrl URL that receives a {@code WebhookNotification} for each notification, for example an incoming webhook of a chat. Addresses in private networks
+ * fail, unless the operator permits them. Optional.
+ */
+public record NotificationSettings(
+    NotificationChannels channels,
+    QuietHours quietHours,
+    String timeZone,
+    String webhookUrl) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private NotificationChannels channels;
+    private QuietHours quietHours;
+    private String timeZone;
+    private String webhookUrl;
+
+    private Builder() {}
+
+    /** Channels by kind of notification. Default: <code>{}</code>. Optional. */
+    public Builder channels(NotificationChannels value) { this.channels = value; return this; }
+    /** Hours in which emails, push messages and webhooks wait. The inbox is always up to date. Optional. */
+    public Builder quietHours(QuietHours value) { this.quietHours = value; return this; }
+    /** Time zone of the quiet hours. Default: {@code "UTC"}. Optional. */
+    public Builder timeZone(String value) { this.timeZone = value; return this; }
+    /**
+     * URL that receives a {@code WebhookNotification} for each notification, for example an incoming webhook of a chat. Addresses in private networks
+     * fail, unless the operator permits them. Optional.
+     */
+    public Builder webhookUrl(String value) { this.webhookUrl = value; return this; }
+
+    public NotificationSettings build() { return new NotificationSettings(channels, quietHours, timeZone, webhookUrl); }
+  }
+}

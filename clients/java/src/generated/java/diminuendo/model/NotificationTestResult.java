@@ -1,0 +1,10 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+/**
+ * Result of a test.
+ * @param recipients Number of recipients that have accepted the notification: of devices for {@code push}, otherwise 1.
+ */
+public record NotificationTestResult(
+    long recipients) {}

@@ -1,0 +1,25 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.time.Instant;
+
+/**
+ * Something that a member has always allowed to an agent in a repository.
+ * @param id ID of the rule.
+ * @param repositoryId The registered repository. Absent for one of the GitHub integration. Optional.
+ * @param repositoryName Name of the repository when the rule was created.
+ * @param agentType Agent type: the name of an entry in the agent catalogue.
+ * @param scope Extent of a permission rule: {@code command} for exactly one command, {@code prefix} for the commands that begin with some words, {@code tool} for a tool,
+ * skill or host, {@code call} for exactly one call of a tool. See {@link PermissionRuleScope}.
+ * @param pattern The command, prefix, tool or call. {@code .} stands for the workspace.
+ * @param createdAt Time of the answer.
+ */
+public record PermissionRule(
+    String id,
+    String repositoryId,
+    String repositoryName,
+    String agentType,
+    String scope,
+    String pattern,
+    Instant createdAt) {}

@@ -1,0 +1,24 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * The agent's plan changed.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+ * @param ts Time of the event, in Unix milliseconds.
+ * @param turnId Turn ID, assigned by the gateway.
+ * @param entries All steps of the plan. They replace the earlier plan.
+ */
+public record PlanUpdated(
+    String sessionId,
+    long seq,
+    long ts,
+    String turnId,
+    List<PlanEntry> entries) implements DurableEvent, SessionStreamEvent {
+  /** Always {@code plan.updated}. */
+  @JsonProperty("type") public String type() { return "plan.updated"; }
+}

@@ -1,0 +1,21 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+/**
+ * A notice of the sandbox in which a process runs.
+ * @param title Summary in plain text.
+ * @param description Details or advice in plain text. Optional.
+ * @param code Kind of a notice that the gateway itself adds, for clients that act on it. {@code HOST_NOT_PERMITTED}: the session's sandbox has rejected a
+ * connection, and {@code description} says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
+ * without {@code host} for all further ones. {@code NOT_IN_SANDBOX}: a program may have failed because the sandbox lacks a variable or a service of
+ * the gateway's machine. Optional.
+ * @param host The destination of a rejected connection, as {@code host:port}. Optional.
+ * @param isGrantable True if members could permit {@code host} when it was rejected. The host grants of the session say whether the caller can do so now. Optional.
+ */
+public record ProcessNotice(
+    String title,
+    String description,
+    String code,
+    String host,
+    Boolean isGrantable) {}

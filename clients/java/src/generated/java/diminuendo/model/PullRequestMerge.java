@@ -1,0 +1,30 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.Objects;
+
+/**
+ * Request body for merging the pull request of a session.
+ * @param commit The commit that the caller has reviewed, which must be the newest of the pull request.
+ * @param method One of {@code merge.methods} of the pull request; by default the first. See {@link MergeMethod}. Optional.
+ */
+public record PullRequestMerge(
+    String commit,
+    String method) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String commit;
+    private String method;
+
+    private Builder() {}
+
+    /** The commit that the caller has reviewed, which must be the newest of the pull request. */
+    public Builder commit(String value) { this.commit = value; return this; }
+    /** One of {@code merge.methods} of the pull request; by default the first. See {@link MergeMethod}. Optional. */
+    public Builder method(String value) { this.method = value; return this; }
+
+    public PullRequestMerge build() { return new PullRequestMerge(Objects.requireNonNull(commit, "commit is required"), method); }
+  }
+}

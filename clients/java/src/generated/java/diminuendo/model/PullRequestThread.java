@@ -1,0 +1,37 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.List;
+
+/**
+ * A comment on lines with its replies, the text of a review, or a comment on the whole pull request.
+ * @param id ID of a thread or failed check of a pull request. It changes with the content, for example with a reply.
+ * @param status <ul>
+ * <li>{@code new}: it waits to be sent to the agent.
+ * <li>{@code sent}: the agent has received it.
+ * <li>{@code resolved}: somebody has resolved it, or dismissed the review.
+ * <li>{@code note}: an approval, or a general comment of a bot. It is sent only on request.
+ * </ul>
+ * @param review Result of the review whose text this is. Absent for other threads. Values: {@code approved}, {@code changesRequested}. Optional.
+ * @param path File that it is about. Absent if it is about the whole pull request. Optional.
+ * @param line Last line that it is about: in the newest commit of the pull request if the gateway finds it there, else as the server reports it. Optional.
+ * @param startLine First line of a range. Optional.
+ * @param side Version of the file that the lines are counted in: {@code old} is that of the base. Present with {@code line}. Values: {@code old}, {@code new}. Optional.
+ * @param quote Start of the text that {@code line} had when the thread began. Absent if it is unknown. Optional.
+ * @param outdated True if the line has changed since. Absent otherwise. Optional.
+ * @param url Page of the thread. Optional.
+ * @param comments The comments, oldest first.
+ */
+public record PullRequestThread(
+    String id,
+    String status,
+    String review,
+    String path,
+    Long line,
+    Long startLine,
+    String side,
+    String quote,
+    Boolean outdated,
+    String url,
+    List<PullRequestComment> comments) {}

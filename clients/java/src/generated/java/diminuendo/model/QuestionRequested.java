@@ -1,0 +1,31 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The agent asks a question. The session is {@code waiting} until it is answered with {@code answer_question}.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+ * @param ts Time of the event, in Unix milliseconds.
+ * @param turnId Turn ID, assigned by the gateway.
+ * @param requestId ID of a question or permission request from an agent. Unique within the session.
+ * @param question Text of the question.
+ * @param fields JSON Schema of the answer: an object with one property for each field to fill in. Optional.
+ * @param options Answers to choose from. Optional.
+ */
+public record QuestionRequested(
+    String sessionId,
+    long seq,
+    long ts,
+    String turnId,
+    String requestId,
+    String question,
+    Map<String, Object> fields,
+    List<QuestionOption> options) implements DurableEvent, PendingRequest, SessionStreamEvent {
+  /** Always {@code question_requested}. */
+  @JsonProperty("type") public String type() { return "question_requested"; }
+}

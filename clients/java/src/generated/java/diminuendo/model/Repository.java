@@ -1,0 +1,61 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A git repository that sessions can begin with. The gateway keeps a mirror of it, from which each session gets its own clone.
+ * @param id ID of a registered repository, assigned by the gateway.
+ * @param name Display name of a repository.
+ * @param kind Place of a repository.
+ * <ul>
+ * <li>{@code folder}: a folder on the gateway's machine.
+ * <li>{@code git}: any server that serves git over HTTPS.
+ * <li>{@code github}, {@code gitlab}: a repository at that service, with pull requests and checks.
+ * <li>{@code gitea}: the same at Gitea or Forgejo.
+ * </ul> See {@link RepositoryKind}.
+ * @param location Real path of the folder, or URL of the repository.
+ * @param credential Credential of the tenant with the token for the server. Optional.
+ * @param ownLogin Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login. Optional.
+ * @param setupCommand Command that runs in each new clone before its first turn, such as {@code npm ci}. Optional.
+ * @param copyFiles Ignored files of a folder that each new clone gets, such as {@code .env}. Optional.
+ * @param runCommand Command that starts the application for a preview, such as {@code npm run dev}. Optional.
+ * @param branchPattern Name of the branch of each new session. By default <code>diminuendo/{slug}-{id}</code>. Optional.
+ * @param testCommand Command that runs the tests and exits with 0 if they pass, such as {@code npm test}. Optional.
+ * @param testPaths Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as {@code tests/} and {@code *.test.*}. Optional.
+ * @param testTimeLimitMs Time after which a run of {@code testCommand} is stopped, in milliseconds. By default 10 minutes. Optional.
+ * @param autoReview Present if finished work is reviewed automatically. Optional.
+ * @param state {@code mirroring} until the mirror is complete. Sessions can be created before. If it has {@code failed}, the next session tries again. Values: {@code mirroring}, {@code ready}, {@code failed}.
+ * @param progress Progress of mirroring in percent. Optional.
+ * @param message Reason why mirroring has failed. If the state is {@code ready}: why the mirror could not be brought up to date. Optional.
+ * @param defaultBranch Branch that sessions begin from by default. Absent while it is unknown. Optional.
+ * @param uncommittedFiles Number of files of a folder that differ from its HEAD or are untracked. Only present when a single repository is read. Optional.
+ * @param uncommittedPaths Paths of the first 100 of {@code uncommittedFiles}. Optional.
+ * @param createdBy User who registered the repository.
+ * @param createdAt Time of the registration.
+ */
+public record Repository(
+    String id,
+    String name,
+    String kind,
+    String location,
+    String credential,
+    String ownLogin,
+    String setupCommand,
+    List<String> copyFiles,
+    String runCommand,
+    String branchPattern,
+    String testCommand,
+    List<String> testPaths,
+    Long testTimeLimitMs,
+    AutoReview autoReview,
+    String state,
+    Long progress,
+    String message,
+    String defaultBranch,
+    Long uncommittedFiles,
+    List<String> uncommittedPaths,
+    String createdBy,
+    Instant createdAt) {}

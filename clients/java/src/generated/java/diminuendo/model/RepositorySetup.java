@@ -1,0 +1,24 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.List;
+
+/**
+ * Settings by which the clones of a repository are prepared, started and tested.
+ * @param setupCommand Command that runs in each new clone before its first turn, such as {@code npm ci}. Optional.
+ * @param copyFiles Ignored files of a folder that each new clone gets, such as {@code .env}. Optional.
+ * @param runCommand Command that starts the application for a preview, such as {@code npm run dev}. Optional.
+ * @param branchPattern Name of the branch of each new session. By default <code>diminuendo/{slug}-{id}</code>. Optional.
+ * @param testCommand Command that runs the tests and exits with 0 if they pass, such as {@code npm test}. Optional.
+ * @param testPaths Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as {@code tests/} and {@code *.test.*}. Optional.
+ * @param testTimeLimitMs Time after which a run of {@code testCommand} is stopped, in milliseconds. By default 10 minutes. Optional.
+ */
+public record RepositorySetup(
+    String setupCommand,
+    List<String> copyFiles,
+    String runCommand,
+    String branchPattern,
+    String testCommand,
+    List<String> testPaths,
+    Long testTimeLimitMs) {}

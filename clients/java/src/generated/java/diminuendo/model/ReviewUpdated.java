@@ -1,0 +1,33 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * A review of this session was started or has changed. Read the review for its findings.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+ * @param ts Time of the event, in Unix milliseconds.
+ * @param reviewId ID of a review, assigned by the gateway.
+ * @param state State of a review.
+ * <ul>
+ * <li>{@code reviewing}: the reviewer works.
+ * <li>{@code waiting}: the reviewer needs a permission or an answer in its session.
+ * <li>{@code testing}: the gateway runs the tests of the findings.
+ * <li>{@code ready}: the results are complete.
+ * <li>{@code fixing}: the author has received findings, and its turn has not ended.
+ * <li>{@code confirming}: the gateway runs the reviewer's tests on the present files.
+ * <li>{@code stopped}: a user has stopped it before its findings were tested.
+ * <li>{@code failed}: it has no findings, and {@code message} has the reason.
+ * </ul> See {@link ReviewState}.
+ */
+public record ReviewUpdated(
+    String sessionId,
+    long seq,
+    long ts,
+    String reviewId,
+    String state) implements DurableEvent, SessionStreamEvent {
+  /** Always {@code review.updated}. */
+  @JsonProperty("type") public String type() { return "review.updated"; }
+}

@@ -1,0 +1,19 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+
+/**
+ * A page of the people and agents in a room, sorted by ID.
+ * @param items Items of this page.
+ * @param nextCursor Pass it as {@code cursor} to get the next page. Null on the last page.
+ * @param size Number of people in the room. Agents do not count.
+ * @param agents State of all agents of the room. Absent if it has none. Optional.
+ */
+public record RoomParticipantPage(
+    List<RoomParticipant> items,
+    @JsonInclude String nextCursor,
+    long size,
+    List<RoomAgentState> agents) {}

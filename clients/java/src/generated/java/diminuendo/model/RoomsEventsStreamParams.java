@@ -1,0 +1,47 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+/**
+ * Parameters of <code>GET /api/v1/rooms/{roomId}/events</code>.
+ * @param event Names of the events to return, separated by commas; {@code *} for all. By default, pages have all events, and streams those of
+ * {@code defaultSubscriptions}. Optional.
+ * @param order Order of the events in pages. Values: {@code oldest}, {@code newest}. Default: {@code "oldest"}. Optional.
+ * @param afterSeq Return only events after this sequence number. Ignored if {@code Last-Event-ID} is given. Optional.
+ * @param epoch Epoch of the log that {@code afterSeq} or {@code Last-Event-ID} refers to. If the log has a different epoch now, all its events are returned. Optional.
+ * @param lastEventId Sequence number of the last event that the client has received. An empty value is ignored. Optional.
+ */
+public record RoomsEventsStreamParams(
+    String event,
+    String order,
+    Long afterSeq,
+    String epoch,
+    Long lastEventId) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String event;
+    private String order;
+    private Long afterSeq;
+    private String epoch;
+    private Long lastEventId;
+
+    private Builder() {}
+
+    /**
+     * Names of the events to return, separated by commas; {@code *} for all. By default, pages have all events, and streams those of
+     * {@code defaultSubscriptions}. Optional.
+     */
+    public Builder event(String value) { this.event = value; return this; }
+    /** Order of the events in pages. Values: {@code oldest}, {@code newest}. Default: {@code "oldest"}. Optional. */
+    public Builder order(String value) { this.order = value; return this; }
+    /** Return only events after this sequence number. Ignored if {@code Last-Event-ID} is given. Optional. */
+    public Builder afterSeq(long value) { this.afterSeq = value; return this; }
+    /** Epoch of the log that {@code afterSeq} or {@code Last-Event-ID} refers to. If the log has a different epoch now, all its events are returned. Optional. */
+    public Builder epoch(String value) { this.epoch = value; return this; }
+    /** Sequence number of the last event that the client has received. An empty value is ignored. Optional. */
+    public Builder lastEventId(long value) { this.lastEventId = value; return this; }
+
+    public RoomsEventsStreamParams build() { return new RoomsEventsStreamParams(event, order, afterSeq, epoch, lastEventId); }
+  }
+}

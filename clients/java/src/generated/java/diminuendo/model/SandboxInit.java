@@ -1,0 +1,25 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * The sandbox is ready.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+ * @param ts Time of the event, in Unix milliseconds.
+ * @param turnId Turn that needs the sandbox. Optional.
+ * @param sandboxId ID of the sandbox.
+ * @param message Human-readable status message. Optional.
+ */
+public record SandboxInit(
+    String sessionId,
+    long seq,
+    long ts,
+    String turnId,
+    String sandboxId,
+    String message) implements DurableEvent, SessionStreamEvent {
+  /** Always {@code sandbox.init}. */
+  @JsonProperty("type") public String type() { return "sandbox.init"; }
+}

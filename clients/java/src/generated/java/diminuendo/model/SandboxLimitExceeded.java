@@ -1,0 +1,42 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with
+ * {@code AGENT_FAILED} or {@code AGENT_UNAVAILABLE} and this {@code message}, and the next turn starts the agent again.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+ * @param ts Time of the event, in Unix milliseconds.
+ * @param turnId The running turn. Absent if a program in the background has exceeded the limit between turns. Optional.
+ * @param resource <ul>
+ * <li>{@code processes}: processes and threads.
+ * <li>{@code memory}: memory of the processes, and temporary files.
+ * <li>{@code disk}: the session has written to a disk whose free space is below the reserve.
+ * </ul>
+ * @param limit Maximum number of processes and threads, maximum bytes of memory, or bytes that must stay free on the disk.
+ * @param killed <ul>
+ * <li>{@code program}: one program was killed, with those that it had started.
+ * <li>{@code sandbox}: all programs were killed, including the agent, and the temporary files were deleted.
+ * <li>{@code nothing}: the program that wrote to the disk had already finished.
+ * </ul>
+ * @param program Name that the killed program had given itself. Present if {@code killed} is {@code program}. Optional.
+ * @param setting Setting that changes the limit: a variable such as {@code SANDBOX_MEMORY}, or a field of the agent's entry such as {@code sandbox.memory}.
+ * @param message Explanation of all this for users.
+ */
+public record SandboxLimitExceeded(
+    String sessionId,
+    long seq,
+    long ts,
+    String turnId,
+    String resource,
+    long limit,
+    String killed,
+    String program,
+    String setting,
+    String message) implements DurableEvent, SessionStreamEvent {
+  /** Always {@code sandbox.limit_exceeded}. */
+  @JsonProperty("type") public String type() { return "sandbox.limit_exceeded"; }
+}

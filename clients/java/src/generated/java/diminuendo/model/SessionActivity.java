@@ -1,0 +1,31 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * State of a session, with the questions and permission requests that wait for an answer. Sent to connections that have sent
+ * {@code watch_sessions}, whenever the status of a session, its requests or the number of its queued turns change. Changes that follow each
+ * other quickly are reported together, and a client that reads slowly receives only the latest state of each session.
+ * @param session The session after the change.
+ * @param activeTurn The running turn; null if no turn is running.
+ * @param pendingRequests Questions and permission requests that wait for an answer, oldest first. {@code answer_question} answers them; it does not require
+ * joining the session. If they exceed {@code eventBytes}, only the first ones are included, but at least one.
+ * @param pendingCount Number of questions and permission requests that wait for an answer.
+ * @param queuedTurns Number of queued turns. The running turn is not counted.
+ * @param failure Failure of the latest turn, until the next one starts. Reported since the last start of the gateway, including the turns that its
+ * end interrupted. Optional.
+ */
+public record SessionActivity(
+    Session session,
+    @JsonInclude RunningTurn activeTurn,
+    List<PendingRequest> pendingRequests,
+    long pendingCount,
+    long queuedTurns,
+    FailedTurn failure) implements ActivityStreamEvent {
+  /** Always {@code session_activity}. */
+  @JsonProperty("type") public String type() { return "session_activity"; }
+}

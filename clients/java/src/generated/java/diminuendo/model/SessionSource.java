@@ -1,0 +1,45 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+/**
+ * The registered repository that a session began with.
+ * @param repositoryId ID of a registered repository, assigned by the gateway.
+ * @param kind Place of a repository.
+ * <ul>
+ * <li>{@code folder}: a folder on the gateway's machine.
+ * <li>{@code git}: any server that serves git over HTTPS.
+ * <li>{@code github}, {@code gitlab}: a repository at that service, with pull requests and checks.
+ * <li>{@code gitea}: the same at Gitea or Forgejo.
+ * </ul> See {@link RepositoryKind}.
+ * @param name Name of the repository when the session began.
+ * @param ref Branch or tag that the session began from, or the base of {@code pullRequest}. Its changes are compared with it.
+ * @param remote Remote of the folder that has {@code ref} and {@code pullRequest}. Absent if the session began from the folder itself, or from a server. Optional.
+ * @param pullRequest Number of the pull request that the session began from. Optional.
+ * @param pullRequestUrl Page of that pull request. Absent if the gateway does not know it. Optional.
+ * @param head Branch of {@code remote} that the session began from, which {@code pushBack} writes. Absent for the default branch, and for a fork's pull request. Optional.
+ * @param branch The session's own branch, under whose name its work is pushed, proposed and delivered. It follows the branch that is checked out in the
+ * clone, unless that is the base or a copy of somebody else's branch.
+ * @param isRenamed True once a person or an agent has named {@code branch}. Until then, the gateway appends a number if the name is taken. Optional.
+ * @param includeUncommitted Whether the session began with the uncommitted files of the folder.
+ * @param state {@code cloning} until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has {@code failed}, the
+ * next turn tries again.
+ * <p>Values: {@code cloning}, {@code ready}, {@code failed}.
+ * @param progress Progress of cloning in percent. Optional.
+ * @param message Reason why cloning has failed. If the state is {@code ready}: what the clone lacks, for example a submodule. Optional.
+ */
+public record SessionSource(
+    String repositoryId,
+    String kind,
+    String name,
+    String ref,
+    String remote,
+    Long pullRequest,
+    String pullRequestUrl,
+    String head,
+    String branch,
+    Boolean isRenamed,
+    boolean includeUncommitted,
+    String state,
+    Long progress,
+    String message) {}

@@ -1,0 +1,17 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * The replay is complete. Events after {@code seq} are live.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq {@code seq} of the last event covered by the replay; 0 if the log is empty.
+ */
+public record SessionSynced(
+    String sessionId,
+    long seq) implements SessionStreamEvent {
+  /** Always {@code session_synced}. */
+  @JsonProperty("type") public String type() { return "session_synced"; }
+}

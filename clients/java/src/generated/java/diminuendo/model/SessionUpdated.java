@@ -1,0 +1,17 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * The name, project or metadata of a session was changed.
+ * @param ref The {@code ref} of the message that this event answers. Absent if that message had none, and in announcements. Optional.
+ * @param session The session after the change.
+ */
+public record SessionUpdated(
+    String ref,
+    Session session) implements ActivityStreamEvent {
+  /** Always {@code session_updated}. */
+  @JsonProperty("type") public String type() { return "session_updated"; }
+}

@@ -1,0 +1,34 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * The agent's modes, options or sign-in state changed. Always carries all of them. {@code set_mode} and {@code set_option} change them.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+ * @param ts Time of the event, in Unix milliseconds.
+ * @param modes Available modes and the current one; null if the agent has no modes or has not reported any yet.
+ * @param options All options with their current values.
+ * @param account Sign-in state. Absent if the agent reports none. Optional.
+ * @param userId User who made the change. Absent if the agent made it, or if it is the default of a project. Optional.
+ * @param chosen Values that were chosen with this event, also if the agent had them before. The log of a session that is created with settings begins
+ * with such an event, before the agent has reported any. Optional.
+ * @param isReset True if the user has discarded all values that were chosen before. Optional.
+ */
+public record SettingsUpdated(
+    String sessionId,
+    long seq,
+    long ts,
+    @JsonInclude SessionModes modes,
+    List<SessionOption> options,
+    AgentAccount account,
+    String userId,
+    SettingValues chosen,
+    Boolean isReset) implements DurableEvent, SessionStreamEvent {
+  /** Always {@code settings.updated}. */
+  @JsonProperty("type") public String type() { return "settings.updated"; }
+}

@@ -1,0 +1,26 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.List;
+
+/**
+ * Proposed settings of a repository. Nothing of them takes effect until a client saves it in the repository.
+ * @param settings The settings of {@code file}, else those that the lock files and scripts suggest. If a file of another tool lacks a setting, it is the saved
+ * or the suggested one.
+ * @param choices Alternatives to {@code settings}.
+ * @param file The first of {@code diminuendo.json}, {@code .conductor/settings.toml}, {@code conductor.json}, {@code paseo.json} and {@code .worktreeinclude} that exists. Optional.
+ * @param problem Reason why {@code file} is invalid, with the line and the column if they are known. Optional.
+ * @param notes Sentences about the parts of the files that are not used.
+ * @param hash Identifies the settings in {@code file}. Send it as {@code reviewedSetup} when a person has accepted or dismissed the proposal.
+ * @param needsReview Whether to ask a person: {@code file} differs from the saved settings and from the last review, or there is a suggestion for a repository
+ * without settings that nobody has reviewed.
+ */
+public record SetupProposal(
+    RepositorySetup settings,
+    List<SetupChoice> choices,
+    String file,
+    String problem,
+    List<String> notes,
+    String hash,
+    boolean needsReview) {}

@@ -1,0 +1,14 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.time.Instant;
+
+/**
+ * An agent whose sign-in the gateway has stored.
+ * @param agentType Agent type: the name of an entry in the agent catalogue.
+ * @param signedInAt Time of the sign-in. The gateway does not know whether the provider still accepts it.
+ */
+public record SignedInAgent(
+    String agentType,
+    Instant signedInAt) {}

@@ -1,0 +1,48 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * State of a session as of {@code lastSeq}. Sent first when a client joins the session or opens its event stream.
+ * @param ref The {@code ref} of the message that this event answers. Absent if that message had none, and in announcements. Optional.
+ * @param session The session as of {@code lastSeq}.
+ * @param epoch Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch, and so does a crash of
+ * the machine that may have lost events.
+ * @param lastSeq {@code seq} of the newest event of the log; 0 if the log is empty.
+ * @param resume Events that follow this snapshot.
+ * <ul>
+ * <li>{@code live}: only new events, because no {@code afterSeq} was given.
+ * <li>{@code continued}: the events after {@code afterSeq}.
+ * <li>{@code reset}: all events from 1, because the given cursor does not belong to this log. The client MUST discard the events that it has stored.
+ * </ul>
+ * @param replayFrom {@code seq} of the first event that follows.
+ * @param activeTurn The running turn; null if no turn is running.
+ * @param pendingRequests Questions and permission requests that wait for an answer.
+ * @param queuedTurns Turns that wait for other turns to end, in the order in which they will run. {@code queue.updated} and {@code turn_queued} report changes.
+ * @param settings Latest settings of the agent, also while it is not running. {@code settings.updated} and {@code commands.updated} report changes.
+ * @param context Latest size of the agent's context, also while it is not running. {@code usage.updated} reports changes. Absent if the agent has reported
+ * none, or turns were rewound since. Optional.
+ * @param plan Latest plan of the agent. {@code plan.updated} reports changes. Absent if the agent has made none, or turns were rewound since. Optional.
+ * @param participants Number of clients that have joined the session, including this one.
+ */
+public record StateSnapshot(
+    String ref,
+    Session session,
+    String epoch,
+    long lastSeq,
+    String resume,
+    long replayFrom,
+    @JsonInclude ActiveTurn activeTurn,
+    List<PendingRequest> pendingRequests,
+    List<QueuedTurn> queuedTurns,
+    AgentSettings settings,
+    ContextSize context,
+    PlanUpdated plan,
+    long participants) implements SessionStreamEvent {
+  /** Always {@code state_snapshot}. */
+  @JsonProperty("type") public String type() { return "state_snapshot"; }
+}

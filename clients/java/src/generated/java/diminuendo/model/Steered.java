@@ -1,0 +1,25 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * A user sent guidance to the agent during the turn.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+ * @param ts Time of the event, in Unix milliseconds.
+ * @param turnId Turn ID, assigned by the gateway.
+ * @param content The guidance.
+ * @param userId User who sent the guidance.
+ */
+public record Steered(
+    String sessionId,
+    long seq,
+    long ts,
+    String turnId,
+    String content,
+    String userId) implements DurableEvent, SessionStreamEvent {
+  /** Always {@code steered}. */
+  @JsonProperty("type") public String type() { return "steered"; }
+}

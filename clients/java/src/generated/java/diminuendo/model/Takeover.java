@@ -1,0 +1,21 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The end of a gateway, after which others have taken over what it owned.
+ * @param gateway The gateway that has ended.
+ * @param cause Way in which a gateway ended. See {@link TakeoverCause}.
+ * @param lastBeatAt Time at which the gateway last reported that it was alive.
+ * @param endedAt Time from which the gateway could no longer write.
+ * @param receivers Gateways that have taken over its claims, ordered by name. Empty if it owned nothing that had to continue.
+ */
+public record Takeover(
+    GatewayReference gateway,
+    String cause,
+    Instant lastBeatAt,
+    Instant endedAt,
+    List<TakeoverReceiver> receivers) {}

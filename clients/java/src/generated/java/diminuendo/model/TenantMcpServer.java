@@ -1,0 +1,23 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An MCP server that the tenant's sessions can choose, without the parts of its configuration that may be secret.
+ * @param name Name of an MCP server. Agents use it as the prefix of the server's tools.
+ * @param type Transport of an MCP server: {@code stdio} for a program, {@code http} for streamable HTTP, {@code sse} for HTTP with server-sent events. See {@link McpTransport}.
+ * @param command Program of the server, without its arguments. Absent if the server has a URL. Optional.
+ * @param origin Scheme, host and port of the server's URL. Absent if the server is a program. Optional.
+ * @param secretNames Names of the environment variables or headers whose values are stored with the server.
+ * @param credentials Names of credentials, by the variable or header that receives the value.
+ */
+public record TenantMcpServer(
+    String name,
+    String type,
+    String command,
+    String origin,
+    List<String> secretNames,
+    Map<String, String> credentials) {}

@@ -1,0 +1,15 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+
+/**
+ * A page of the tenant's MCP servers, by name.
+ * @param items Items of this page.
+ * @param nextCursor Pass it as {@code cursor} to get the next page. Null on the last page.
+ */
+public record TenantMcpServerPage(
+    List<TenantMcpServer> items,
+    @JsonInclude String nextCursor) {}

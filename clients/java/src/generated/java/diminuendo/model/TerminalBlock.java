@@ -1,0 +1,15 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * Reference to a terminal. {@code terminal.stream} events carry its output.
+ * @param terminalId ID of the terminal, unique within the session.
+ */
+public record TerminalBlock(
+    String terminalId) implements ToolContent {
+  /** Always {@code terminal}. */
+  @JsonProperty("type") public String type() { return "terminal"; }
+}

@@ -1,0 +1,39 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+
+/**
+ * One run of the test command, on one combination of code and tests.
+ * @param id ID of a test run, unique within its comparison.
+ * @param of Origin of the tests: {@code base} for the existing ones, or the session ID of an attempt.
+ * @param status Status of a test run.
+ * <ul>
+ * <li>{@code pending}, {@code running}: it has not ended.
+ * <li>{@code passed}, {@code failed}: the result of the test command.
+ * <li>{@code incompatible}: the tests fail only because they use names that this code does not have. This is no verdict on the code.
+ * <li>{@code timed_out}: the command exceeded the repository's {@code testTimeLimitMs}.
+ * <li>{@code error}: the command could not run, for example because the set-up failed.
+ * <li>{@code cancelled}: it was stopped, or one of its attempts did not complete.
+ * </ul> See {@link TestRunStatus}.
+ * @param passed Whether the tests passed. Null unless {@code status} is {@code passed} or {@code failed}.
+ * @param missingNames Names that the tests use and the code does not have. Optional.
+ * @param exitCode Exit code of the command. Absent if it did not exit by itself. Optional.
+ * @param durationMs Duration of the command in milliseconds. Optional.
+ * @param message Reason why the run has no result. Optional.
+ * @param output Output of the command. Within a comparison, at most its last 2,000 characters; in a list of comparisons, empty.
+ * @param outputTruncated True if the command wrote more than {@code output} contains. Absent otherwise. Optional.
+ */
+public record TestRun(
+    String id,
+    String of,
+    String status,
+    @JsonInclude Boolean passed,
+    List<String> missingNames,
+    Long exitCode,
+    Long durationMs,
+    String message,
+    String output,
+    Boolean outputTruncated) {}

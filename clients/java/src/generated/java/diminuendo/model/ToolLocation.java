@@ -1,0 +1,12 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+/**
+ * A file, or a line of it, that a tool call works on. Editors use it to follow the agent.
+ * @param path Path relative to the workspace, or absolute if the file is outside it.
+ * @param line Line number, starting at 1. Optional.
+ */
+public record ToolLocation(
+    String path,
+    Long line) {}

@@ -1,0 +1,14 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+/** State of an export or import. */
+public final class TransferState {
+  public static final String QUEUED = "queued";
+  public static final String RUNNING = "running";
+  public static final String DONE = "done";
+  public static final String FAILED = "failed";
+  public static final String CANCELLED = "cancelled";
+
+  private TransferState() {}
+}

@@ -1,0 +1,30 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * The turn failed.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+ * @param ts Time of the event, in Unix milliseconds.
+ * @param turnId Turn ID, assigned by the gateway.
+ * @param code Machine-readable error code. See {@link ErrorCode}.
+ * @param message Human-readable error message. Never contains a stack trace, a server path or a secret.
+ * @param retryable True if the same turn may succeed when it is run again.
+ * @param usage Usage until the failure. Absent if the agent reported none. It has {@code credits} or {@code unchargedCredits} only if the turn ended because the
+ * credits or the budget ran out, or if it has {@code meteredByProxy}; all other failed turns are free. Optional.
+ */
+public record TurnError(
+    String sessionId,
+    long seq,
+    long ts,
+    String turnId,
+    String code,
+    String message,
+    boolean retryable,
+    TurnUsage usage) implements DurableEvent, SessionStreamEvent {
+  /** Always {@code turn_error}. */
+  @JsonProperty("type") public String type() { return "turn_error"; }
+}

@@ -1,0 +1,12 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.List;
+
+/**
+ * The queued turns of a session.
+ * @param items At most {@code queuedTurns} turns, in the order in which they will run.
+ */
+public record TurnQueue(
+    List<QueuedTurn> items) {}

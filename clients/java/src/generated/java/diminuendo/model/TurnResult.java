@@ -1,0 +1,41 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Result of a turn, including its corrections.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param turnId The turn with the prompt. Corrections are further turns of the session.
+ * @param status {@code running} only with status 202; text, usage and the lists are then empty. {@code failed} only in the field {@code turn} of an error. Values: {@code completed}, {@code running}, {@code failed}.
+ * @param acceptedAt Time at which the gateway accepted the turn. {@code timeLimitMs} counts from it.
+ * @param text Last message of the agent: what it wrote after its last tool call or request, or else the last text before. Truncated with a note if it
+ * exceeds {@code eventBytes}.
+ * @param output The JSON value in the last message, which matches {@code outputSchema}. Present if the request has a schema and {@code status} is {@code completed}. Optional.
+ * @param stopReason Reason why the agent ended the turn.
+ * <ul>
+ * <li>{@code end_turn}: the agent finished.
+ * <li>{@code max_tokens}: the token limit was reached.
+ * <li>{@code max_turn_requests}: the limit of model requests in one turn was reached.
+ * <li>{@code refusal}: the agent declined to continue.
+ * </ul> Optional.
+ * @param corrections Number of corrections that the agent was asked for.
+ * @param usage Sum of the usage of the turn and its corrections. A cost in another currency than the first one is not included.
+ * @param changedFiles Changed files as reported by {@code file_changed}, ordered by path. Omits a file that was created and deleted again.
+ * @param rejectedPermissions Titles of the permission requests that were rejected or left unanswered.
+ */
+public record TurnResult(
+    String sessionId,
+    String turnId,
+    String status,
+    Instant acceptedAt,
+    String text,
+    JsonNode output,
+    String stopReason,
+    long corrections,
+    TurnUsage usage,
+    List<TurnFile> changedFiles,
+    List<String> rejectedPermissions) {}

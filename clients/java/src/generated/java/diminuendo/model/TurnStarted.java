@@ -1,0 +1,34 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * The first event of a turn.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+ * @param ts Time of the event, in Unix milliseconds.
+ * @param turnId Turn ID, assigned by the gateway.
+ * @param clientTurnId The {@code clientTurnId} of the {@code run_turn} message, if it had one. Optional.
+ * @param text The prompt. Empty if the agent started the turn.
+ * @param userId User who started the turn; {@code system} if the agent started it.
+ * @param startedBy {@code agent} if the agent became active without a prompt. Absent if a user started the turn. Optional.
+ * @param attachments Files that were sent with the prompt. Optional.
+ * @param withdrawn True if the turn was withdrawn from the queue. {@code turn_stopped} follows at once, and clients SHOULD show neither. Optional.
+ */
+public record TurnStarted(
+    String sessionId,
+    long seq,
+    long ts,
+    String turnId,
+    String clientTurnId,
+    String text,
+    String userId,
+    String startedBy,
+    List<Media> attachments,
+    Boolean withdrawn) implements DurableEvent, SessionStreamEvent {
+  /** Always {@code turn_started}. */
+  @JsonProperty("type") public String type() { return "turn_started"; }
+}

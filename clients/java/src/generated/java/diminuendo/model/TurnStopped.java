@@ -1,0 +1,29 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * The turn was stopped by a user, or cut off by forking the session.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+ * @param ts Time of the event, in Unix milliseconds.
+ * @param turnId Turn ID, assigned by the gateway.
+ * @param partialText Everything that the agent wrote before the turn was stopped. Truncated like {@code finalText} of {@code turn_complete}.
+ * @param usage Usage of a turn as reported by the agent.
+ * @param userId User who stopped or withdrew the turn. Absent if nobody did, or if that is not known. Optional.
+ * @param withdrawn True if the turn was withdrawn from the queue before it could run. Optional.
+ */
+public record TurnStopped(
+    String sessionId,
+    long seq,
+    long ts,
+    String turnId,
+    String partialText,
+    TurnUsage usage,
+    String userId,
+    Boolean withdrawn) implements DurableEvent, SessionStreamEvent {
+  /** Always {@code turn_stopped}. */
+  @JsonProperty("type") public String type() { return "turn_stopped"; }
+}

@@ -1,0 +1,16 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.List;
+
+/**
+ * Commits of a folder that a session builds on, and that the folder's remote lacked when it was last fetched. A push publishes them.
+ * @param count Number of the commits.
+ * @param commits The newest of them, at most 100.
+ * @param paths Files that they change, at most 100. The scope {@code push} has all of them.
+ */
+public record UnpushedCommits(
+    long count,
+    List<CommitSummary> commits,
+    List<String> paths) {}

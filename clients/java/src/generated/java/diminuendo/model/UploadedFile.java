@@ -1,0 +1,28 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.time.Instant;
+
+/**
+ * An uploaded file. It belongs to the tenant, and its content never changes.
+ * @param id ID of an uploaded file, assigned by the gateway.
+ * @param name File name, without folders and control characters.
+ * @param mimeType Media type, for example {@code image/png}. Determined from the content, otherwise as declared by the client.
+ * @param size Size in bytes.
+ * @param hash SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits.
+ * @param createdBy User who uploaded the file.
+ * @param createdAt Time of the upload.
+ * @param expiresAt Time at which the file is deleted or, if it is deleted already, removed permanently. Absent if it stays until somebody deletes it. Optional.
+ * @param deletedAt Time at which the file was deleted. Present only in the list of deleted files. Optional.
+ */
+public record UploadedFile(
+    String id,
+    String name,
+    String mimeType,
+    long size,
+    String hash,
+    String createdBy,
+    Instant createdAt,
+    Instant expiresAt,
+    Instant deletedAt) {}

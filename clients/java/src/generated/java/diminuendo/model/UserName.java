@@ -1,0 +1,13 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+/**
+ * The name under which a user is shown.
+ * @param userId User ID: the claim {@code sub} of the access token. A REST request that names a member can have their email address in its place.
+ * @param name Name of the user's account at the gateway, up to 200 characters, or else their email address. Callers without {@code member:read} get only the part of another
+ * user's address before the <code>&#64;</code>. Absent if neither is known, or if the user has never been a member of the tenant. Optional.
+ */
+public record UserName(
+    String userId,
+    String name) {}

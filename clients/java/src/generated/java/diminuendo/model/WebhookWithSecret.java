@@ -1,0 +1,34 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A webhook with its secret, which the gateway returns only this once.
+ * @param id ID of a webhook, assigned by the gateway.
+ * @param url URL that receives POST requests, without a user name and fragment.
+ * @param types Prefixes of the types of entries that a webhook receives.
+ * @param description Description of the purpose of a webhook. Optional.
+ * @param enabled Whether the endpoint receives new entries.
+ * @param disabledReason Reason for which the gateway has disabled the webhook: the endpoint has answered with status 410 ({@code gone}), or has failed for three days
+ * ({@code failing}). Absent unless the gateway has done so. Optional.
+ * @param failingSince Time of the first failure after the last success. Absent if the endpoint works. Optional.
+ * @param previousSecretExpiresAt Time until which deliveries are also signed with the secret before the last rotation. Absent if there is none. Optional.
+ * @param createdBy User who created the webhook or got it from a removed member, and is notified if it is disabled.
+ * @param createdAt Creation time.
+ * @param secret Secret by which the endpoint verifies the signatures of Standard Webhooks. Begins with {@code whsec_}.
+ */
+public record WebhookWithSecret(
+    String id,
+    String url,
+    List<String> types,
+    String description,
+    boolean enabled,
+    String disabledReason,
+    Instant failingSince,
+    Instant previousSecretExpiresAt,
+    String createdBy,
+    Instant createdAt,
+    String secret) {}
