@@ -79,6 +79,7 @@ import "./rest/agents.tsp";
 import "./rest/agent-sign-ins.tsp";
 import "./rest/agent-programs.tsp";
 import "./rest/mcp-servers.tsp";
+import "./rest/mcp-connections.tsp";
 import "./rest/me.tsp";
 import "./rest/users.tsp";
 import "./rest/members.tsp";

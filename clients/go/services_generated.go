@@ -41,6 +41,7 @@ type Services struct {
 	Jobs                   *JobsService
 	Journal                *JournalService
 	MCP                    *MCPService
+	MCPConnections         *MCPConnectionsService
 	MCPServers             *MCPServersService
 	Me                     *MeService
 	Members                *MembersService
@@ -125,6 +126,7 @@ func (c *Client) addServices() {
 	c.Jobs = &JobsService{c}
 	c.Journal = &JournalService{c}
 	c.MCP = &MCPService{c}
+	c.MCPConnections = &MCPConnectionsService{c}
 	c.MCPServers = &MCPServersService{c}
 	c.Me = &MeService{c}
 	c.Members = &MembersService{c}
@@ -1608,6 +1610,44 @@ func (s *MCPServersService) Write(ctx context.Context, name string, body TenantM
 // `DELETE /api/v1/mcp-servers/{name}`. Requires `credential:manage`.
 func (s *MCPServersService) Delete(ctx context.Context, name string, options ...CallOption) error {
 	return perform(ctx, s.client, &call{route: "DELETE /api/v1/mcp-servers/{name}", path: []any{name}, statuses: []int{204}, options: options})
+}
+
+// MCPConnectionsService has the endpoints of Client.MCPConnections.
+type MCPConnectionsService struct{ client *Client }
+
+// List lists the caller's connection to each of the tenant's MCP servers that has `oauth`.
+//
+// `GET /api/v1/me/mcp-connections`. Requires `session:read`.
+func (s *MCPConnectionsService) List(ctx context.Context, params MCPConnectionsListParams, options ...CallOption) (*MCPConnectionPage, error) {
+	return fetch[*MCPConnectionPage](ctx, s.client, &call{route: "GET /api/v1/me/mcp-connections", params: params, statuses: []int{200}, options: options})
+}
+
+// ListAll iterates over the items of all pages of `GET /api/v1/me/mcp-connections`, and loads the pages on demand.
+func (s *MCPConnectionsService) ListAll(ctx context.Context, params MCPConnectionsListParams, options ...CallOption) iter.Seq2[*MCPConnection, error] {
+	return items[*MCPConnection](ctx, s.client, &call{route: "GET /api/v1/me/mcp-connections", params: params, statuses: []int{200}, options: options})
+}
+
+// Authorize starts the caller's sign-in at an MCP server, in place of an unfinished one. An existing connection stays until the sign-in is
+// complete. Fails with `NOT_FOUND` unless the server has `oauth`, and with `CONFLICT` if its authorization server cannot be used.
+//
+// `POST /api/v1/me/mcp-connections/{name}/authorize`. Requires `session:create`.
+func (s *MCPConnectionsService) Authorize(ctx context.Context, name string, options ...CallOption) (*MCPAuthorization, error) {
+	return fetch[*MCPAuthorization](ctx, s.client, &call{route: "POST /api/v1/me/mcp-connections/{name}/authorize", path: []any{name}, statuses: []int{200}, options: options})
+}
+
+// Complete completes the caller's sign-in at an MCP server. Their sessions use the connection from the next turn. Fails with `NOT_FOUND` unless
+// the caller has an unfinished sign-in with this `state`, and with `CONFLICT` if the authorization server issues no token.
+//
+// `POST /api/v1/me/mcp-connections/{name}/complete`. Requires `session:create`.
+func (s *MCPConnectionsService) Complete(ctx context.Context, name string, body MCPAuthorizationResponse, options ...CallOption) (*MCPConnection, error) {
+	return fetch[*MCPConnection](ctx, s.client, &call{route: "POST /api/v1/me/mcp-connections/{name}/complete", path: []any{name}, body: body, statuses: []int{200}, options: options})
+}
+
+// Delete disconnects an MCP server. Deletes the caller's tokens, also for running turns, and asks the authorization server to revoke them.
+//
+// `DELETE /api/v1/me/mcp-connections/{name}`. Requires `session:read`.
+func (s *MCPConnectionsService) Delete(ctx context.Context, name string, options ...CallOption) error {
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/me/mcp-connections/{name}", path: []any{name}, statuses: []int{204}, options: options})
 }
 
 // MeService has the endpoints of Client.Me.

@@ -636,17 +636,18 @@ type HoldingKind = string
 
 // Known values of [HoldingKind].
 const (
-	HoldingKindTurn        = "turn"
-	HoldingKindTerminal    = "terminal"
-	HoldingKindAutomation  = "automation"
-	HoldingKindWebhook     = "webhook"
-	HoldingKindAPIKey      = "apiKey"
-	HoldingKindInvitation  = "invitation"
-	HoldingKindCredential  = "credential"
-	HoldingKindAgentSignIn = "agentSignIn"
-	HoldingKindIntegration = "integration"
-	HoldingKindStrangers   = "strangers"
-	HoldingKindRoomAgents  = "roomAgents"
+	HoldingKindTurn          = "turn"
+	HoldingKindTerminal      = "terminal"
+	HoldingKindAutomation    = "automation"
+	HoldingKindWebhook       = "webhook"
+	HoldingKindAPIKey        = "apiKey"
+	HoldingKindInvitation    = "invitation"
+	HoldingKindCredential    = "credential"
+	HoldingKindAgentSignIn   = "agentSignIn"
+	HoldingKindMCPConnection = "mcpConnection"
+	HoldingKindIntegration   = "integration"
+	HoldingKindStrangers     = "strangers"
+	HoldingKindRoomAgents    = "roomAgents"
 )
 
 // NotificationChannel: Way to reach a person.
@@ -3403,8 +3404,9 @@ func (v *ContextRestored) GetType() string { return v.Type }
 
 func (v *ContextRestored) GetSeq() int64 { return v.Seq }
 
-// MCPServerFailed: An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. The next
-// start of the agent tries the server again.
+// MCPServerFailed: An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. Also sent
+// later if the gateway cannot reconnect a server or renew its token. A model agent tries the server again in each turn, an agent program
+// at its next start.
 type MCPServerFailed struct {
 	// Always `mcp_server.failed`.
 	Type string `json:"type" zero:"mcp_server.failed"`
@@ -3420,6 +3422,8 @@ type MCPServerFailed struct {
 	Name string `json:"name"`
 	// Cause of the failure.
 	Reason string `json:"reason"`
+	// True if the session's creator has to connect the server by OAuth. Absent otherwise.
+	NeedsConnection *bool `json:"needsConnection,omitzero"`
 }
 
 func (v *MCPServerFailed) GetType() string { return v.Type }
@@ -6701,6 +6705,19 @@ type TenantMCPServer struct {
 	SecretNames []string `json:"secretNames" zero:"[]"`
 	// Names of credentials, by the variable or header that receives the value.
 	Credentials map[string]string `json:"credentials" zero:"{}"`
+	// Present if members connect the server with their own accounts.
+	Oauth *MCPOAuth `json:"oauth,omitzero"`
+}
+
+// MCPOAuth: OAuth settings of an MCP server, without the secret.
+type MCPOAuth struct {
+	// ID of a client that is registered at the authorization server, with the gateway's `/settings/mcp-servers/{name}` as its redirect URI.
+	// By default the gateway registers one for each sign-in.
+	ClientID *string `json:"clientId,omitzero"`
+	// Scopes to request, separated by spaces. By default those that the server announces. `offline_access` is added if it is supported.
+	Scope *string `json:"scope,omitzero"`
+	// Whether a secret is stored for the client.
+	HasClientSecret bool `json:"hasClientSecret"`
 }
 
 // TenantMCPServerConfig: Request body for setting an MCP server of the tenant. A request with other fields fails with `INVALID_MESSAGE`.
@@ -6720,6 +6737,62 @@ type TenantMCPServerConfig struct {
 	// Further variables of the program, or headers of each request, each with the name of the tenant's credential that has its value. In the
 	// header `Authorization`, a value without a space follows `Bearer`. An agent cannot start if one of the credentials is missing.
 	Credentials map[string]string `json:"credentials,omitzero"`
+	// Lets each member connect the server with their own account. Requires the transport `http`, and HTTPS except on loopback. A header
+	// `Authorization` is then only for sessions without a connection. A change of `url`, `clientId` or `scope` disconnects all members.
+	Oauth *MCPOAuthConfig `json:"oauth,omitzero"`
+}
+
+// MCPOAuthConfig: OAuth settings of an MCP server. Most servers need none of the fields. A request with other fields fails with `INVALID_MESSAGE`.
+type MCPOAuthConfig struct {
+	// ID of a client that is registered at the authorization server, with the gateway's `/settings/mcp-servers/{name}` as its redirect URI.
+	// By default the gateway registers one for each sign-in.
+	ClientID *string `json:"clientId,omitzero"`
+	// Secret of the client. Only with `clientId`. It is stored encrypted and never returned.
+	ClientSecret *string `json:"clientSecret,omitzero"`
+	// Scopes to request, separated by spaces. By default those that the server announces. `offline_access` is added if it is supported.
+	Scope *string `json:"scope,omitzero"`
+}
+
+// MCPConnectionsListParams: Parameters of `GET /api/v1/me/mcp-connections`.
+type MCPConnectionsListParams struct {
+	// Maximum number of items to return. A page can contain fewer, even if more pages follow. Default: `50`.
+	Limit *int64 `query:"limit"`
+	// The `nextCursor` of the previous page. Omit it to get the first page.
+	Cursor *string `query:"cursor"`
+}
+
+// MCPConnectionPage: A page of connections, by name.
+type MCPConnectionPage struct {
+	// Items of this page.
+	Items []MCPConnection `json:"items" zero:"[]"`
+	// Pass it as `cursor` to get the next page. Null on the last page.
+	NextCursor *string `json:"nextCursor"`
+}
+
+// MCPConnection: A member's connection to an MCP server of the tenant that has `oauth`.
+type MCPConnection struct {
+	// Name of the server.
+	Name string `json:"name"`
+	// `expired` if the gateway cannot renew the token, so that the member has to connect again. A revocation shows after the next use. Values: `disconnected`, `connected`, `expired`.
+	Status string `json:"status"`
+}
+
+// MCPAuthorization: A started sign-in at an MCP server.
+type MCPAuthorization struct {
+	// Address to open in the member's browser. The browser returns to `/settings/mcp-servers/{name}` of the gateway's console.
+	URL string `json:"url"`
+	// Time until which the sign-in can be completed.
+	ExpiresAt time.Time `json:"expiresAt"`
+}
+
+// MCPAuthorizationResponse: The query parameters with which the browser has returned from the sign-in at an MCP server.
+type MCPAuthorizationResponse struct {
+	// Authorization code.
+	Code string `json:"code"`
+	// Value that identifies the sign-in.
+	State string `json:"state"`
+	// Issuer of the code. Required if the authorization server announces this parameter.
+	Iss *string `json:"iss,omitzero"`
 }
 
 // Identity: Authenticated identity of a connection.

@@ -9647,6 +9647,19 @@ var valid0 = _errs17 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.needsConnection !== undefined){
+const _errs20 = errors;
+if(typeof data.needsConnection !== "boolean"){
+validate_type_McpServerFailed.errors = [{instancePath:instancePath+"/needsConnection",schemaPath:"#/properties/needsConnection/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs20 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }

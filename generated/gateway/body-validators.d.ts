@@ -50,6 +50,7 @@ export declare const ModelListsCreate_body: Validator;
 export declare const SessionMcpServersWrite_body: Validator;
 export declare const AgentMcpServersWrite_body: Validator;
 export declare const McpServersWrite_body: Validator;
+export declare const McpConnectionsComplete_body: Validator;
 export declare const MeUpdatePreferences_body: Validator;
 export declare const MeWriteDevice_body: Validator;
 export declare const MembersCreate_body: Validator;

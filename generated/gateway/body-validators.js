@@ -49,6 +49,7 @@ export const ModelListsCreate_body = validate_whole_ModelListRequest;
 export const SessionMcpServersWrite_body = validate_whole_McpServerConfig;
 export const AgentMcpServersWrite_body = validate_whole_McpServerConfig;
 export const McpServersWrite_body = validate_whole_TenantMcpServerConfig;
+export const McpConnectionsComplete_body = validate_whole_McpAuthorizationResponse;
 export const MeUpdatePreferences_body = validate_whole_PreferencesPatch;
 export const MeWriteDevice_body = validate_whole_NewDevice;
 export const MembersCreate_body = validate_whole_NewMember;
@@ -8952,6 +8953,104 @@ return false;
 }
 }
 validate_whole_JobRetry.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_McpAuthorizationResponse(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.code === undefined) && (missing0 = "code")) || ((data.state === undefined) && (missing0 = "state"))){
+validate_whole_McpAuthorizationResponse.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.code !== undefined){
+let data0 = data.code;
+const _errs1 = errors;
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(data0.length > 8192 && func_0044e423799d(data0) > 8192){
+validate_whole_McpAuthorizationResponse.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 8192 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_whole_McpAuthorizationResponse.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_McpAuthorizationResponse.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.state !== undefined){
+let data1 = data.state;
+const _errs3 = errors;
+if(errors === _errs3){
+if(typeof data1 === "string"){
+if(data1.length > 200 && func_0044e423799d(data1) > 200){
+validate_whole_McpAuthorizationResponse.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate_whole_McpAuthorizationResponse.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_McpAuthorizationResponse.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.iss !== undefined){
+let data2 = data.iss;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data2 === "string"){
+if(data2.length > 4096 && func_0044e423799d(data2) > 4096){
+validate_whole_McpAuthorizationResponse.errors = [{instancePath:instancePath+"/iss",schemaPath:"#/properties/iss/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+}
+else {
+validate_whole_McpAuthorizationResponse.errors = [{instancePath:instancePath+"/iss",schemaPath:"#/properties/iss/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate_whole_McpAuthorizationResponse.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_McpAuthorizationResponse.errors = vErrors;
 return errors === 0;
 }
 
@@ -18193,6 +18292,107 @@ var valid0 = _errs25 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.oauth !== undefined){
+let data11 = data.oauth;
+const _errs31 = errors;
+const _errs32 = errors;
+if(errors === _errs32){
+if(data11 && typeof data11 == "object" && !Array.isArray(data11)){
+if(data11.clientId !== undefined){
+let data12 = data11.clientId;
+const _errs34 = errors;
+if(errors === _errs34){
+if(typeof data12 === "string"){
+if(data12.length > 2048 && func_0044e423799d(data12) > 2048){
+validate_whole_TenantMcpServerConfig.errors = [{instancePath:instancePath+"/oauth/clientId",schemaPath:"spec://protocol/#/$defs/McpOAuthConfig/properties/clientId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2048 characters"}];
+return false;
+}
+else {
+if(data12.length < 1){
+validate_whole_TenantMcpServerConfig.errors = [{instancePath:instancePath+"/oauth/clientId",schemaPath:"spec://protocol/#/$defs/McpOAuthConfig/properties/clientId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_TenantMcpServerConfig.errors = [{instancePath:instancePath+"/oauth/clientId",schemaPath:"spec://protocol/#/$defs/McpOAuthConfig/properties/clientId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid11 = _errs34 === errors;
+}
+else {
+var valid11 = true;
+}
+if(valid11){
+if(data11.clientSecret !== undefined){
+let data13 = data11.clientSecret;
+const _errs36 = errors;
+if(errors === _errs36){
+if(typeof data13 === "string"){
+if(data13.length > 2048 && func_0044e423799d(data13) > 2048){
+validate_whole_TenantMcpServerConfig.errors = [{instancePath:instancePath+"/oauth/clientSecret",schemaPath:"spec://protocol/#/$defs/McpOAuthConfig/properties/clientSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2048 characters"}];
+return false;
+}
+else {
+if(data13.length < 1){
+validate_whole_TenantMcpServerConfig.errors = [{instancePath:instancePath+"/oauth/clientSecret",schemaPath:"spec://protocol/#/$defs/McpOAuthConfig/properties/clientSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_TenantMcpServerConfig.errors = [{instancePath:instancePath+"/oauth/clientSecret",schemaPath:"spec://protocol/#/$defs/McpOAuthConfig/properties/clientSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid11 = _errs36 === errors;
+}
+else {
+var valid11 = true;
+}
+if(valid11){
+if(data11.scope !== undefined){
+let data14 = data11.scope;
+const _errs38 = errors;
+if(errors === _errs38){
+if(typeof data14 === "string"){
+if(data14.length > 2048 && func_0044e423799d(data14) > 2048){
+validate_whole_TenantMcpServerConfig.errors = [{instancePath:instancePath+"/oauth/scope",schemaPath:"spec://protocol/#/$defs/McpOAuthConfig/properties/scope/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2048 characters"}];
+return false;
+}
+else {
+if(data14.length < 1){
+validate_whole_TenantMcpServerConfig.errors = [{instancePath:instancePath+"/oauth/scope",schemaPath:"spec://protocol/#/$defs/McpOAuthConfig/properties/scope/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_TenantMcpServerConfig.errors = [{instancePath:instancePath+"/oauth/scope",schemaPath:"spec://protocol/#/$defs/McpOAuthConfig/properties/scope/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid11 = _errs38 === errors;
+}
+else {
+var valid11 = true;
+}
+}
+}
+}
+else {
+validate_whole_TenantMcpServerConfig.errors = [{instancePath:instancePath+"/oauth",schemaPath:"spec://protocol/#/$defs/McpOAuthConfig/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs31 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }

@@ -136,6 +136,10 @@ import type {
   KeyRotation,
   LedgerEntryKind,
   LedgerPage,
+  McpAuthorization,
+  McpAuthorizationResponse,
+  McpConnection,
+  McpConnectionPage,
   McpRequest,
   McpResponse,
   McpServer,
@@ -1914,6 +1918,34 @@ export interface McpServersDeleteInput {
 }
 
 export type McpServersDeleteResult = { status: 204 };
+
+export interface McpConnectionsListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type McpConnectionsListResult = { status: 200; body: McpConnectionPage };
+
+export interface McpConnectionsAuthorizeInput {
+  name: McpServerName;
+}
+
+export type McpConnectionsAuthorizeResult = { status: 200; body: McpAuthorization };
+
+export interface McpConnectionsCompleteInput {
+  name: McpServerName;
+  body: McpAuthorizationResponse;
+}
+
+export type McpConnectionsCompleteResult = { status: 200; body: McpConnection };
+
+export interface McpConnectionsDeleteInput {
+  name: McpServerName;
+}
+
+export type McpConnectionsDeleteResult = { status: 204 };
 
 export type MeReadInput = Record<string, never>;
 
@@ -4433,6 +4465,26 @@ export interface McpServersOperations<Call> {
   readonly delete: (input: McpServersDeleteInput, call: Call) => Promise<McpServersDeleteResult>;
 }
 
+export interface McpConnectionsOperations<Call> {
+  /** Lists the caller's connection to each of the tenant's MCP servers that has `oauth`. */
+  readonly list: (input: McpConnectionsListInput, call: Call) => Promise<McpConnectionsListResult>;
+
+  /**
+   * Starts the caller's sign-in at an MCP server, in place of an unfinished one. An existing connection stays until the sign-in is
+   * complete. Fails with `NOT_FOUND` unless the server has `oauth`, and with `CONFLICT` if its authorization server cannot be used.
+   */
+  readonly authorize: (input: McpConnectionsAuthorizeInput, call: Call) => Promise<McpConnectionsAuthorizeResult>;
+
+  /**
+   * Completes the caller's sign-in at an MCP server. Their sessions use the connection from the next turn. Fails with `NOT_FOUND` unless
+   * the caller has an unfinished sign-in with this `state`, and with `CONFLICT` if the authorization server issues no token.
+   */
+  readonly complete: (input: McpConnectionsCompleteInput, call: Call) => Promise<McpConnectionsCompleteResult>;
+
+  /** Disconnects an MCP server. Deletes the caller's tokens, also for running turns, and asks the authorization server to revoke them. */
+  readonly delete: (input: McpConnectionsDeleteInput, call: Call) => Promise<McpConnectionsDeleteResult>;
+}
+
 export interface MeOperations<Call> {
   /** Returns the caller's identity, role and permissions. Every member can call it, whatever their role. */
   readonly read: (input: MeReadInput, call: Call) => Promise<MeReadResult>;
@@ -5274,6 +5326,7 @@ export interface Operations<Call> {
   readonly sessionMcpServers: SessionMcpServersOperations<Call>;
   readonly agentMcpServers: AgentMcpServersOperations<Call>;
   readonly mcpServers: McpServersOperations<Call>;
+  readonly mcpConnections: McpConnectionsOperations<Call>;
   readonly me: MeOperations<Call>;
   readonly users: UsersOperations<Call>;
   readonly members: MembersOperations<Call>;

@@ -200,6 +200,10 @@ import type {
   LedgerPage,
   ListedModel,
   MarkedText,
+  McpAuthorization,
+  McpConnection,
+  McpConnectionPage,
+  McpOAuth,
   McpResponse,
   McpServer,
   McpServerFailed,
@@ -1154,7 +1158,20 @@ export function serializeTenantMcpServer(value: TenantMcpServer): string {
   let json = "{\"name\":" + JSON.stringify(value.name) + ",\"type\":\"" + value.type + "\",\"secretNames\":" + (JSON.stringify(value.secretNames) ?? "null") + ",\"credentials\":" + (JSON.stringify(value.credentials) ?? "null");
   if (value.command !== undefined) json += ",\"command\":" + JSON.stringify(value.command);
   if (value.origin !== undefined) json += ",\"origin\":" + JSON.stringify(value.origin);
+  if (value.oauth !== undefined) json += ",\"oauth\":" + serializeMcpOAuth(value.oauth);
   return json + "}";
+}
+
+export function serializeMcpConnectionPage(value: McpConnectionPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeMcpConnection).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeMcpAuthorization(value: McpAuthorization): string {
+  return "{\"url\":" + JSON.stringify(value.url) + ",\"expiresAt\":\"" + value.expiresAt + "\"}";
+}
+
+export function serializeMcpConnection(value: McpConnection): string {
+  return "{\"name\":" + JSON.stringify(value.name) + ",\"status\":\"" + value.status + "\"}";
 }
 
 export function serializeIdentity(value: Identity): string {
@@ -2217,6 +2234,13 @@ export function serializeListedModel(value: ListedModel): string {
   return json + "}";
 }
 
+export function serializeMcpOAuth(value: McpOAuth): string {
+  let json = "{\"hasClientSecret\":" + value.hasClientSecret;
+  if (value.clientId !== undefined) json += ",\"clientId\":" + JSON.stringify(value.clientId);
+  if (value.scope !== undefined) json += ",\"scope\":" + JSON.stringify(value.scope);
+  return json + "}";
+}
+
 export function serializeHolding(value: Holding): string {
   let json = "{\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"id\":" + JSON.stringify(value.id) + ",\"outcome\":\"" + value.outcome + "\"";
   if (value.name !== undefined) json += ",\"name\":" + JSON.stringify(value.name);
@@ -3088,7 +3112,9 @@ function logSandboxLimitExceeded(value: LogBody<SandboxLimitExceeded>, head: str
 }
 
 function logMcpServerFailed(value: LogBody<McpServerFailed>, head: string): string {
-  return "{\"type\":\"mcp_server.failed\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"name\":" + JSON.stringify(value.name) + ",\"reason\":" + JSON.stringify(value.reason) + "}";
+  let json = "{\"type\":\"mcp_server.failed\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"name\":" + JSON.stringify(value.name) + ",\"reason\":" + JSON.stringify(value.reason);
+  if (value.needsConnection !== undefined) json += ",\"needsConnection\":" + value.needsConnection;
+  return json + "}";
 }
 
 function logComparisonUpdated(value: LogBody<ComparisonUpdated>, head: string): string {

@@ -4090,7 +4090,7 @@ export interface Holding {
 }
 
 /** Kind of thing that acts in a member's name. */
-export type HoldingKind = string | "turn" | "terminal" | "automation" | "webhook" | "apiKey" | "invitation" | "credential" | "agentSignIn" | "integration" | "strangers" | "roomAgents";
+export type HoldingKind = string | "turn" | "terminal" | "automation" | "webhook" | "apiKey" | "invitation" | "credential" | "agentSignIn" | "mcpConnection" | "integration" | "strangers" | "roomAgents";
 
 /** A page of what acts in a member's name, sorted by kind. */
 export interface HoldingPage {
@@ -5182,6 +5182,18 @@ export interface JournalData {
   "mcp_server.deleted": {
     name: McpServerName;
   };
+  /** A member has started to sign in to an MCP server. */
+  "mcp_connection.started": {
+    name: McpServerName;
+  };
+  /** A member has connected an MCP server. */
+  "mcp_connection.created": {
+    name: McpServerName;
+  };
+  /** A member has disconnected an MCP server. */
+  "mcp_connection.deleted": {
+    name: McpServerName;
+  };
   /** The personal data of a former member was erased. */
   "member.erased": {
   };
@@ -5571,6 +5583,66 @@ export interface MarkedText {
   marked: boolean;
 }
 
+/** A started sign-in at an MCP server. */
+export interface McpAuthorization {
+  /** Address to open in the member's browser. The browser returns to `/settings/mcp-servers/{name}` of the gateway's console. */
+  url: string;
+  /** Time until which the sign-in can be completed. */
+  expiresAt: Instant;
+}
+
+/** The query parameters with which the browser has returned from the sign-in at an MCP server. */
+export interface McpAuthorizationResponse {
+  /** Authorization code. */
+  code: string;
+  /** Value that identifies the sign-in. */
+  state: string;
+  /** Issuer of the code. Required if the authorization server announces this parameter. */
+  iss?: string;
+}
+
+/** A member's connection to an MCP server of the tenant that has `oauth`. */
+export interface McpConnection {
+  /** Name of the server. */
+  name: McpServerName;
+  /** `expired` if the gateway cannot renew the token, so that the member has to connect again. A revocation shows after the next use. */
+  status: "disconnected" | "connected" | "expired";
+}
+
+/** A page of connections, by name. */
+export interface McpConnectionPage {
+  /** Items of this page. */
+  items: McpConnection[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/** OAuth settings of an MCP server, without the secret. */
+export interface McpOAuth {
+  /**
+   * ID of a client that is registered at the authorization server, with the gateway's `/settings/mcp-servers/{name}` as its redirect URI.
+   * By default the gateway registers one for each sign-in.
+   */
+  clientId?: string;
+  /** Scopes to request, separated by spaces. By default those that the server announces. `offline_access` is added if it is supported. */
+  scope?: string;
+  /** Whether a secret is stored for the client. */
+  hasClientSecret: boolean;
+}
+
+/** OAuth settings of an MCP server. Most servers need none of the fields. A request with other fields fails with `INVALID_MESSAGE`. */
+export interface McpOAuthConfig {
+  /**
+   * ID of a client that is registered at the authorization server, with the gateway's `/settings/mcp-servers/{name}` as its redirect URI.
+   * By default the gateway registers one for each sign-in.
+   */
+  clientId?: string;
+  /** Secret of the client. Only with `clientId`. It is stored encrypted and never returned. */
+  clientSecret?: string;
+  /** Scopes to request, separated by spaces. By default those that the server announces. `offline_access` is added if it is supported. */
+  scope?: string;
+}
+
 /** A JSON-RPC request or notification of the Model Context Protocol. */
 export interface McpRequest {
   /** Version of JSON-RPC. */
@@ -5634,8 +5706,9 @@ export interface McpServerConfig {
 }
 
 /**
- * An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. The next
- * start of the agent tries the server again.
+ * An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. Also sent
+ * later if the gateway cannot reconnect a server or renew its token. A model agent tries the server again in each turn, an agent program
+ * at its next start.
  */
 export interface McpServerFailed {
   type: "mcp_server.failed";
@@ -5648,6 +5721,8 @@ export interface McpServerFailed {
   name: string;
   /** Cause of the failure. */
   reason: ErrorMessage;
+  /** True if the session's creator has to connect the server by OAuth. Absent otherwise. */
+  needsConnection?: boolean;
 }
 
 /** Name of an MCP server. Agents use it as the prefix of the server's tools. */
@@ -9747,6 +9822,8 @@ export interface TenantMcpServer {
   secretNames: string[];
   /** Names of credentials, by the variable or header that receives the value. */
   credentials: Record<string, CredentialName>;
+  /** Present if members connect the server with their own accounts. */
+  oauth?: McpOAuth;
 }
 
 /** Request body for setting an MCP server of the tenant. A request with other fields fails with `INVALID_MESSAGE`. */
@@ -9768,6 +9845,11 @@ export interface TenantMcpServerConfig {
    * header `Authorization`, a value without a space follows `Bearer`. An agent cannot start if one of the credentials is missing.
    */
   credentials?: Record<string, CredentialName>;
+  /**
+   * Lets each member connect the server with their own account. Requires the transport `http`, and HTTPS except on loopback. A header
+   * `Authorization` is then only for sessions without a connection. A change of `url`, `clientId` or `scope` disconnects all members.
+   */
+  oauth?: McpOAuthConfig;
 }
 
 /** A page of the tenant's MCP servers, by name. */

@@ -14,7 +14,7 @@ export const SMALL: ReadonlySet<string> = new Set([
   "agents",
   // Read by owner, who has at most `mcpServers` rows, and as a whole by an export.
   ...["sqlite_autoindex_mcp_servers_2", "registry_mcp_servers_tenant_id_owner_name_key"],
-  // Read by member, who has at most `personalCredentials` rows.
+  // Read by member, who has at most `personalCredentials` rows, and two for each MCP server of the tenant.
   ...["sqlite_autoindex_personal_credentials_2", "registry_personal_credentials_tenant_id_user_id_name_key"],
   // Read by member, who has at most `permissionRules` rows.
   "permission_rules_by_user",

@@ -88,6 +88,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     onTenantOpened: (tenantId) => sessions.attemptAccess.settle(tenantId),
     onLoaded: (tenantId, session) => sessions.rewinds.repositories.resume(tenantId, session),
     onTitle: (title, session, tenantId) => void sessions.sessions.takeTitle(title, session, tenantId),
+    mcpToken: (...request) => sessions.mcpConnections.token(...request),
     describeReviews: (call) => reviews.service.describe(call),
     onCommitted: (committed) => rooms.onCommitted(committed),
     onProcesses: (message) => modules.processes.onProcesses(message),

@@ -29,8 +29,8 @@ export interface PersonalLookup {
   find(person: Person, name: string): Promise<string | null>;
 }
 
-/** Returns the scope of a new session. */
-export type InitialScope = (creator: Director, agentType: string) => Promise<CredentialScope>;
+/** Returns the scope of a new session. @param hasServers whether it has MCP servers, which its creator may connect */
+export type InitialScope = (creator: Director, agentType: string, hasServers: boolean) => Promise<CredentialScope>;
 
 /** Whether an agent can use the keys or the sign-in of a person. */
 export function takesPersonalCredentials(entry: ReturnType<AgentCatalogue["driven"]>["entry"]): boolean {
@@ -39,9 +39,10 @@ export function takesPersonalCredentials(entry: ReturnType<AgentCatalogue["drive
 
 /** Lets a session use the keys and sign-ins of a person only if their own request creates it. */
 export function initialScope(personal: PersonalLookup, catalogue: Pick<AgentCatalogue, "driven">): InitialScope {
-  return async (creator, agentType) => {
+  return async (creator, agentType, hasServers) => {
     const { entry } = catalogue.driven(agentType);
-    if (!isPerson(creator) || !takesPersonalCredentials(entry)) return "shared";
+    if (!isPerson(creator)) return "shared";
+    if (!takesPersonalCredentials(entry)) return hasServers ? "undecided" : "shared";
     return (await personal.summary(creator.membership, agentType)) === null ? "undecided" : "personal";
   };
 }

@@ -30,9 +30,16 @@ import { HistoryService } from "./history/history-service.ts";
 import { CopyRemover } from "./homes/copy-remover.ts";
 import { OwnMachine } from "./homes/own-machine.ts";
 import { SessionHomes } from "./homes/session-homes.ts";
-import { AgentMcpServersOperations, SessionMcpServersOperations, TenantMcpServersOperations } from "./mcp/mcp-operations.ts";
+import { McpConnections } from "./mcp/mcp-connections.ts";
+import {
+  AgentMcpServersOperations,
+  McpConnectionsOperations,
+  SessionMcpServersOperations,
+  TenantMcpServersOperations,
+} from "./mcp/mcp-operations.ts";
 import { MCP_SECRETS } from "./mcp/mcp-server-store.ts";
 import { McpServers } from "./mcp/mcp-servers.ts";
+import type { OAuthSecrets } from "./mcp/oauth-grant.ts";
 import { TenantMcpServers } from "./mcp/tenant-mcp-servers.ts";
 import { FileSaver } from "./restoring/file-saver.ts";
 import { RestoreService } from "./restoring/restore-service.ts";
@@ -55,6 +62,7 @@ export interface Sessions extends SessionParts {
   readonly rewinds: RewindService;
   readonly reducer: WorkspaceReducer;
   readonly conversations: ConversationsService;
+  readonly mcpConnections: McpConnections;
 }
 
 /** The services that sessions need from modules of higher layers. */
@@ -72,6 +80,7 @@ interface Needs {
       read(tenantId: string, name: string): Promise<object | null>;
     };
     readonly personal: PersonalLookup;
+    readonly mcp: OAuthSecrets;
     readonly signIns: SignInKeeper & { list(owner: null): Promise<{ readonly agentType: string; readonly folder: string }[]> };
   };
   readonly agents: { readonly tenantAgents: AgentWriter };
@@ -106,14 +115,15 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     logger,
   });
   const copies = new CopyRemover({ storage, checks, homes, gateways, now, logger });
-  const forMcp = { store: parts.mcpStore, networks: config.webhookNetworks };
+  const forMcp = { ...needs.credentials.mcp, store: parts.mcpStore, networks: config.webhookNetworks };
   const tenantServers = new TenantMcpServers({
     ...forMcp,
     outdateAgents: parts.outdateAgents,
     credential: (tenantId, name) => credentials.find(tenantId, name),
     permitsCommands: config.devMode || parts.sandboxPolicy.support.launcher !== null,
   });
-  const mcpServers = new McpServers({ ...forMcp, ofTenant: tenantServers, catalogues });
+  const mcpConnections = new McpConnections({ ...parts, ...forMcp, servers: tenantServers, storage, gateways, logger, now });
+  const mcpServers = new McpServers({ ...forMcp, connections: mcpConnections, ofTenant: tenantServers, catalogues });
   launchSettings.add(mcpServers.provide);
   launchSettings.add(async ({ session }) => ({ placeholderFile: layout.keyPlaceholder(session.id) }));
   launchSettings.add(new OwnMachine({ homes, catalogue, developerTenant, env: process.env, logger }).provide);
@@ -213,6 +223,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     reducer,
     rewinds,
     conversations,
+    mcpConnections,
     background: backgroundSessions({ owners, turns, broadcaster, members: people.members, reducer, logger }),
     operations: {
       sessions: new SessionsOperations({ sessions, turns, restoring, history, layout, streams, forker }),
@@ -225,6 +236,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
       sessionMcpServers: new SessionMcpServersOperations(mcpServers),
       agentMcpServers: new AgentMcpServersOperations(mcpServers, catalogues),
       mcpServers: new TenantMcpServersOperations(tenantServers),
+      mcpConnections: new McpConnectionsOperations(mcpConnections),
       sessionRewinds: new RewindsOperations(rewinds),
       sessionConversations: new ConversationsOperations(conversations),
       sessionFiles: new SessionFilesOperations(files, new FileSaver(layout)),
@@ -266,7 +278,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     },
     stop: () => Promise.all([signIns.close(), prepared.discardAll(), questions.stop(), reducer.stop(), parts.agentLimit.close()]),
     stopTenant: (tenantId) => prepared.discardAll(tenantId),
-    close: () => parts.git.sandboxes.releaseAll(),
+    close: () => Promise.all([parts.git.sandboxes.releaseAll(), mcpConnections.close()]),
     encryptedColumns: [MCP_SECRETS],
     auditNames: [{ prefix: "sessions/", table: "sessions", id: "id", name: "CASE visibility WHEN 'tenant' THEN name ELSE '' END" }],
   } satisfies Module & Sessions;

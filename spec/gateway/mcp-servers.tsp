@@ -65,8 +65,9 @@ model NewSessionMcpServers {
 }
 
 /**
- * An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. The next
- * start of the agent tries the server again.
+ * An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. Also sent
+ * later if the gateway cannot reconnect a server or renew its token. A model agent tries the server again in each turn, an agent program
+ * at its next start.
  */
 @event
 @durable
@@ -79,4 +80,7 @@ model McpServerFailed {
 
   /** Cause of the failure. */
   reason: ErrorMessage;
+
+  /** True if the session's creator has to connect the server by OAuth. Absent otherwise. */
+  needsConnection?: boolean;
 }

@@ -32,6 +32,35 @@ model McpServer {
 /** A page of MCP servers, by name. */
 model McpServerPage is Page<McpServer>;
 
+/** OAuth settings of an MCP server. Most servers need none of the fields. A request with other fields fails with `INVALID_MESSAGE`. */
+model McpOAuthConfig {
+  /**
+   * ID of a client that is registered at the authorization server, with the gateway's `/settings/mcp-servers/{name}` as its redirect URI.
+   * By default the gateway registers one for each sign-in.
+   */
+  @minLength(1)
+  @maxLength(2048)
+  clientId?: string;
+
+  /** Secret of the client. Only with `clientId`. It is stored encrypted and never returned. */
+  @minLength(1)
+  @maxLength(2048)
+  clientSecret?: string;
+
+  /** Scopes to request, separated by spaces. By default those that the server announces. `offline_access` is added if it is supported. */
+  @minLength(1)
+  @maxLength(2048)
+  scope?: string;
+}
+
+/** OAuth settings of an MCP server, without the secret. */
+model McpOAuth {
+  ...OmitProperties<McpOAuthConfig, "clientSecret">;
+
+  /** Whether a secret is stored for the client. */
+  hasClientSecret: boolean;
+}
+
 /** Request body for setting an MCP server of the tenant. A request with other fields fails with `INVALID_MESSAGE`. */
 model TenantMcpServerConfig {
   ...McpServerConfig;
@@ -41,6 +70,12 @@ model TenantMcpServerConfig {
    * header `Authorization`, a value without a space follows `Bearer`. An agent cannot start if one of the credentials is missing.
    */
   credentials?: Record<CredentialName>;
+
+  /**
+   * Lets each member connect the server with their own account. Requires the transport `http`, and HTTPS except on loopback. A header
+   * `Authorization` is then only for sessions without a connection. A change of `url`, `clientId` or `scope` disconnects all members.
+   */
+  oauth?: McpOAuthConfig;
 }
 
 /** An MCP server that the tenant's sessions can choose, without the parts of its configuration that may be secret. */
@@ -59,6 +94,9 @@ model TenantMcpServer {
 
   /** Names of credentials, by the variable or header that receives the value. */
   credentials: Record<CredentialName>;
+
+  /** Present if members connect the server with their own accounts. */
+  oauth?: McpOAuth;
 }
 
 /** A page of the tenant's MCP servers, by name. */

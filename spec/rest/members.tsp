@@ -57,6 +57,9 @@ union HoldingKind {
   /** A personal sign-in of an agent. */
   agentSignIn: "agentSignIn",
 
+  /** A connection to an MCP server. */
+  mcpConnection: "mcpConnection",
+
   /** An integration that the member has connected. It belongs to the tenant, but may use a token of the member. */
   integration: "integration",
 

@@ -120,7 +120,7 @@ export const jobs = page({
 });
 
 export const mcpServers = page({
-  paths: ["settings/mcp-servers"],
+  paths: ["settings/mcp-servers", "settings/mcp-servers/:serverName"],
   title: "MCP servers",
   permission: "session:read",
   group: "Agents",

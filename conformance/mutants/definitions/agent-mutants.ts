@@ -82,6 +82,17 @@ export const TENANT_AGENT_MUTANTS: readonly Mutant[] = [
 
 /** Servers that violate the requirements for MCP servers. */
 export const MCP_MUTANTS: readonly Mutant[] = [
+  onHttp({ name: "mcp-state-unchecked", rule: "REST-MCP-OAUTH-1", about: "Completes a sign-in with any state." }, () => ({
+    answer: ({ path }, answer) =>
+      /\/mcp-connections\/[^/]+\/complete$/.test(path)
+        ? {
+            ...answer,
+            status: 200,
+            headers: { ...answer.headers, "content-type": "application/json" },
+            body: '{"name":"docs","status":"connected"}',
+          }
+        : answer,
+  })),
   onHttp({ name: "mcp-servers-forgotten", rule: "REST-MCP-1", about: "Lists no MCP servers for a session." }, () => ({
     answer: ({ method, path }, answer) =>
       method === "GET" && answer.status === 200 && /\/sessions\/[^/]+\/mcp-servers$/.test(path)

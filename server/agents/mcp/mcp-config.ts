@@ -1,6 +1,13 @@
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
-import type { McpServerConfig, McpServer as McpServerView, McpTransport, TenantMcpServerConfig } from "../../../generated/gateway/types.ts";
+import type {
+  McpOAuthConfig,
+  McpServerConfig,
+  McpServer as McpServerView,
+  McpTransport,
+  TenantMcpServerConfig,
+} from "../../../generated/gateway/types.ts";
+import { isLoopbackHost } from "../../../packages/network/public-address.ts";
 import { isHeader } from "../../core/util/http-headers.ts";
 
 /* Pure functions on the configuration of an MCP server. */
@@ -77,6 +84,23 @@ function isHttpUrl(text: string): boolean {
   return url !== null && /^https?:$/.test(url.protocol) && url.username === "" && url.password === "";
 }
 
+/** Whether a URL may receive a token or a password. */
+export function isSecureUrl(text: string): boolean {
+  const url = URL.parse(text);
+  return url?.protocol === "https:" || (url?.protocol === "http:" && isLoopbackHost(url.hostname.replace(/^\[|\]$/g, "")));
+}
+
+function problemsOfOAuth(oauth: McpOAuthConfig, config: McpServerConfig): McpProblem[] {
+  return [
+    ...problemIf(mcpTransport(config) !== "http", "oauth", "requires the transport http"),
+    ...problemIf(!isSecureUrl(config.url ?? ""), "url", "must be an https URL for OAuth, except on loopback"),
+    ...problemIf(oauth.clientSecret !== undefined && oauth.clientId === undefined, "oauth/clientSecret", "requires a client ID"),
+    ...Object.entries<string>({ ...oauth }).flatMap(([field, value]) =>
+      problemIf(/[^ -~]|^ | $/.test(value), `oauth/${field}`, "must be printable ASCII without spaces at its ends"),
+    ),
+  ];
+}
+
 /** Returns what clients may see of a valid configuration. Arguments and the path of a URL often contain tokens. */
 export function mcpSummary(config: McpServerConfig): McpSummary {
   const { command = "", env = {}, url, headers = {} } = config;
@@ -102,8 +126,8 @@ export function withCredentials(config: McpServerConfig, values: readonly (reado
 }
 
 /** Returns the mistakes in a server of a tenant that its schema allows. Pure. */
-export function problemsOfTenantServer({ credentials = {}, ...config }: TenantMcpServerConfig): McpProblem[] {
-  const problems = problemsOfServer(config);
+export function problemsOfTenantServer({ credentials = {}, oauth, ...config }: TenantMcpServerConfig): McpProblem[] {
+  const problems = [...problemsOfServer(config), ...(oauth === undefined ? [] : problemsOfOAuth(oauth, config))];
   if (problems.length > 0) return problems;
   const names = Object.keys(credentials);
   const all = [...names, ...Object.keys(config.env ?? config.headers ?? {})];

@@ -2,14 +2,20 @@ import type { McpServer } from "@agentclientprotocol/sdk";
 import {
   type CallToolResult,
   Client,
+  INTERNAL_ERROR,
   type JSONRPCMessage,
   type jsonSchemaValidator,
   type Tool as McpTool,
+  ProtocolError,
   ReadBuffer,
+  SdkHttpError,
   SSEClientTransport,
+  SseError,
   StreamableHTTPClientTransport,
   serializeMessage,
   type Transport,
+  UnsupportedProtocolVersionError,
+  type VersionNegotiationOptions,
 } from "@modelcontextprotocol/client";
 import { startTimeout, untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import type { StreamingFetch } from "../../../packages/network/fetch.ts";
@@ -17,6 +23,7 @@ import { OutputTail } from "../process/output-tail.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { Command, RunningProcess } from "../process/process-group.ts";
 import type { Sandbox } from "../process/sandbox.ts";
+import { McpTokenError } from "./authorized-fetch.ts";
 import { MessageLimit, withMessageLimit } from "./message-limit.ts";
 
 /** Maximum time in ms until a server is ready. `npx` may have to download it first. */
@@ -49,22 +56,27 @@ export interface McpServerContext {
   readonly fetch: StreamingFetch;
 }
 
+/** A way to agree on the version of the protocol, and the one to try if it fails. */
+type Negotiations = readonly [VersionNegotiationOptions, VersionNegotiationOptions?];
+
 /** A connection to an MCP server. */
 export class McpConnection {
-  readonly name: string;
   readonly tools: readonly McpTool[];
   readonly #client: Client;
   /** Aborted, with the reason, when the connection ends because of a message of the server. */
   readonly #unreadable: AbortSignal;
   #isOpen = true;
 
-  private constructor(name: string, client: Client, tools: readonly McpTool[], unreadable: AbortSignal) {
-    this.name = name;
+  private constructor(client: Client, tools: readonly McpTool[], unreadable: AbortSignal) {
     this.#client = client;
     this.tools = tools;
     this.#unreadable = unreadable;
     client.onclose = () => {
       this.#isOpen = false;
+    };
+    // The transport would open another stream, whose session is not initialized. It schedules that after this call.
+    client.onerror = (error) => {
+      if (error instanceof SseError) queueMicrotask(() => void this.close());
     };
   }
 
@@ -76,27 +88,46 @@ export class McpConnection {
    * @throws Error if the server is not usable
    */
   static async open(server: McpServer, place: McpServerContext, signal: AbortSignal, timeoutMs = START_MS): Promise<McpConnection> {
-    const client = new Client({ name: "diminuendo", version: "1" }, { capabilities: {}, logger: {}, jsonSchemaValidator: UNCHECKED });
-    const unreadable = new AbortController();
-    unreadable.signal.addEventListener("abort", () => void client.close().catch(() => undefined));
-    const transport = transportTo(server, place, (error) => unreadable.abort(error));
     const limitMs = Math.min(timeoutMs, START_MS);
     const late = new AbortController();
     const stopWaiting = startTimeout(limitMs, () => late.abort());
-    const options = { signal: AbortSignal.any([signal, late.signal, unreadable.signal]), timeout: CALL_MS };
     try {
-      // The transport `sse` ignores the signal while it waits for its first event.
-      await untilAborted(client.connect(transport, options), options.signal);
-      const { tools } = client.getServerCapabilities()?.tools === undefined ? { tools: [] } : await client.listTools(undefined, options);
-      return new McpConnection(server.name, client, tools, unreadable.signal);
+      return await McpConnection.#connect(server, place, AbortSignal.any([signal, late.signal]), negotiationsFor(server, limitMs));
     } catch (error) {
-      const exit = transport instanceof ProcessTransport ? transport.exit : null;
-      const reason = exit ?? (late.signal.aborted ? `It was not ready within ${limitMs / 1000} s.` : null);
-      await client.close().catch(() => undefined);
-      unreadable.signal.throwIfAborted();
-      throw reason === null ? error : new Error(reason);
+      throw late.signal.aborted ? new Error(`It was not ready within ${limitMs / 1000} s.`) : error;
     } finally {
       stopWaiting();
+    }
+  }
+
+  static async #connect(
+    server: McpServer,
+    place: McpServerContext,
+    signal: AbortSignal,
+    [versionNegotiation, fallback]: Negotiations,
+  ): Promise<McpConnection> {
+    const settings = { capabilities: {}, logger: {}, jsonSchemaValidator: UNCHECKED, versionNegotiation };
+    const client = new Client({ name: "diminuendo", version: "1" }, settings);
+    const unreadable = new AbortController();
+    unreadable.signal.addEventListener("abort", () => void client.close().catch(() => undefined));
+    const transport = transportTo(server, place, (error) => unreadable.abort(error));
+    const options = { signal: AbortSignal.any([signal, unreadable.signal]), timeout: CALL_MS };
+    let isNegotiated = false;
+    try {
+      // The negotiation ignores the signal, as does the transport `sse` while it waits for its first event.
+      await untilAborted(client.connect(transport, options), options.signal);
+      isNegotiated = true;
+      const { tools } = client.getServerCapabilities()?.tools === undefined ? { tools: [] } : await client.listTools(undefined, options);
+      return new McpConnection(client, tools, unreadable.signal);
+    } catch (error) {
+      const exit = transport instanceof ProcessTransport ? transport.exit : null;
+      // The client does not own the transport during the negotiation.
+      await transport.close().catch(() => undefined);
+      unreadable.signal.throwIfAborted();
+      if (error instanceof Error && error.cause instanceof McpTokenError) throw error.cause;
+      const mayBeVersion = !isNegotiated && !signal.aborted && ("type" in server || error instanceof ProtocolError);
+      if (mayBeVersion && fallback !== undefined) return McpConnection.#connect(server, place, signal, [fallback]);
+      throw exit === null ? error : new Error(exit);
     }
   }
 
@@ -115,8 +146,23 @@ export class McpConnection {
   }
 
   async close(): Promise<void> {
+    this.#isOpen = false;
     await waitAtMost(this.#client.close(), CLOSE_MS).catch(() => undefined);
   }
+}
+
+/** Whether a server has rejected a request because it no longer has its session or version. MCP prescribes 404, but many answer 400. */
+export function isSessionLost(error: unknown): boolean {
+  return error instanceof UnsupportedProtocolVersionError || (error instanceof SdkHttpError && [400, 404].includes(error.status));
+}
+
+/**
+ * Chooses how to agree on the version. Servers from before 2026 may fail, exit or stay silent when they are asked for their versions. A
+ * silent program cannot be distinguished from one that starts slowly, so programs are asked only if they reject the earlier handshake.
+ */
+function negotiationsFor(server: McpServer, limitMs: number): Negotiations {
+  if (!("type" in server)) return [{ mode: "legacy" }, { mode: "auto" }];
+  return server.type === "sse" ? [{ mode: "legacy" }] : [{ mode: "auto", probe: { timeoutMs: limitMs / 3 } }, { mode: "legacy" }];
 }
 
 function transportTo(
@@ -135,11 +181,21 @@ function transportTo(
   // The transports follow redirects within the origin only, each by another call of `fetch`.
   const options = { requestInit: { headers: valuesByName(server.headers) }, fetch: withMessageLimit(fetch, onUnreadable) };
   const url = new URL(server.url);
-  return server.type === "sse" ? new SSEClientTransport(url, options) : new StreamableHTTPClientTransport(url, options);
+  return server.type === "sse" ? new SSEClientTransport(url, options) : new HttpTransport(url, options);
 }
 
 function valuesByName(list: readonly { readonly name: string; readonly value: string }[]): Record<string, string> {
   return Object.fromEntries(list.map(({ name, value }) => [name, value]));
+}
+
+/** Fails a request whose stream ends without an answer and cannot be resumed. The client would wait for its timeout. */
+class HttpTransport extends StreamableHTTPClientTransport {
+  override send(...[message, options]: Parameters<StreamableHTTPClientTransport["send"]>): Promise<void> {
+    if (!("method" in message && "id" in message)) return super.send(message, options);
+    const error = { code: INTERNAL_ERROR, message: "The connection was lost before the answer. The request may have taken effect." };
+    // The client ignores a second answer.
+    return super.send(message, { ...options, onRequestStreamEnd: () => this.onmessage?.({ jsonrpc: "2.0", id: message.id, error }) });
+  }
 }
 
 /** Connection to an MCP server that runs as a program. When it closes, everything that the program has started ends too. */

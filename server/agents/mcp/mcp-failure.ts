@@ -4,6 +4,7 @@ import { HostNotPermittedError } from "../../core/security/restricted-fetch.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
 import { MissingProgramError } from "../process/sandbox.ts";
 import type { AgentEvent } from "../runtime/agent-runtime.ts";
+import { McpTokenError } from "./authorized-fetch.ts";
 import { privatePartsOf } from "./mcp-config.ts";
 
 /** The event that reports a server that did not start or connect. */
@@ -14,18 +15,20 @@ const REASONS: Readonly<Record<string, string>> = {
   ENOENT: "Its program was not found (ENOENT).",
   EACCES: "Its program is not executable (EACCES).",
   ECONNREFUSED: "Nothing listens at its address (ECONNREFUSED).",
-  401: "It requires authentication (HTTP 401). Check its headers.",
-  403: "It denies access (HTTP 403). Check its headers.",
+  401: "It requires authentication (HTTP 401). Check its headers, or add it to the tenant's servers with OAuth.",
+  403: "It denies access (HTTP 403). Check its headers or scopes.",
   404: "It has no endpoint at this URL (HTTP 404).",
 };
 
 /** Describes why a server is not usable, without its secrets. Pure. */
 export function mcpFailureOf(server: McpServer, error: unknown): McpFailure {
+  if (error instanceof McpTokenError) return { type: "mcp_server.failed", name: server.name, ...error.problem };
   const reason = safeMessage(new SecretValues(privatePartsOf(server)).remove(failureReason(error)));
   return { type: "mcp_server.failed", name: server.name, reason };
 }
 
-function failureReason(error: unknown): string {
+/** Describes an error of a request to a server. The text can contain secrets. Pure. */
+export function failureReason(error: unknown): string {
   if (error instanceof HostNotPermittedError) return `${error.message} The operator can permit a private network by WEBHOOK_ALLOW.`;
   if (error instanceof MissingProgramError) return `${REASONS[error.code]} ${error.message}`;
   if (!(error instanceof Error)) return String(error);

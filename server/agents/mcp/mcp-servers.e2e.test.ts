@@ -34,7 +34,7 @@ test("both kinds of agents get the servers that work, and users learn why the ot
   };
   const failures = {
     missing: "Its program was not found (ENOENT).",
-    locked: "It requires authentication (HTTP 401). Check its headers.",
+    locked: "It requires authentication (HTTP 401). Check its headers, or add it to the tenant's servers with OAuth.",
     crashing: "Its program exited: Error: The token [redacted] is wrong.",
   };
 

@@ -2,6 +2,7 @@ import type { McpServer } from "@agentclientprotocol/sdk";
 import type { StreamingFetch } from "../../../packages/network/fetch.ts";
 import { minimalEnvironment } from "../process/process-environment.ts";
 import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
+import { authorizedFetch } from "./authorized-fetch.ts";
 import { type McpFailure, mcpFailureOf } from "./mcp-failure.ts";
 
 /** Result of testing MCP servers. */
@@ -17,18 +18,19 @@ export interface ProbedServers {
  * @param timeoutMs maximum time for a server
  */
 export async function probeServers(
-  { launchSettings, sandbox, workspace, signal }: Pick<AgentContext, "launchSettings" | "sandbox" | "workspace" | "signal">,
+  context: Pick<AgentContext, "mcpToken" | "launchSettings" | "sandbox" | "workspace" | "signal">,
   fetch: StreamingFetch,
   timeoutMs: number,
 ): Promise<ProbedServers> {
+  const { launchSettings, sandbox, workspace, signal } = context;
   const { mcpServers = [] } = launchSettings;
   if (mcpServers.length === 0) return { working: [], failures: [] };
   // Loaded on demand, because most sessions have no servers.
   const { McpConnection } = await import("./mcp-connection.ts");
-  const place = { sandbox, root: workspace, environment: { ...minimalEnvironment(process.env), ...launchSettings.environment }, fetch };
+  const place = { sandbox, root: workspace, environment: { ...minimalEnvironment(process.env), ...launchSettings.environment } };
   const failures = await Promise.all(
     mcpServers.map((server) =>
-      McpConnection.open(server, place, signal, timeoutMs).then(
+      McpConnection.open(server, { ...place, fetch: authorizedFetch(context, server, fetch) }, signal, timeoutMs).then(
         (connection) => connection.close().then(() => null),
         (error: unknown) => mcpFailureOf(server, error),
       ),

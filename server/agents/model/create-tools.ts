@@ -30,14 +30,14 @@ export interface CreateToolsOptions extends Pick<AgentToolsOptions, "contextToke
 export interface CreatedTools {
   readonly tools: ToolSet;
   readonly modes: AgentModes;
-  /** MCP servers that have failed. Filled when the tools are first listed. */
+  /** MCP servers that have failed. Filled when the tools are listed or called. */
   readonly mcpFailures: McpFailure[];
 }
 
 /** Creates the tools of a model agent, and its modes. */
 export function createTools({ context, root, groups, contextTokens, state }: CreateToolsOptions): CreatedTools {
   const modes = new AgentModes();
-  const { host, sandbox, warn, launchSettings, keepFile, startInBackground } = context;
+  const { host, sandbox, warn, launchSettings, keepFile, startInBackground, mcpToken } = context;
   const servers = sessionMcpServers(context);
   const mcpFailures: McpFailure[] = [];
   const sources: ToolSource[] = [];
@@ -48,7 +48,7 @@ export function createTools({ context, root, groups, contextTokens, state }: Cre
   if (groups.includes("mcp") && servers.length > 0) {
     const fetch = serverFetch(launchSettings, servers);
     const onFailure = (failure: McpFailure) => void mcpFailures.push(failure);
-    sources.push(new McpTools({ servers, sandbox, root, environment, fetch, keepFile, warn, onFailure }));
+    sources.push(new McpTools({ servers, sandbox, root, environment, fetch, launchSettings, mcpToken, keepFile, warn, onFailure }));
   }
   // Processes can leave the group in which they were started.
   sources.push({ tools: async () => [], close: () => sandbox.close() });

@@ -141,7 +141,7 @@ export class EnsembleInstance implements AgentInstance {
     recorder.add(start);
     this.#repositoryInstructions = (await Promise.race([this.#readRepositoryInstructions(turn, contextTokens), turn.cancelled])) ?? "";
     // MCP servers may take a minute to start.
-    const tools = await Promise.race([this.#tools.list(), turn.cancelled]);
+    const tools = await Promise.race([this.#tools.list(true), turn.cancelled]);
     if (tools === null) return { kind: "cancelled" };
     for (const failure of this.#mcpFailures.splice(0)) output.emit(failure);
     const window = new ContextWindow(conversation, {
@@ -157,6 +157,7 @@ export class EnsembleInstance implements AgentInstance {
       warn: context.warn,
     });
     const outcome = await turn.run(conversation.messages, window, new RejectedContent(state, endpoint.model, conversation.turns));
+    for (const failure of this.#mcpFailures.splice(0)) output.emit(failure);
     if (outcome.kind === "complete") recorder.add({ type: "end" });
     return outcome;
   }
@@ -205,7 +206,7 @@ export class EnsembleInstance implements AgentInstance {
 function withoutSecrets(tools: ToolSet, secrets: SecretValues): ToolSet {
   if (secrets.isEmpty) return tools;
   return {
-    list: () => tools.list(),
+    list: (isNewTurn) => tools.list(isNewTurn),
     announce: (call, output) => tools.announce(call, output),
     call: async (...call) => secrets.removeFrom(await tools.call(...call)),
     close: () => tools.close(),

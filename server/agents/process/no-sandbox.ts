@@ -1,6 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
-import { connect, type Socket } from "node:net";
+import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
+import type { Duplex } from "node:stream";
+import type { McpServer } from "@agentclientprotocol/sdk";
 import { recentSockets } from "./machine-sockets.ts";
 import { OwnPorts, type PortSource } from "./own-ports.ts";
 import { withGatewayNetwork } from "./process-environment.ts";
@@ -8,6 +10,13 @@ import { type Command, ProcessGroup, type RunningProcess } from "./process-group
 import { ancestorsOf, openFiles, processTable, withDescendants } from "./process-table.ts";
 import type { Sandbox, SandboxProcess } from "./sandbox.ts";
 import { findMarked, killStrays, markEnvironment, signalProcesses } from "./stray-processes.ts";
+
+/** A `SandboxPart` that needs no sandbox. Every user of the machine can connect to its port. */
+export interface LoopbackService {
+  open(loopback: { listen(port: number, accept: (connection: Duplex) => void): Promise<number> }): Promise<void>;
+  adaptServer(server: McpServer): McpServer;
+  close(): Promise<void>;
+}
 
 /** Runs programs directly on the gateway's machine, with all rights of its user. Finds their processes by a variable. */
 export class NoSandbox implements Sandbox {
@@ -21,18 +30,28 @@ export class NoSandbox implements Sandbox {
   readonly #start: Sandbox["start"];
   /** Process IDs of the programs that are running. */
   readonly #programs = new Set<number>();
+  readonly #service: LoopbackService | undefined;
+  readonly #listeners: Server[] = [];
+  #opened: Promise<void> | undefined;
   #mayHaveProcesses = false;
 
-  constructor(start: Sandbox["start"] = (command) => ProcessGroup.start(command)) {
+  constructor(start: Sandbox["start"] = (command) => ProcessGroup.start(command), service?: LoopbackService) {
+    this.#service = service;
     this.#start = start;
   }
 
   async start(command: Command): Promise<RunningProcess> {
     this.#mayHaveProcesses ||= command.plainInput === undefined;
+    this.#opened ??= this.#service?.open({ listen: (port, accept) => this.#listen(port, accept) });
+    if (this.#opened !== undefined) await this.#opened;
     const program = await this.#start({ ...command, env: markEnvironment(withGatewayNetwork(command.env, process.env), this.#id) });
     this.#programs.add(program.pid);
     void program.ended.then(() => this.#programs.delete(program.pid));
     return program;
+  }
+
+  adaptServer(server: McpServer): McpServer {
+    return this.#service?.adaptServer(server) ?? server;
   }
 
   async processes(variable?: string): Promise<SandboxProcess[]> {
@@ -54,6 +73,17 @@ export class NoSandbox implements Sandbox {
 
   async close(): Promise<void> {
     if (this.#mayHaveProcesses || this.#programs.size > 0) await killStrays(this.#id);
+    await this.#opened?.catch(() => undefined);
+    this.#opened = undefined;
+    for (const listener of this.#listeners.splice(0)) listener.close();
+    await this.#service?.close();
+  }
+
+  async #listen(port: number, accept: (connection: Duplex) => void): Promise<number> {
+    const listener = createServer({ noDelay: true }, accept).on("error", () => undefined);
+    this.#listeners.push(listener);
+    await once(listener.listen(port, "127.0.0.1"), "listening");
+    return (listener.address() as AddressInfo).port;
   }
 
   /** The variable alone would miss servers that overwrite it with their title, and programs whose environment macOS hides. */

@@ -5,6 +5,7 @@ import type {
   Cost,
   HistoryMessage,
   InlineAttachment,
+  McpServerFailed,
   Media,
   ModelUsage,
   PermissionRequested,
@@ -49,6 +50,20 @@ type AgentEventType =
   | "agent.retrying"
   | "mcp_server.failed"
   | "context.restored";
+
+/** A request for the access token of an MCP server. */
+export interface McpTokenRequest {
+  readonly name: string;
+  /** URL to which the token will be sent. */
+  readonly url: string;
+  /** Token that the server has just rejected. */
+  readonly rejected?: string | undefined;
+}
+
+/** The reason why a session has no access token. */
+export type McpTokenProblem = Pick<McpServerFailed, "reason" | "needsConnection">;
+
+export type McpToken = { readonly token: string } | McpTokenProblem;
 
 type WithoutTurn<T> = T extends unknown ? Omit<T, "turnId"> : never;
 
@@ -147,6 +162,10 @@ export interface AgentLaunchSettings {
   readonly gitProxy?: { readonly port: number; readonly file: string } | undefined;
   /** MCP servers of the catalogue entry, the tenant and the session. They may contain secrets. None by default. */
   readonly mcpServers?: readonly McpServer[] | undefined;
+  /** Names of those among them whose requests need `AgentContext.mcpToken`. None by default. */
+  readonly oauthServers?: readonly string[] | undefined;
+  /** Whether the session uses a connection of its creator to one of them. It then shares no caches with other members. */
+  readonly hasConnections?: boolean | undefined;
   /** Rules of the session's sandbox. Absent if its programs run without one. */
   readonly isolation?: Isolation | undefined;
   /** Absent if the session's programs use the gateway's home folder. */
@@ -212,6 +231,8 @@ export interface AgentContext {
    * @param optionId option that was just chosen for it. The rules must then also replace the one that the agent would store
    */
   readonly isAllowed?: ((request: AgentPermission, optionId?: string) => Promise<boolean>) | undefined;
+  /** Returns a current access token for one request to an MCP server. The agent must not receive it. Absent without a session. */
+  readonly mcpToken?: ((request: McpTokenRequest) => Promise<McpToken>) | undefined;
   /** The agent's working directory. It exists. */
   readonly workspace: string;
   /** Storage that survives restarts of the agent. */

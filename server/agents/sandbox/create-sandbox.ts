@@ -9,15 +9,17 @@ import type { Sandbox } from "../process/sandbox.ts";
 import type { AgentContext, AgentEvent, AgentLaunchSettings } from "../runtime/agent-runtime.ts";
 import { hasModelKeys, proxiedHosts, replacedVariables } from "./keys/key-plan.ts";
 import { KeyProxy } from "./keys/key-proxy.ts";
+import { McpProxy } from "./keys/mcp-proxy.ts";
 import type { RequestMeter } from "./keys/request-meter.ts";
 import { LimitsPart } from "./limits/limits-part.ts";
+import { serverFetch } from "./network/server-fetch.ts";
 import { SessionNetwork, type SessionNetworkOptions } from "./network/session-network.ts";
 import { RunnerSandbox } from "./runner-sandbox.ts";
 import type { SandboxPart } from "./sandbox-part.ts";
 import type { SandboxShare } from "./sandbox-sharing.ts";
 
 export interface SandboxOptions
-  extends Pick<AgentContext, "workspace" | "warn">,
+  extends Pick<AgentContext, "workspace" | "warn" | "mcpToken">,
     Pick<SessionNetworkOptions, "mcpServers" | "reportsAllHosts" | "withhold"> {
   /** The agent's entry in the catalogue; undefined for programs of the gateway itself. */
   readonly entry: AgentConfig | undefined;
@@ -37,7 +39,7 @@ export interface SandboxOptions
 /** Creates the sandbox of a session. It uses no resources before its first program. The caller closes it. */
 export function createSandbox(options: SandboxOptions): Sandbox {
   const { isolation, home } = options.launchSettings;
-  const sandbox = isolation === undefined ? new NoSandbox(options.startUnisolated) : createIsolated(options, isolation);
+  const sandbox = isolation === undefined ? new NoSandbox(options.startUnisolated, mcpProxy(options)) : createIsolated(options, isolation);
   options.share?.sharing.ports.set(options.share.role, sandbox.ports);
   return withSignIns(sandbox, home, options.warn);
 }
@@ -52,8 +54,15 @@ function createIsolated(options: SandboxOptions, isolation: Isolation): RunnerSa
   if (isolation.sharesNetwork) parts.push(hostNetwork(isolation, process.env));
   else parts.push(new SessionNetwork({ ...options, isolation, isReplaced, proxiedHosts: proxiedHosts(keys) }));
   if (share?.role !== "terminals" && hasModelKeys(keys)) parts.push(new KeyProxy(keys));
-  if (options.extraPart !== undefined) parts.push(options.extraPart);
+  parts.push(...[mcpProxy(options), options.extraPart].filter((part) => part !== undefined));
   return new RunnerSandbox({ ...options, entry: mountedEntry(options), isolation, home: options.launchSettings.home, parts }, share);
+}
+
+/** Returns the proxy for an agent program that has servers with OAuth. A model agent sends its requests from this process. */
+function mcpProxy(options: SandboxOptions): McpProxy | undefined {
+  const { entry, launchSettings } = options;
+  if (entry?.runtime !== "acp" || !launchSettings.oauthServers?.length) return undefined;
+  return new McpProxy({ ...options, fetch: serverFetch(launchSettings) });
 }
 
 /** Returns the entry whose paths the sandbox contains. Those that a tenant names could lead to the operator's keys. */

@@ -3,6 +3,7 @@ import type { Person } from "../../core/request/membership.ts";
 import type { SealedRecords } from "../../core/security/sealed-secrets.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { LaunchSettingsSource, StartingSession } from "../../sessions/agent/launch-settings.ts";
+import type { Grant, OAuthSecrets, PendingSignIn } from "../../sessions/mcp/oauth-grant.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { agentCredentials } from "./agent-credentials.ts";
@@ -10,6 +11,7 @@ import { CredentialUsers } from "./credential-users.ts";
 import { Credentials } from "./credentials.ts";
 import { CredentialsOperations } from "./credentials-operations.ts";
 import { KeyRotation, TenantsRotation } from "./key-rotation.ts";
+import { McpSecrets } from "./mcp-secrets.ts";
 import { deleteCredentialsOf, PERSONAL_SECRETS, PersonalCredentials, PersonalSecretsLookup } from "./personal-credentials.ts";
 import { PersonalCredentialsOperations } from "./personal-credentials-operations.ts";
 import { sealedColumn } from "./sealed-column.ts";
@@ -32,6 +34,7 @@ export function credentialsModule(context: ModuleContext, needs: Needs) {
   const catalogue = catalogues.operator;
   const credentials = new Credentials({ ...context, store: configStore });
   const personal = new PersonalCredentials(context);
+  const mcp = { grants: new McpSecrets<Grant>(context, "mcp:"), pending: new McpSecrets<PendingSignIn>(context, "mcp-pending:") };
   const signInStore = new SignInStore(storage.layout, now);
   const lookup = new PersonalSecretsLookup(personal, signInStore, catalogue);
   const claim = async ({ tenantId, session: { id, agentType, createdBy, credentialScope } }: StartingSession) => {
@@ -52,6 +55,7 @@ export function credentialsModule(context: ModuleContext, needs: Needs) {
     store: credentials,
     personal: lookup,
     signIns,
+    mcp,
     provide: agentCredentials({ credentials, personal, signIns: signInStore, claim, catalogue }),
     operations: {
       credentials: new CredentialsOperations({
@@ -71,10 +75,17 @@ export function credentialsModule(context: ModuleContext, needs: Needs) {
     encryptedColumns: [PERSONAL_SECRETS],
     holdingsOf: async (tenantId, userId) => [
       ...(await personal.list({ tenantId, userId })).map(({ name }) => ({ kind: "credential", id: name, outcome: "deleted" }) as const),
+      ...(await mcp.grants.names({ tenantId, userId })).map((id) => ({ kind: "mcpConnection", id, outcome: "deleted" }) as const),
       ...(await signIns.list({ tenantId, userId })).map(
         ({ agentType }) => ({ kind: "agentSignIn", id: agentType, outcome: "deleted" }) as const,
       ),
     ],
     onMemberRemoval: async (_tenantId, userId) => [deleteCredentialsOf(userId), ...signIns.scheduleRemoval(userId)],
-  } satisfies Module & { store: Credentials; personal: PersonalSecretsLookup; signIns: StoredSignIns; provide: LaunchSettingsSource };
+  } satisfies Module & {
+    store: Credentials;
+    personal: PersonalSecretsLookup;
+    signIns: StoredSignIns;
+    mcp: OAuthSecrets;
+    provide: LaunchSettingsSource;
+  };
 }

@@ -40,7 +40,7 @@ const COLUMNS: Columns<PersonalCredential> = {
   lastUsedAt: "last_used_at",
 };
 
-/** The table `personal_credentials`. */
+/** The table `personal_credentials`, without the rows of `McpSecrets`. */
 export class PersonalCredentials {
   readonly #options: PersonalCredentialsOptions;
 
@@ -50,7 +50,7 @@ export class PersonalCredentials {
 
   /** Lists the credentials of a person by name. */
   async list({ tenantId, userId }: Person): Promise<PersonalCredential[]> {
-    const sql = "SELECT * FROM personal_credentials WHERE user_id = ? ORDER BY name";
+    const sql = "SELECT * FROM personal_credentials WHERE user_id = ? AND name NOT LIKE '%:%' ORDER BY name";
     return fromRows(COLUMNS, await this.#options.storage.query<Row>({ kind: "registry", tenantId }, sql, [userId]));
   }
 
@@ -121,7 +121,7 @@ export function deleteCredentialsOf(userId: string): Statement {
 
 function insertion(userId: string, { id, name, sealed, updatedAt }: PersonalCredential): Statement {
   const sql = `INSERT OR IGNORE INTO personal_credentials (id, user_id, name, value, updated_at)
-    SELECT ?, ?, ?, ?, ? WHERE (SELECT count(*) FROM personal_credentials WHERE user_id = ?) < ?`;
+    SELECT ?, ?, ?, ?, ? WHERE (SELECT count(*) FROM personal_credentials WHERE user_id = ? AND name NOT LIKE '%:%') < ?`;
   return { sql, params: [id, userId, name, sealed, updatedAt, userId, LIMITS.personalCredentials], expectChanges: 1 };
 }
 
@@ -130,7 +130,8 @@ function replacement(formerId: string, { id, sealed, updatedAt }: PersonalCreden
   return { sql, params: [id, sealed, updatedAt, formerId], expectChanges: 1 };
 }
 
-function secretOwner(tenantId: string, id: string): SecretOwner {
+/** Returns the name under which the value of a row is encrypted. */
+export function secretOwner(tenantId: string, id: string): SecretOwner {
   return { tenantId, name: `${PERSONAL_SECRETS.path}/${id}` };
 }
 

@@ -92,7 +92,8 @@ export class NpxPrograms {
     const call = parseNpxCall(isManaged ? (program ?? []) : [entry.command, ...(entry.args ?? [])]);
     if (call === undefined || home === undefined || (isolation && !mountsOtherFolders(isolation.launcher))) return {};
     // Install scripts receive personal credentials.
-    const folder = await this.#caches.open(tenantId, { programsOf: [session.agentType, settings.isPersonal ? session.createdBy : ""] });
+    const owner = settings.isPersonal || settings.hasConnections ? session.createdBy : "";
+    const folder = await this.#caches.open(tenantId, { programsOf: [session.agentType, owner] });
     // Terminals share the agent's sandbox only if they have the same mounts.
     const mounted = { home: { ...home, mounts: [...home.mounts, { source: folder, target: folder, isWritable: false }] } };
     if (starting.isTerminal) return mounted;

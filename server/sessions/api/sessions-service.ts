@@ -150,8 +150,9 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
       visibility: given.visibility ?? (await this.#options.defaultVisibility(tenantId)),
       ...preset,
     };
-    const session = { agentType, repository, ...about, createdBy: userId, credentialScope: await this.#options.scopeOf(call, agentType) };
     const hasServers = Object.keys(given.mcpServers ?? {}).length + (given.mcpServerNames?.length ?? 0) > 0;
+    const credentialScope = await this.#options.scopeOf(call, agentType, hasServers);
+    const session = { agentType, repository, ...about, createdBy: userId, credentialScope };
     return { session, events: initialSettingsEvents({ agentType, settings, userId }, defaults), hasServers, storeServers, branchOf };
   }
 

@@ -81,7 +81,7 @@ export class SessionHomes {
     const hasMounts = isolation === undefined || mountsOtherFolders(isolation.launcher);
     // Such a deletion can write to the gateway's home, so its program must not come from a cache that members can change.
     const sharesCache = hasMounts && deletesIn !== "shared";
-    const owner = earlier.isPersonal ? { userId: session.createdBy } : "shared";
+    const owner = earlier.isPersonal || earlier.hasConnections ? { userId: session.createdBy } : "shared";
     const cache = sharesCache ? await this.#caches.open(starting.tenantId, owner) : join(home, ".cache");
     const hasCorepack = isolation?.launcher.kind === "bubblewrap" && (await isProgram("corepack", env["PATH"] ?? ""));
     const wrappers = hasCorepack ? [await this.#caches.wrappers(starting.tenantId)] : [];

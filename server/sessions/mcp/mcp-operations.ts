@@ -5,6 +5,7 @@ import { pageByKey } from "../../core/request/paging.ts";
 import { created, versioned } from "../../core/request/resource.ts";
 import { sessionNotFound } from "../errors.ts";
 import type { SessionCall } from "../session-call.ts";
+import type { McpConnections } from "./mcp-connections.ts";
 import type { McpServers, McpTarget } from "./mcp-servers.ts";
 import type { TenantMcpServers } from "./tenant-mcp-servers.ts";
 
@@ -91,6 +92,32 @@ export class TenantMcpServersOperations implements rest.McpServersOperations<Cal
 
   async delete({ name, ...preconditions }: rest.McpServersDeleteInput, call: Call) {
     await this.#servers.delete(call, name, preconditions);
+    return { status: 204 } as const;
+  }
+}
+
+/** `/api/v1/me/mcp-connections` */
+export class McpConnectionsOperations implements rest.McpConnectionsOperations<Call> {
+  readonly #connections: McpConnections;
+
+  constructor(connections: McpConnections) {
+    this.#connections = connections;
+  }
+
+  async list(request: rest.McpConnectionsListInput, { membership }: Call) {
+    return { status: 200, body: pageByKey(request, await this.#connections.list(membership), ({ name }) => name) } as const;
+  }
+
+  async authorize({ name }: rest.McpConnectionsAuthorizeInput, call: Call) {
+    return { status: 200, body: await this.#connections.authorize(call, name, call.http.gatewayUrl) } as const;
+  }
+
+  async complete({ name, body }: rest.McpConnectionsCompleteInput, call: Call) {
+    return { status: 200, body: await this.#connections.complete(call, name, body) } as const;
+  }
+
+  async delete({ name }: rest.McpConnectionsDeleteInput, call: Call) {
+    await this.#connections.disconnect(call, name);
     return { status: 204 } as const;
   }
 }

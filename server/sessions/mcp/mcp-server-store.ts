@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { McpServerConfig } from "../../../generated/gateway/types.ts";
+import type { McpServerConfig, TenantMcpServer, TenantMcpServerConfig } from "../../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { type McpSummary, mcpSummary } from "../../agents/mcp/mcp-config.ts";
 import type { EncryptedColumn } from "../../core/modules/module.ts";
@@ -20,10 +20,13 @@ export type McpOwner = { readonly sessionId: string } | { readonly agentType: st
 export interface SealedServer {
   readonly id: string;
   readonly name: string;
-  /** With `ofTenant`, the row of a session only refers to the tenant's server of its name. Only servers of the tenant have `credentials`. */
-  readonly summary: McpSummary & { readonly credentials?: Record<string, string> };
+  /** With `ofTenant`, the row of a session only refers to the tenant's server of its name. Only the latter has the further fields. */
+  readonly summary: McpSummary & Partial<Pick<TenantMcpServer, "credentials" | "oauth">>;
   readonly config: string;
 }
+
+/** The encrypted part of a server. */
+type SealedConfig = Omit<TenantMcpServerConfig, "credentials">;
 
 export const MCP_SECRETS: EncryptedColumn = { table: "mcp_servers", column: "config", path: "mcp-servers", names: "id" };
 
@@ -51,9 +54,9 @@ export class McpServerStore {
   }
 
   /** Encrypts a valid configuration, for `putServer`. */
-  async seal(tenantId: string, name: string, { type, command, args, env, url, headers }: McpServerConfig): Promise<SealedServer> {
+  async seal(tenantId: string, name: string, { type, command, args, env, url, headers, oauth }: SealedConfig): Promise<SealedServer> {
     const id = randomUUID();
-    const text = JSON.stringify({ type, command, args, env, url, headers });
+    const text = JSON.stringify({ type, command, args, env, url, headers, oauth });
     const config = await this.#secrets.seal({ tenantId, name: `${MCP_SECRETS.path}/${id}` }, text);
     return { id, name, summary: mcpSummary(JSON.parse(text) as McpServerConfig), config };
   }
@@ -74,8 +77,8 @@ export class McpServerStore {
   }
 
   /** @throws SealedSecretError */
-  async open(tenantId: string, { id, config }: SealedServer): Promise<McpServerConfig> {
-    return JSON.parse(await this.#secrets.open({ tenantId, name: `${MCP_SECRETS.path}/${id}` }, config)) as McpServerConfig;
+  async open(tenantId: string, { id, config }: SealedServer): Promise<SealedConfig> {
+    return JSON.parse(await this.#secrets.open({ tenantId, name: `${MCP_SECRETS.path}/${id}` }, config)) as SealedConfig;
   }
 }
 

@@ -23,12 +23,14 @@ import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { LaunchSettingsSource } from "../agent/launch-settings.ts";
 import { isUntrusted } from "../session-kinds.ts";
+import type { McpConnections } from "./mcp-connections.ts";
 import { deleteServer, type McpOwner, type McpServerStore, putServer, type SealedServer, TENANT } from "./mcp-server-store.ts";
 import type { TenantMcpServers } from "./tenant-mcp-servers.ts";
 
 export interface McpServersOptions {
   readonly store: McpServerStore;
   readonly ofTenant: Pick<TenantMcpServers, "open">;
+  readonly connections: Pick<McpConnections, "claim">;
   readonly catalogues: Catalogues;
   /** Private addresses and ranges in which servers may be. */
   readonly networks: readonly string[];
@@ -48,6 +50,7 @@ type StoreServers = (sessionId: string) => Statement[];
 /** A server that an agent receives. */
 interface FoundServer {
   readonly view: McpServer;
+  readonly hasOAuth?: boolean;
   /** Returns its configuration, and the values of its credentials. @throws AgentError if it cannot be decrypted or used */
   readonly open: () => Promise<{ readonly config: McpServerConfig; readonly secrets?: readonly string[] }>;
 }
@@ -61,12 +64,22 @@ export class McpServers {
   }
 
   readonly provide: LaunchSettingsSource = async ({ tenantId, session, isTerminal }) => {
-    if (isTerminal || isUntrusted(session)) return {};
+    if (isUntrusted(session)) return {};
     const { id: sessionId, agentType } = session;
     const found = await this.#find(tenantId, { agentType, sessionId });
+    const withOAuth = found.flatMap(({ view, hasOAuth }) => (hasOAuth ? [view] : []));
+    const names = withOAuth.map(({ name }) => name);
+    const connected = await this.#options.connections.claim(tenantId, session, names);
+    const hasConnections = connected.length > 0;
+    if (isTerminal) return { hasConnections };
+    // Without a connection, the tenant's own token serves, if the server has one.
+    const oauthServers = withOAuth
+      .filter(({ name, secretNames }) => connected.includes(name) || !secretNames.some((header) => /^authorization$/i.test(header)))
+      .map(({ name }) => name);
     const opened = await Promise.all(found.map(async ({ view, open }) => ({ name: view.name, ...(await open()) })));
     const mcpServers = opened.map(({ name, config }) => toAcpServer(name, config));
-    return { mcpServers, secrets: [...mcpServers.flatMap(mcpServerSecrets), ...opened.flatMap(({ secrets = [] }) => secrets)] };
+    const secrets = [...mcpServers.flatMap(mcpServerSecrets), ...opened.flatMap((server) => server.secrets ?? [])];
+    return { mcpServers, oauthServers, hasConnections, secrets };
   };
 
   /** Lists the servers that an agent receives. */
@@ -244,8 +257,9 @@ export class McpServers {
   /** Describes a server of the tenant for a session that has chosen it. */
   #chosen(tenantId: string, agentType: string, server: SealedServer): FoundServer {
     const { name } = server;
-    const { credentials = {}, ...summary } = server.summary;
+    const { credentials = {}, oauth, ...summary } = server.summary;
     return {
+      hasOAuth: oauth !== undefined,
       view: { name, source: "session", ...summary, ofTenant: true, secretNames: [...summary.secretNames, ...Object.keys(credentials)] },
       open: async () => {
         // The server may have been replaced since the session chose it.

@@ -1,18 +1,28 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { McpServerConfig, TenantMcpServer, TenantMcpServerConfig } from "../../../generated/gateway/types.ts";
+import type {
+  McpOAuth,
+  McpOAuthConfig,
+  McpServerConfig,
+  TenantMcpServer,
+  TenantMcpServerConfig,
+} from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
 import { checkMcpUrls } from "../../agents/mcp/mcp-addresses.ts";
 import { problemsOfServer, problemsOfTenantServer, withCredentials } from "../../agents/mcp/mcp-config.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
-import { checkServerFields } from "../../core/request/known-fields.ts";
+import { checkFields, checkServerFields } from "../../core/request/known-fields.ts";
 import { checkPreconditions, found, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
+import type { Statement } from "../../core/storage/requests.ts";
 import type { OutdateAgents } from "../directory/outdate-agents.ts";
 import { deleteServer, expectVersion, type McpServerStore, putServer, type SealedServer, TENANT } from "./mcp-server-store.ts";
+import { bindingOf, type OAuthSecrets, type OAuthServer } from "./oauth-grant.ts";
 
-export interface TenantMcpServersOptions {
+const OAUTH_FIELDS: Record<keyof McpOAuthConfig, true> = { clientId: true, clientSecret: true, scope: true };
+
+export interface TenantMcpServersOptions extends OAuthSecrets {
   readonly store: McpServerStore;
   readonly outdateAgents: OutdateAgents;
   /** Returns the value of a tenant's credential; null if there is none. */
@@ -61,8 +71,9 @@ export class TenantMcpServers {
     preconditions: Preconditions,
   ): Promise<VersionedServer & { isNew: boolean }> {
     const { store, networks, permitsCommands } = this.#options;
-    const { credentials = {}, ...config } = body;
+    const { credentials = {}, oauth, ...config } = body;
     checkServerFields(config, "");
+    checkFields(oauth ?? {}, OAUTH_FIELDS, "/oauth");
     const [problem] = problemsOfTenantServer(body);
     if (problem !== undefined) throw invalidField(problem.path, problem.message, "The configuration of the MCP server is invalid.");
     if (jsonBytes(body) > LIMITS.mcpServersBytes) throw invalidField("", `must not exceed ${LIMITS.mcpServersBytes} bytes as JSON`);
@@ -70,8 +81,8 @@ export class TenantMcpServers {
     else if (!permitsCommands) {
       throw new GatewayError("FORBIDDEN", "An MCP server with a command requires a working sandbox. Use a URL, or ask the operator.");
     }
-    const sealed = await store.seal(tenantId, name, config);
-    const server = { ...sealed, summary: { ...sealed.summary, credentials } };
+    const sealed = await store.seal(tenantId, name, body);
+    const server = { ...sealed, summary: { ...sealed.summary, credentials, ...(oauth && { oauth: oauthView(oauth) }) } };
     return retryOnConflict(async () => {
       const all = await store.list(tenantId, TENANT);
       const version = all.find((one) => one.name === name)?.id ?? null;
@@ -79,7 +90,10 @@ export class TenantMcpServers {
       if (version === null && all.length >= LIMITS.mcpServers) {
         throw new GatewayError("INVALID_MESSAGE", `The maximum of ${LIMITS.mcpServers} MCP servers is reached. Remove one first.`);
       }
-      await store.change(tenantId, [expectVersion(TENANT, name, version), ...putServer(actor, TENANT, server)], conflict());
+      const former = await this.withOAuth(tenantId, name);
+      const isSame = former && oauth && bindingOf(former) === bindingOf({ url: config.url ?? "", oauth });
+      const statements = [expectVersion(TENANT, name, version), ...putServer(actor, TENANT, server)];
+      await store.change(tenantId, isSame ? statements : [...statements, ...this.#disconnectAll(name)], conflict());
       await this.#changed(tenantId, name);
       return { version: server.id, view: toView(server), isNew: version === null };
     });
@@ -90,7 +104,7 @@ export class TenantMcpServers {
     return retryOnConflict(async () => {
       const { version } = await this.read(tenantId, name);
       checkPreconditions(preconditions, version, "MCP server");
-      await this.#options.store.change(tenantId, deleteServer(actor, TENANT, name, version), conflict());
+      await this.#options.store.change(tenantId, [...deleteServer(actor, TENANT, name, version), ...this.#disconnectAll(name)], conflict());
       await this.#changed(tenantId, name);
     });
   }
@@ -119,6 +133,21 @@ export class TenantMcpServers {
     return { config, secrets: values.map(([, value]) => value) };
   }
 
+  /** Returns null unless a server exists, has OAuth and can be decrypted. */
+  async withOAuth(tenantId: string, name: string): Promise<OAuthServer | null> {
+    const { store } = this.#options;
+    const server = (await store.list(tenantId, TENANT)).find((one) => one.name === name);
+    if (server?.summary.oauth === undefined) return null;
+    return store.open(tenantId, server).then(
+      ({ url = "", oauth = {} }) => ({ url, oauth }),
+      (error: unknown) => (error instanceof SealedSecretError ? null : Promise.reject(error)),
+    );
+  }
+
+  #disconnectAll(name: string): Statement[] {
+    return [this.#options.grants.deletion(name), this.#options.pending.deletion(name)];
+  }
+
   /** Makes the sessions that have chosen a server use its current state from their next turn. */
   #changed(tenantId: string, name: string): Promise<void> {
     return this.#options.outdateAgents({ tenantId, agentTypes: [], mcpServers: [name] });
@@ -127,6 +156,10 @@ export class TenantMcpServers {
 
 function conflict(): GatewayError {
   return new GatewayError("VERSION_CONFLICT", "The MCP server changed in the meantime.");
+}
+
+function oauthView({ clientSecret, ...others }: McpOAuthConfig): McpOAuth {
+  return { ...others, hasClientSecret: clientSecret !== undefined };
 }
 
 function toView({ name, summary }: SealedServer): TenantMcpServer {

@@ -3,7 +3,13 @@ import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { MISSING_AGENT } from "../../agents/driven-agent.ts";
 import type { PodiumAccess } from "../../agents/podium/podium.ts";
-import { AgentError, type BackgroundResult, type Conversation } from "../../agents/runtime/agent-runtime.ts";
+import {
+  AgentError,
+  type BackgroundResult,
+  type Conversation,
+  type McpToken,
+  type McpTokenRequest,
+} from "../../agents/runtime/agent-runtime.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
 import type { TurnCharges } from "../../billing/turn-charges.ts";
 import type { Logger } from "../../core/observability/logger.ts";
@@ -42,6 +48,8 @@ export interface RemoteDriverOptions extends Pick<AgentDriverOptions, "mcpServer
   readonly logger: Logger;
   /** See `AgentContext.startInBackground`. A repeated call has the same ID. */
   readonly startInBackground: (processId: string, command: string) => Promise<BackgroundResult>;
+  /** See `AgentContext.mcpToken`. */
+  readonly mcpToken: (request: McpTokenRequest) => Promise<McpToken>;
 }
 
 /** Drives the agent of a session in an agent host, so that it outlives the gateway. */
@@ -297,6 +305,8 @@ export class RemoteDriver implements SessionDriver, HostListener {
       }
       case "startInBackground":
         return this.#options.startInBackground(...(args as [string, string]));
+      case "mcpToken":
+        return this.#options.mcpToken(args[0] as McpTokenRequest);
       case "isAllowed":
         return this.#options.turn.isAllowed(...(args as Parameters<TurnControl["isAllowed"]>));
       case "whenFunded":

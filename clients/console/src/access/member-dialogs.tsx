@@ -40,13 +40,14 @@ const HOLDING_EFFECTS: Partial<Record<string, (holdings: number) => string>> = {
   invitation: (invitations) => `${counted(invitations, "open invitation is", "open invitations are")} withdrawn.`,
   credential: (credentials) => `${counted(credentials, "personal credential is", "personal credentials are")} deleted.`,
   agentSignIn: (signIns) => `${counted(signIns, "sign-in of an agent is", "sign-ins of agents are")} deleted.`,
+  mcpConnection: (servers) => `${counted(servers, "connection to an MCP server is", "connections to MCP servers are")} deleted.`,
   integration: (services) => `${counted(services, "integration stays", "integrations stay")} connected. Replace tokens that are theirs.`,
   strangers: (services) => `${counted(services, "integration rejects", "integrations reject")} people who are no members from now on.`,
   roomAgents: (rooms) => `The agents of ${counted(rooms, "room")} stop answering.`,
 };
 
 /** Kinds whose IDs are names. */
-const HOLDINGS_NAMED_BY_ID = new Set(["credential", "agentSignIn", "integration", "strangers", "roomAgents"]);
+const HOLDINGS_NAMED_BY_ID = new Set(["credential", "agentSignIn", "mcpConnection", "integration", "strangers", "roomAgents"]);
 const MAX_HOLDING_NAMES = 5;
 
 export interface AddMemberProps {

@@ -235,6 +235,16 @@ function Note({ event }: { event: NoteEvent }): JSX.Element | null {
   }
   const content = noteText(event);
   if (content === null) return null;
+  if (event.type === "mcp_server.failed" && event.needsConnection) {
+    return (
+      <p class="note">
+        <Icon name="alert" />
+        <span>
+          {visibleText(content)} <Link to={{ page: "mcpServers", query: `?session=${event.sessionId}` }}>Connect {event.name}</Link>
+        </span>
+      </p>
+    );
+  }
   const isError = event.type === "sandbox.limit_exceeded" || (event.type === "agent.notice" && event.severity === "error");
   if (event.type === "agent.notice" && !isError && event.code === undefined && (event.description ?? "").length > MAX_NOTICE_LENGTH) {
     return (

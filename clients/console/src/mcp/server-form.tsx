@@ -1,24 +1,33 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { McpServerConfig, McpTransport, TenantMcpServer } from "#sdk";
+import type { McpOAuthConfig, McpTransport, TenantMcpServer, TenantMcpServerConfig } from "#sdk";
+import { ROOT } from "../page/root.ts";
 import { Choice, entriesOf } from "../ui/fields.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { LinesField, nonEmptyLines, pairsOf } from "../ui/lines-field.tsx";
 
 const TRANSPORTS = { http: "HTTP", stdio: "Program (stdio)", sse: "Server-sent events (SSE)" };
 
+const SIGN_INS = { headers: "None, or a token in a header", oauth: "OAuth, for each member" };
+
 const PLAIN_INPUT = { class: "input mono", autoComplete: "off", autoCapitalize: "none", spellcheck: false } as const;
 
 interface ServerFormProps {
   /** The server that is replaced. The gateway does not return what may be secret. */
   readonly stored?: TenantMcpServer | undefined;
-  readonly onSave: (name: string, config: McpServerConfig) => Promise<void>;
+  /** Only servers of the tenant can have OAuth. */
+  readonly isOfTenant?: boolean;
+  readonly onSave: (name: string, config: TenantMcpServerConfig) => Promise<void>;
 }
 
 /** The fields of an MCP server. */
-export function ServerForm({ stored, onSave }: ServerFormProps): JSX.Element {
+export function ServerForm({ stored, isOfTenant = false, onSave }: ServerFormProps): JSX.Element {
   const [type, setType] = useState<McpTransport>(stored?.type ?? "http");
-  const submit = async ({ name = "", command = "", args = "", env = "", url = "", headers = "" }: Readonly<Record<string, string>>) => {
+  const [signIn, setSignIn] = useState<keyof typeof SIGN_INS>(stored?.oauth === undefined ? "headers" : "oauth");
+  const [name, setName] = useState(stored?.name ?? "");
+  const hasOAuth = type === "http" && signIn === "oauth";
+  const submit = async (fields: Readonly<Record<string, string>>) => {
+    const { command = "", args = "", env = "", url = "", headers = "" } = fields;
     const config =
       type === "stdio"
         ? { type, command: command.trim(), args: nonEmptyLines(args), env: pairsOf(env, "=", "Environment variables") }
@@ -26,7 +35,7 @@ export function ServerForm({ stored, onSave }: ServerFormProps): JSX.Element {
     const values = config.env ?? config.headers;
     const missing = stored?.secretNames.find((secret) => values[secret] === "");
     if (missing !== undefined) throw new Error(`Enter the value of ${missing} again, or remove its line.`);
-    await onSave(stored?.name ?? name, config);
+    await onSave(name, hasOAuth ? { ...config, oauth: oauthOf(fields, stored) } : config);
   };
   const isOfProgram = stored?.type === "stdio";
   const variables = isOfProgram ? stored.secretNames.map((name) => `${name}=`) : [];
@@ -47,6 +56,7 @@ export function ServerForm({ stored, onSave }: ServerFormProps): JSX.Element {
           name="name"
           pattern="[A-Za-z0-9][A-Za-z0-9_\-]*"
           maxLength={64}
+          onInput={({ currentTarget }) => setName(currentTarget.value)}
           {...PLAIN_INPUT}
         />
       )}
@@ -72,6 +82,9 @@ export function ServerForm({ stored, onSave }: ServerFormProps): JSX.Element {
       {type !== "stdio" && (
         <Field label="URL" name="url" type="url" placeholder={stored?.origin && `${stored.origin}/…`} {...PLAIN_INPUT} />
       )}
+      {type === "http" && isOfTenant && <Choice label="Sign-in" value={signIn} choices={entriesOf(SIGN_INS)} onChange={setSignIn} />}
+      {type === "http" && !isOfTenant && <p class="soft">Add a server that needs OAuth under Settings, MCP servers instead.</p>}
+      {hasOAuth && <OAuthFields name={name || "NAME"} oauth={stored?.oauth} />}
       {type !== "stdio" && (
         <LinesField
           label="Headers"
@@ -82,4 +95,31 @@ export function ServerForm({ stored, onSave }: ServerFormProps): JSX.Element {
       )}
     </Form>
   );
+}
+
+function OAuthFields({ name, oauth }: { name: string; oauth: TenantMcpServer["oauth"] }): JSX.Element {
+  const optional = { ...PLAIN_INPUT, required: false };
+  const hint = `Only if the provider requires a registered client. Its redirect URI is ${ROOT.href}settings/mcp-servers/${name}`;
+  return (
+    <>
+      {oauth !== undefined && <p class="soft">A change of the URL, the client ID or the scopes disconnects all members.</p>}
+      <Field label="Client ID (optional)" hint={hint} name="clientId" defaultValue={oauth?.clientId} {...optional} />
+      <Field label="Client secret (optional)" name="clientSecret" type="password" {...optional} autoComplete="new-password" />
+      <Field
+        label="Scopes (optional)"
+        hint="Separated by spaces. By default those that the server asks for."
+        name="scope"
+        defaultValue={oauth?.scope}
+        {...optional}
+      />
+    </>
+  );
+}
+
+/** @throws Error if the secret of the stored client would be lost */
+function oauthOf(fields: Readonly<Record<string, string>>, stored: TenantMcpServer | undefined): McpOAuthConfig {
+  const [clientId, clientSecret, scope] = ["clientId", "clientSecret", "scope"].map((field) => fields[field]?.trim());
+  if (stored?.oauth?.hasClientSecret && clientId === stored.oauth.clientId && !clientSecret)
+    throw new Error("Enter the client secret again.");
+  return { ...(clientId && { clientId }), ...(clientSecret && { clientSecret }), ...(scope && { scope }) };
 }

@@ -1,15 +1,17 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { McpServerConfig, TenantMcpServer } from "#sdk";
+import type { TenantMcpServer, TenantMcpServerConfig } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
+import { Failure } from "../ui/failure.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
 import { useDialog } from "../ui/use-dialog.ts";
+import { Connection, ReturnedSignIn, useConnections } from "./connections.tsx";
 import { ServerForm } from "./server-form.tsx";
 import { useTenantServers } from "./tenant-servers.tsx";
 
@@ -18,18 +20,22 @@ const DESCRIPTION = "Tools for agents. Choose them for a task with the MCP butto
 /** The MCP servers that the tenant's tasks can choose. */
 export function ServersPage(): JSX.Element {
   const list = useTenantServers();
+  const connections = useConnections();
   const { task: edited, show, close, done } = useDialog<TenantMcpServer | "new">(list.reload);
   const [deleted, setDeleted] = useState<string | null>(null);
   const mayManage = may("credential:manage");
   const stored = edited === "new" || edited === null ? undefined : edited;
-  const save = async (name: string, config: McpServerConfig) => {
+  const save = async (name: string, config: TenantMcpServerConfig) => {
     // The credentials were given for this program or host.
     const isSame = stored !== undefined && (config.command ?? URL.parse(config.url ?? "")?.origin) === (stored.command ?? stored.origin);
     await requested(() => rest.mcpServers.write({ name, body: { ...config, ...(isSame ? { credentials: stored.credentials } : {}) } }));
+    connections.reload();
     done();
   };
   return (
     <SettingsFrame>
+      <ReturnedSignIn onConnected={connections.reload} />
+      {connections.problem !== null && <Failure message={connections.problem.message} onRetry={connections.reload} />}
       <ListSection
         title="MCP servers"
         description={mayManage ? DESCRIPTION : `${DESCRIPTION} To add one, ask an owner or admin of this tenant.`}
@@ -48,6 +54,9 @@ export function ServersPage(): JSX.Element {
             <div>
               <code>{server.name}</code>
               <p class="soft">{[server.command ?? server.origin, ...server.secretNames, ...Object.keys(server.credentials)].join(" · ")}</p>
+              {connections.value?.map(
+                (one) => one.name === server.name && <Connection key={one.name} {...one} onChange={connections.reload} />,
+              )}
             </div>
             {mayManage && (
               <>
@@ -64,7 +73,7 @@ export function ServersPage(): JSX.Element {
       </ListSection>
       {edited !== null && (
         <Dialog title={stored === undefined ? "Add a server" : `Edit ${stored.name}`} isForm onClose={close}>
-          <ServerForm stored={stored} onSave={save} />
+          <ServerForm isOfTenant stored={stored} onSave={save} />
         </Dialog>
       )}
       {deleted !== null && (

@@ -4,6 +4,7 @@ import { chosenMcpNames } from "../gateway/mcp-servers.ts";
 import { rest } from "../gateway/rest.ts";
 import { Failure } from "../ui/failure.tsx";
 import { all, type Listed, PAGE, useListed } from "../ui/use-lists.ts";
+import { ConnectionStatus, useConnections } from "./connections.tsx";
 
 /** Returns the MCP servers of the tenant. */
 export function useTenantServers(): Listed<TenantMcpServer> {
@@ -13,6 +14,7 @@ export function useTenantServers(): Listed<TenantMcpServer> {
 /** Chooses among the tenant's MCP servers for the next new task. A chosen one that was deleted stays, so that it can be cleared. */
 export function TenantServerChoice(): JSX.Element | null {
   const { value: servers, problem, reload } = useTenantServers();
+  const connections = useConnections().value;
   if (problem !== null) return <Failure message={problem.message} onRetry={reload} />;
   const chosen = chosenMcpNames.value;
   const names = [...new Set([...(servers ?? []).map(({ name }) => name), ...chosen])];
@@ -25,10 +27,12 @@ export function TenantServerChoice(): JSX.Element | null {
       <legend>Saved servers</legend>
       {names.map((name) => {
         const server = servers.find((each) => each.name === name);
+        const status = connections?.find((each) => each.name === name)?.status ?? "connected";
         return (
           <label key={name} class="check">
             <input type="checkbox" checked={chosen.includes(name)} onChange={() => toggle(name)} />
             <code>{name}</code> <span class="soft cut">{server?.command ?? server?.origin}</span>
+            {status !== "connected" && <ConnectionStatus status={status} />}
           </label>
         );
       })}

@@ -150,6 +150,10 @@ import type {
   LedgerEntry,
   LedgerEntryKind,
   LedgerPage,
+  McpAuthorization,
+  McpAuthorizationResponse,
+  McpConnection,
+  McpConnectionPage,
   McpRequest,
   McpResponse,
   McpServer,
@@ -1567,6 +1571,26 @@ export interface McpServersDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+}
+
+export interface McpConnectionsListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface McpConnectionsAuthorizeParams {
+  readonly name: McpServerName;
+}
+
+export interface McpConnectionsCompleteParams {
+  readonly name: McpServerName;
+  readonly body: McpAuthorizationResponse;
+}
+
+export interface McpConnectionsDeleteParams {
+  readonly name: McpServerName;
 }
 
 export type MeReadParams = Record<never, never>;
@@ -4705,6 +4729,52 @@ export class McpServersRest {
   }
 }
 
+export class McpConnectionsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the caller's connection to each of the tenant's MCP servers that has `oauth`.
+   *
+   * Requires `session:read`. `GET /api/v1/me/mcp-connections`.
+   */
+  list(input: McpConnectionsListParams = {}, options?: RequestOptions): RestPages<McpConnectionPage, McpConnection> {
+    return this.#rest.pages<McpConnectionPage, McpConnection>({"method":"GET","path":"/api/v1/me/mcp-connections","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Starts the caller's sign-in at an MCP server, in place of an unfinished one. An existing connection stays until the sign-in is
+   * complete. Fails with `NOT_FOUND` unless the server has `oauth`, and with `CONFLICT` if its authorization server cannot be used.
+   *
+   * Requires `session:create`. `POST /api/v1/me/mcp-connections/{name}/authorize`.
+   */
+  authorize(input: McpConnectionsAuthorizeParams, options?: RequestOptions): Promise<Answer<McpAuthorization>> {
+    return this.#rest.request<McpAuthorization>({"method":"POST","path":"/api/v1/me/mcp-connections/{name}/authorize","body":"json"}, input, options);
+  }
+
+  /**
+   * Completes the caller's sign-in at an MCP server. Their sessions use the connection from the next turn. Fails with `NOT_FOUND` unless
+   * the caller has an unfinished sign-in with this `state`, and with `CONFLICT` if the authorization server issues no token.
+   *
+   * Requires `session:create`. `POST /api/v1/me/mcp-connections/{name}/complete`.
+   */
+  complete(input: McpConnectionsCompleteParams, options?: RequestOptions): Promise<Answer<McpConnection>> {
+    return this.#rest.request<McpConnection>({"method":"POST","path":"/api/v1/me/mcp-connections/{name}/complete","body":"json"}, input, options);
+  }
+
+  /**
+   * Disconnects an MCP server. Deletes the caller's tokens, also for running turns, and asks the authorization server to revoke them.
+   *
+   * Requires `session:read`. `DELETE /api/v1/me/mcp-connections/{name}`.
+   */
+  delete(input: McpConnectionsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/mcp-connections/{name}","body":"none","statuses":[204]}, input, options);
+  }
+}
+
 export class MeRest {
   readonly #rest: RestCaller;
 
@@ -6745,6 +6815,7 @@ export class RestResources {
   readonly sessionMcpServers: SessionMcpServersRest;
   readonly agentMcpServers: AgentMcpServersRest;
   readonly mcpServers: McpServersRest;
+  readonly mcpConnections: McpConnectionsRest;
   readonly me: MeRest;
   readonly users: UsersRest;
   readonly members: MembersRest;
@@ -6828,6 +6899,7 @@ export class RestResources {
     this.sessionMcpServers = new SessionMcpServersRest(rest);
     this.agentMcpServers = new AgentMcpServersRest(rest);
     this.mcpServers = new McpServersRest(rest);
+    this.mcpConnections = new McpConnectionsRest(rest);
     this.me = new MeRest(rest);
     this.users = new UsersRest(rest);
     this.members = new MembersRest(rest);

@@ -21,7 +21,8 @@ const REASONS: Readonly<Record<string, string>> = {
 
 /** Tools whose number can change while the agent runs, such as those of MCP servers. */
 export interface ToolSource {
-  tools(): Promise<readonly Tool[]>;
+  /** See `ToolSet.list`. */
+  tools(isNewTurn?: boolean): Promise<readonly Tool[]>;
   /** Ends everything that the tools have started. */
   close(): Promise<void>;
 }
@@ -50,8 +51,8 @@ export class AgentTools implements ToolSet {
     this.#options = options;
   }
 
-  async list(): Promise<readonly ToolDescription[]> {
-    const lists = await Promise.all(this.#options.sources.map((source) => source.tools()));
+  async list(isNewTurn = false): Promise<readonly ToolDescription[]> {
+    const lists = await Promise.all(this.#options.sources.map((source) => source.tools(isNewTurn)));
     this.#tools = new Map(lists.flat().map((tool) => [tool.description.name, tool]));
     return [...this.#tools.values()].map(({ description }) => description);
   }

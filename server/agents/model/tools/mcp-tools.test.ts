@@ -99,7 +99,7 @@ test("a call asks for permission as a command does, by tool", async () => {
   expect(output.of("permission").map(({ title }) => title)).toEqual(["A picture (local)", "fail (local)"]);
 });
 
-test("a server that fails takes only its own tools with it", async () => {
+test("a server that fails takes only its own tools with it, and one that exits is started again", async () => {
   const missing: McpServer = { name: "missing", command: "no-such-program", args: [], env: [{ name: "KEY", value: "secret" }] };
   const { tools, notes, call } = await testTools({ mode: "auto", mcpServers: [missing, program()] });
   expect((await tools.list()).map(({ name }) => name)).toContain("local_picture");
@@ -110,7 +110,7 @@ test("a server that fails takes only its own tools with it", async () => {
     isError: true,
     text: expect.stringContaining("The MCP server local did not run the tool"),
   });
-  expect((await call("local_picture", {})).text).toBe("The MCP server local has ended. Continue without its tools.");
+  expect((await call("local_picture", {})).isError).toBe(false);
   expect((await call("list_files", {})).isError).toBe(false);
 });
 

@@ -2,8 +2,10 @@ import type { McpServer } from "@agentclientprotocol/sdk";
 import type { CallToolResult, Tool as McpTool } from "@modelcontextprotocol/client";
 import { isRecord } from "../../../core/util/objects.ts";
 import { keepLargeMedia, toolContent, toolContentText } from "../../acp/updates/content-blocks.ts";
-import { McpConnection, type McpServerContext } from "../../mcp/mcp-connection.ts";
-import { type McpFailure, mcpFailureOf } from "../../mcp/mcp-failure.ts";
+import { authorizedFetch, type TokenContext } from "../../mcp/authorized-fetch.ts";
+import type { McpServerContext } from "../../mcp/mcp-connection.ts";
+import type { McpFailure } from "../../mcp/mcp-failure.ts";
+import { ReconnectingServer } from "../../mcp/reconnecting-server.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 import type { ToolSource } from "./agent-tools.ts";
 import { textPrefix, withNote } from "./result-text.ts";
@@ -13,7 +15,7 @@ import type { ToolDescription, ToolImage } from "./tool-set.ts";
 /** Longest name of a tool that all endpoints accept. */
 const MAX_TOOL_NAME_LENGTH = 64;
 
-export interface McpToolsOptions extends McpServerContext {
+export interface McpToolsOptions extends McpServerContext, TokenContext {
   readonly servers: readonly McpServer[];
   readonly keepFile: AgentContext["keepFile"];
   readonly warn: AgentContext["warn"];
@@ -21,56 +23,41 @@ export interface McpToolsOptions extends McpServerContext {
   readonly onFailure: (failure: McpFailure) => void;
 }
 
-/**
- * The tools of a session's MCP servers. Connects to all of them before the first request to the model. A server that fails is left out,
- * and its tools fail if it ends later.
- */
+/** The tools of a session's MCP servers. A server that does not connect at the start of a turn is left out of that turn. */
 export class McpTools implements ToolSource {
   readonly #options: McpToolsOptions;
-  readonly #closed = new AbortController();
-  #opening: Promise<readonly McpConnection[]> | undefined;
-  #tools: readonly Tool[] | undefined;
+  readonly #servers: readonly ReconnectingServer[];
+  #tools: Promise<readonly Tool[]> | undefined;
 
   constructor(options: McpToolsOptions) {
+    const { servers, fetch, warn, onFailure } = options;
     this.#options = options;
+    const report = (failure: McpFailure) => {
+      warn("an MCP server of a session is not available", { name: failure.name, reason: failure.reason });
+      onFailure(failure);
+    };
+    this.#servers = servers.map(
+      (server) => new ReconnectingServer(server, { ...options, fetch: authorizedFetch(options, server, fetch) }, report),
+    );
   }
 
-  async tools(): Promise<readonly Tool[]> {
-    this.#opening ??= this.#open();
-    const connections = await this.#opening;
-    this.#tools ??= this.#toolsOf(connections);
+  tools(isNewTurn = false): Promise<readonly Tool[]> {
+    if (isNewTurn || this.#tools === undefined) this.#tools = this.#list();
     return this.#tools;
   }
 
   async close(): Promise<void> {
-    this.#closed.abort();
-    const connections = (await this.#opening) ?? [];
-    await Promise.all(connections.map((connection) => connection.close()));
+    await Promise.all(this.#servers.map((server) => server.close()));
   }
 
-  async #open(): Promise<readonly McpConnection[]> {
-    const { servers, warn, onFailure } = this.#options;
-    const opened = await Promise.all(
-      servers.map((server) =>
-        McpConnection.open(server, this.#options, this.#closed.signal).catch((error: unknown) => {
-          const failure = mcpFailureOf(server, error);
-          warn("an MCP server of a session is not available", { name: failure.name, reason: failure.reason });
-          onFailure(failure);
-          return null;
-        }),
-      ),
-    );
-    return opened.filter((connection) => connection !== null);
+  async #list(): Promise<Tool[]> {
+    const found = (await Promise.all(this.#servers.map(async (server) => (await server.tools()).map((tool) => ({ server, tool }))))).flat();
+    const names = toolNames(found.map(({ server, tool }) => [server.config.name, tool.name]));
+    return found.map(({ server, tool }, index) => this.#toolOf(server, tool, names[index] ?? tool.name));
   }
 
-  #toolsOf(connections: readonly McpConnection[]): Tool[] {
-    const found = connections.flatMap((connection) => connection.tools.map((tool) => ({ connection, tool })));
-    const names = toolNames(found.map(({ connection, tool }) => [connection.name, tool.name]));
-    return found.map(({ connection, tool }, index) => this.#toolOf(connection, tool, names[index] ?? tool.name));
-  }
-
-  #toolOf(connection: McpConnection, tool: McpTool, name: string): Tool {
-    const title = `${tool.title ?? tool.annotations?.title ?? tool.name} (${connection.name})`;
+  #toolOf(server: ReconnectingServer, tool: McpTool, name: string): Tool {
+    const title = `${tool.title ?? tool.annotations?.title ?? tool.name} (${server.config.name})`;
     const inputSchema = tool.inputSchema as ToolDescription["inputSchema"];
     return {
       description: { name, description: tool.description ?? title, inputSchema },
@@ -82,19 +69,18 @@ export class McpTools implements ToolSource {
           title,
           permission: {
             group: "commands",
-            subject: `mcp\0${connection.name}\0${tool.name}`,
+            subject: `mcp\0${server.config.name}\0${tool.name}`,
             sessionLabel: "Allow this tool in this session",
           },
-          run: () => this.#call(connection, tool.name, input, run),
+          run: () => this.#call(server, tool.name, input, run),
         };
       },
     };
   }
 
-  async #call(connection: McpConnection, name: string, input: Record<string, unknown>, run: ToolRun): Promise<ToolOutcome> {
-    if (!connection.isOpen) throw new ToolFailure(`The MCP server ${connection.name} has ended. Continue without its tools.`);
-    const result = await connection.call(name, input, run.signal).catch((error: unknown) => {
-      throw new ToolFailure(`The MCP server ${connection.name} did not run the tool: ${errorReason(error)}`);
+  async #call(server: ReconnectingServer, name: string, input: Record<string, unknown>, run: ToolRun): Promise<ToolOutcome> {
+    const result = await server.call(name, input, run.signal).catch((error: unknown) => {
+      throw new ToolFailure(`The MCP server ${server.config.name} did not run the tool: ${errorReason(error)}`);
     });
     const { text, content, images } = await this.#outcomeOf(result, run);
     if (result.isError === true) throw new ToolFailure(text === "" ? "The tool failed." : text, content);

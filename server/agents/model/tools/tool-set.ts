@@ -33,8 +33,8 @@ export interface ToolResult {
 
 /** The tools of a model agent. They emit all events of their calls and ask for permission. */
 export interface ToolSet {
-  /** Returns the available tools. Called before each request to the model. */
-  list(): Promise<readonly ToolDescription[]>;
+  /** Returns the available tools. Called before each request to the model. @param isNewTurn whether to try failed servers again */
+  list(isNewTurn?: boolean): Promise<readonly ToolDescription[]>;
   /** Called when the model begins to write the input of a call. `call` follows, unless the turn ends before. */
   announce(call: Pick<ToolCall, "id" | "name">, output: TurnOutput): void;
   /**

@@ -18,7 +18,7 @@ import { KeyProxyError } from "./proxy-error.ts";
 import type { RecordUsage, RequestMeter } from "./request-meter.ts";
 
 /** Maximum number of requests of a session at once, including those whose program has disconnected. */
-const MAX_REQUESTS = 64;
+export const MAX_REQUESTS = 64;
 const TARGET = /^\/([\w-]+)(\/[^?]*)(?:\?(.*))?$/s;
 const MAX_SHOWN_PATH = 200;
 /** Codex uses plain requests after this answer. */

@@ -19,6 +19,7 @@ const NEW_HOLDING_ENTRIES: readonly (keyof JournalData)[] = [
   "integration.changed",
   "integration.connected",
   "invitation.created",
+  "mcp_connection.created",
   "personal_credential.changed",
   "personal_sign_in.created",
   "webhook.created",

@@ -149,7 +149,7 @@ export class SessionForker {
     const isSameAgent = !filesOnly && agentType === source.record.agentType && !wasOtherAgent;
     const project = isSameAgent || projectId === null ? {} : await this.#options.defaultsOf(tenantId, projectId);
     const added = forkSettingsEvents({ agentType, settings, userId }, isSameAgent, project);
-    const credentialScope = await this.#options.scopeOf(call, agentType);
+    const credentialScope = await this.#options.scopeOf(call, agentType, storeServers(source.record.id).length > 0);
     const fork = await this.#options.directory.createFrom(
       tenantId,
       {

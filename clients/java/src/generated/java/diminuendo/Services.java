@@ -41,6 +41,7 @@ public abstract class Services {
   public JobsService jobs() { return new JobsService(caller); }
   public JournalService journal() { return new JournalService(caller); }
   public McpService mcp() { return new McpService(caller); }
+  public McpConnectionsService mcpConnections() { return new McpConnectionsService(caller); }
   public McpServersService mcpServers() { return new McpServersService(caller); }
   public MeService me() { return new MeService(caller); }
   public MembersService members() { return new MembersService(caller); }

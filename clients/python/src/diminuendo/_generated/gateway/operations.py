@@ -209,6 +209,10 @@ from .types import (
     LedgerEntryKind,
     LedgerPage,
     LinearName,
+    McpAuthorization,
+    McpConnection,
+    McpConnectionPage,
+    McpOAuthConfig,
     McpResponse,
     McpServer,
     McpServerConfig,
@@ -6792,6 +6796,7 @@ class McpServersOperations:
         headers: Optional[Mapping[str, McpServerValue]] = None,
         type: Optional[McpTransport] = None,
         credentials: Optional[Mapping[str, CredentialName]] = None,
+        oauth: Optional[McpOAuthConfig] = None,
     ) -> Versioned[TenantMcpServer]:
         """Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it before their next turn. A server with
         `command` fails with `FORBIDDEN` unless the gateway has a working sandbox or is in development mode.
@@ -6810,6 +6815,8 @@ class McpServersOperations:
         - type: Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.
         - credentials: Further variables of the program, or headers of each request, each with the name of the tenant's credential that has its value. In the
           header `Authorization`, a value without a space follows `Bearer`. An agent cannot start if one of the credentials is missing.
+        - oauth: Lets each member connect the server with their own account. Requires the transport `http`, and HTTPS except on loopback. A header
+          `Authorization` is then only for sessions without a connection. A change of `url`, `clientId` or `scope` disconnects all members.
         """
         request = Request(
             "PUT",
@@ -6835,6 +6842,7 @@ class McpServersOperations:
                     "headers": headers,
                     "type": type,
                     "credentials": credentials,
+                    "oauth": oauth,
                 },
             ),
         )
@@ -6870,6 +6878,138 @@ class McpServersOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[204],
+        )
+        await self._requester.request(request)
+
+
+class McpConnectionsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> McpConnectionPage:
+        """Lists the caller's connection to each of the tenant's MCP servers that has `oauth`.
+
+        `GET /api/v1/me/mcp-connections`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/mcp-connections",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: McpConnectionPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[McpConnection]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/me/mcp-connections",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def authorize(
+        self,
+        *,
+        name: McpServerName,
+    ) -> McpAuthorization:
+        """Starts the caller's sign-in at an MCP server, in place of an unfinished one. An existing connection stays until the sign-in is
+        complete. Fails with `NOT_FOUND` unless the server has `oauth`, and with `CONFLICT` if its authorization server cannot be used.
+
+        `POST /api/v1/me/mcp-connections/{name}/authorize`. Requires `session:create`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/me/mcp-connections/{name}/authorize",
+            path_parameters={
+                "name": name,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: McpAuthorization = answer.body
+        return body
+
+    async def complete(
+        self,
+        *,
+        name: McpServerName,
+        code: str,
+        state: str,
+        iss: Optional[str] = None,
+    ) -> McpConnection:
+        """Completes the caller's sign-in at an MCP server. Their sessions use the connection from the next turn. Fails with `NOT_FOUND` unless
+        the caller has an unfinished sign-in with this `state`, and with `CONFLICT` if the authorization server issues no token.
+
+        `POST /api/v1/me/mcp-connections/{name}/complete`. Requires `session:create`.
+
+        Arguments:
+
+        - code: Authorization code.
+        - state: Value that identifies the sign-in.
+        - iss: Issuer of the code. Required if the authorization server announces this parameter.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/me/mcp-connections/{name}/complete",
+            path_parameters={
+                "name": name,
+            },
+            body=gathered(
+                {
+                    "code": code,
+                    "state": state,
+                },
+                {
+                    "iss": iss,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: McpConnection = answer.body
+        return body
+
+    async def delete(
+        self,
+        *,
+        name: McpServerName,
+    ) -> None:
+        """Disconnects an MCP server. Deletes the caller's tokens, also for running turns, and asks the authorization server to revoke them.
+
+        `DELETE /api/v1/me/mcp-connections/{name}`. Requires `session:read`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/me/mcp-connections/{name}",
+            path_parameters={
+                "name": name,
+            },
             statuses=[204],
         )
         await self._requester.request(request)
@@ -13922,6 +14062,7 @@ class GatewayOperations:
         self.session_mcp_servers = SessionMcpServersOperations(requester)
         self.agent_mcp_servers = AgentMcpServersOperations(requester)
         self.mcp_servers = McpServersOperations(requester)
+        self.mcp_connections = McpConnectionsOperations(requester)
         self.me = MeOperations(requester)
         self.users = UsersOperations(requester)
         self.members = MembersOperations(requester)

@@ -208,6 +208,10 @@ from .types import (
     LedgerEntryKind,
     LedgerPage,
     LinearName,
+    McpAuthorization,
+    McpConnection,
+    McpConnectionPage,
+    McpOAuthConfig,
     McpResponse,
     McpServer,
     McpServerConfig,
@@ -6791,6 +6795,7 @@ class SyncMcpServersOperations:
         headers: Optional[Mapping[str, McpServerValue]] = None,
         type: Optional[McpTransport] = None,
         credentials: Optional[Mapping[str, CredentialName]] = None,
+        oauth: Optional[McpOAuthConfig] = None,
     ) -> Versioned[TenantMcpServer]:
         """Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it before their next turn. A server with
         `command` fails with `FORBIDDEN` unless the gateway has a working sandbox or is in development mode.
@@ -6809,6 +6814,8 @@ class SyncMcpServersOperations:
         - type: Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.
         - credentials: Further variables of the program, or headers of each request, each with the name of the tenant's credential that has its value. In the
           header `Authorization`, a value without a space follows `Bearer`. An agent cannot start if one of the credentials is missing.
+        - oauth: Lets each member connect the server with their own account. Requires the transport `http`, and HTTPS except on loopback. A header
+          `Authorization` is then only for sessions without a connection. A change of `url`, `clientId` or `scope` disconnects all members.
         """
         request = Request(
             "PUT",
@@ -6834,6 +6841,7 @@ class SyncMcpServersOperations:
                     "headers": headers,
                     "type": type,
                     "credentials": credentials,
+                    "oauth": oauth,
                 },
             ),
         )
@@ -6869,6 +6877,138 @@ class SyncMcpServersOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncMcpConnectionsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> McpConnectionPage:
+        """Lists the caller's connection to each of the tenant's MCP servers that has `oauth`.
+
+        `GET /api/v1/me/mcp-connections`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/mcp-connections",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: McpConnectionPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[McpConnection, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/me/mcp-connections",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def authorize(
+        self,
+        *,
+        name: McpServerName,
+    ) -> McpAuthorization:
+        """Starts the caller's sign-in at an MCP server, in place of an unfinished one. An existing connection stays until the sign-in is
+        complete. Fails with `NOT_FOUND` unless the server has `oauth`, and with `CONFLICT` if its authorization server cannot be used.
+
+        `POST /api/v1/me/mcp-connections/{name}/authorize`. Requires `session:create`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/me/mcp-connections/{name}/authorize",
+            path_parameters={
+                "name": name,
+            },
+        )
+        answer = self._requester.request(request)
+        body: McpAuthorization = answer.body
+        return body
+
+    def complete(
+        self,
+        *,
+        name: McpServerName,
+        code: str,
+        state: str,
+        iss: Optional[str] = None,
+    ) -> McpConnection:
+        """Completes the caller's sign-in at an MCP server. Their sessions use the connection from the next turn. Fails with `NOT_FOUND` unless
+        the caller has an unfinished sign-in with this `state`, and with `CONFLICT` if the authorization server issues no token.
+
+        `POST /api/v1/me/mcp-connections/{name}/complete`. Requires `session:create`.
+
+        Arguments:
+
+        - code: Authorization code.
+        - state: Value that identifies the sign-in.
+        - iss: Issuer of the code. Required if the authorization server announces this parameter.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/me/mcp-connections/{name}/complete",
+            path_parameters={
+                "name": name,
+            },
+            body=gathered(
+                {
+                    "code": code,
+                    "state": state,
+                },
+                {
+                    "iss": iss,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: McpConnection = answer.body
+        return body
+
+    def delete(
+        self,
+        *,
+        name: McpServerName,
+    ) -> None:
+        """Disconnects an MCP server. Deletes the caller's tokens, also for running turns, and asks the authorization server to revoke them.
+
+        `DELETE /api/v1/me/mcp-connections/{name}`. Requires `session:read`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/me/mcp-connections/{name}",
+            path_parameters={
+                "name": name,
+            },
             statuses=[204],
         )
         self._requester.request(request)
@@ -13921,6 +14061,7 @@ class SyncGatewayOperations:
         self.session_mcp_servers = SyncSessionMcpServersOperations(requester)
         self.agent_mcp_servers = SyncAgentMcpServersOperations(requester)
         self.mcp_servers = SyncMcpServersOperations(requester)
+        self.mcp_connections = SyncMcpConnectionsOperations(requester)
         self.me = SyncMeOperations(requester)
         self.users = SyncUsersOperations(requester)
         self.members = SyncMembersOperations(requester)

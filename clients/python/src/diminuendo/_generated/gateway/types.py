@@ -4674,8 +4674,9 @@ class SubagentText(TypedDict):
 
 
 class McpServerFailed(TypedDict):
-    """An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. The next
-    start of the agent tries the server again.
+    """An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. Also sent
+    later if the gateway cannot reconnect a server or renew its token. A model agent tries the server again in each turn, an agent program
+    at its next start.
     """
 
     type: Literal["mcp_server.failed"]
@@ -4688,6 +4689,8 @@ class McpServerFailed(TypedDict):
     """Name of the server."""
     reason: ErrorMessage
     """Cause of the failure."""
+    needsConnection: NotRequired[bool]
+    """True if the session's creator has to connect the server by OAuth. Absent otherwise."""
 
 
 class FileRestored(TypedDict):
@@ -5824,6 +5827,7 @@ HoldingKind: TypeAlias = Union[
     Literal["invitation"],
     Literal["credential"],
     Literal["agentSignIn"],
+    Literal["mcpConnection"],
     Literal["integration"],
     Literal["strangers"],
     Literal["roomAgents"],
@@ -6510,6 +6514,70 @@ class MarkedText(TypedDict):
     """Characters of the piece."""
     marked: bool
     """Whether the piece matches a word of the query."""
+
+
+class McpAuthorization(TypedDict):
+    """A started sign-in at an MCP server."""
+
+    url: str
+    """Address to open in the member's browser. The browser returns to `/settings/mcp-servers/{name}` of the gateway's console."""
+    expiresAt: Instant
+    """Time until which the sign-in can be completed."""
+
+
+class McpAuthorizationResponse(TypedDict):
+    """The query parameters with which the browser has returned from the sign-in at an MCP server."""
+
+    code: str
+    """Authorization code."""
+    state: str
+    """Value that identifies the sign-in."""
+    iss: NotRequired[str]
+    """Issuer of the code. Required if the authorization server announces this parameter."""
+
+
+class McpConnection(TypedDict):
+    """A member's connection to an MCP server of the tenant that has `oauth`."""
+
+    name: McpServerName
+    """Name of the server."""
+    status: Literal["disconnected", "connected", "expired"]
+    """`expired` if the gateway cannot renew the token, so that the member has to connect again. A revocation shows after the next use."""
+
+
+class McpConnectionPage(TypedDict):
+    """A page of connections, by name."""
+
+    items: list[McpConnection]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class McpOAuth(TypedDict):
+    """OAuth settings of an MCP server, without the secret."""
+
+    clientId: NotRequired[str]
+    """ID of a client that is registered at the authorization server, with the gateway's `/settings/mcp-servers/{name}` as its redirect URI.
+    By default the gateway registers one for each sign-in.
+    """
+    scope: NotRequired[str]
+    """Scopes to request, separated by spaces. By default those that the server announces. `offline_access` is added if it is supported."""
+    hasClientSecret: bool
+    """Whether a secret is stored for the client."""
+
+
+class McpOAuthConfig(TypedDict):
+    """OAuth settings of an MCP server. Most servers need none of the fields. A request with other fields fails with `INVALID_MESSAGE`."""
+
+    clientId: NotRequired[str]
+    """ID of a client that is registered at the authorization server, with the gateway's `/settings/mcp-servers/{name}` as its redirect URI.
+    By default the gateway registers one for each sign-in.
+    """
+    clientSecret: NotRequired[str]
+    """Secret of the client. Only with `clientId`. It is stored encrypted and never returned."""
+    scope: NotRequired[str]
+    """Scopes to request, separated by spaces. By default those that the server announces. `offline_access` is added if it is supported."""
 
 
 class McpRequest(TypedDict):
@@ -9484,6 +9552,8 @@ class TenantMcpServer(TypedDict):
     """Names of the environment variables or headers whose values are stored with the server."""
     credentials: dict[str, CredentialName]
     """Names of credentials, by the variable or header that receives the value."""
+    oauth: NotRequired[McpOAuth]
+    """Present if members connect the server with their own accounts."""
 
 
 class TenantMcpServerConfig(TypedDict):
@@ -9504,6 +9574,10 @@ class TenantMcpServerConfig(TypedDict):
     credentials: NotRequired[dict[str, CredentialName]]
     """Further variables of the program, or headers of each request, each with the name of the tenant's credential that has its value. In the
     header `Authorization`, a value without a space follows `Bearer`. An agent cannot start if one of the credentials is missing.
+    """
+    oauth: NotRequired[McpOAuthConfig]
+    """Lets each member connect the server with their own account. Requires the transport `http`, and HTTPS except on loopback. A header
+    `Authorization` is then only for sessions without a connection. A change of `url`, `clientId` or `scope` disconnects all members.
     """
 
 

@@ -5,14 +5,16 @@ package diminuendo.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. The next
- * start of the agent tries the server again.
+ * An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. Also sent
+ * later if the gateway cannot reconnect a server or renew its token. A model agent tries the server again in each turn, an agent program
+ * at its next start.
  * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
  * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
  * @param ts Time of the event, in Unix milliseconds.
  * @param turnId Turn ID, assigned by the gateway.
  * @param name Name of the server.
  * @param reason Cause of the failure.
+ * @param needsConnection True if the session's creator has to connect the server by OAuth. Absent otherwise. Optional.
  */
 public record McpServerFailed(
     String sessionId,
@@ -20,7 +22,8 @@ public record McpServerFailed(
     long ts,
     String turnId,
     String name,
-    String reason) implements DurableEvent, SessionStreamEvent {
+    String reason,
+    Boolean needsConnection) implements DurableEvent, SessionStreamEvent {
   /** Always {@code mcp_server.failed}. */
   @JsonProperty("type") public String type() { return "mcp_server.failed"; }
 }

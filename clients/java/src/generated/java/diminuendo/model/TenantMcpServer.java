@@ -13,6 +13,7 @@ import java.util.Map;
  * @param origin Scheme, host and port of the server's URL. Absent if the server is a program. Optional.
  * @param secretNames Names of the environment variables or headers whose values are stored with the server.
  * @param credentials Names of credentials, by the variable or header that receives the value.
+ * @param oauth Present if members connect the server with their own accounts. Optional.
  */
 public record TenantMcpServer(
     String name,
@@ -20,4 +21,5 @@ public record TenantMcpServer(
     String command,
     String origin,
     List<String> secretNames,
-    Map<String, String> credentials) {}
+    Map<String, String> credentials,
+    McpOAuth oauth) {}

@@ -15,6 +15,8 @@ import java.util.Map;
  * @param type Transport of the server. Defaults to {@code stdio} with {@code command}, and to {@code http} with {@code url}. See {@link McpTransport}. Optional.
  * @param credentials Further variables of the program, or headers of each request, each with the name of the tenant's credential that has its value. In the
  * header {@code Authorization}, a value without a space follows {@code Bearer}. An agent cannot start if one of the credentials is missing. Optional.
+ * @param oauth Lets each member connect the server with their own account. Requires the transport {@code http}, and HTTPS except on loopback. A header
+ * {@code Authorization} is then only for sessions without a connection. A change of {@code url}, {@code clientId} or {@code scope} disconnects all members. Optional.
  */
 public record TenantMcpServerConfig(
     String command,
@@ -23,7 +25,8 @@ public record TenantMcpServerConfig(
     String url,
     Map<String, String> headers,
     String type,
-    Map<String, String> credentials) {
+    Map<String, String> credentials,
+    McpOAuthConfig oauth) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
@@ -34,6 +37,7 @@ public record TenantMcpServerConfig(
     private Map<String, String> headers;
     private String type;
     private Map<String, String> credentials;
+    private McpOAuthConfig oauth;
 
     private Builder() {}
 
@@ -54,7 +58,12 @@ public record TenantMcpServerConfig(
      * header {@code Authorization}, a value without a space follows {@code Bearer}. An agent cannot start if one of the credentials is missing. Optional.
      */
     public Builder credentials(Map<String, String> value) { this.credentials = value; return this; }
+    /**
+     * Lets each member connect the server with their own account. Requires the transport {@code http}, and HTTPS except on loopback. A header
+     * {@code Authorization} is then only for sessions without a connection. A change of {@code url}, {@code clientId} or {@code scope} disconnects all members. Optional.
+     */
+    public Builder oauth(McpOAuthConfig value) { this.oauth = value; return this; }
 
-    public TenantMcpServerConfig build() { return new TenantMcpServerConfig(command, args, env, url, headers, type, credentials); }
+    public TenantMcpServerConfig build() { return new TenantMcpServerConfig(command, args, env, url, headers, type, credentials, oauth); }
   }
 }

@@ -1,0 +1,12 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+/**
+ * A member's connection to an MCP server of the tenant that has {@code oauth}.
+ * @param name Name of the server.
+ * @param status {@code expired} if the gateway cannot renew the token, so that the member has to connect again. A revocation shows after the next use. Values: {@code disconnected}, {@code connected}, {@code expired}.
+ */
+public record McpConnection(
+    String name,
+    String status) {}
