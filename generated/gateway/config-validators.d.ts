@@ -14,6 +14,7 @@ export declare const AcpUpdateMeta: Validator;
 export declare const AgentsFile: Validator;
 export declare const FromAgentHost: Validator;
 export declare const JournalData: Validator;
+export declare const McpRange: Validator;
 export declare const PushMessage: Validator;
 export declare const RepositoryFile: Validator;
 export declare const ReviewerAnswer: Validator;

@@ -220,6 +220,12 @@ export const LIMITS = {
   agentHostWait: 900000,
   /** Maximum number of API keys of a member. In keys. */
   apiKeys: 100,
+  /** Maximum number of applications that a person has allowed by OAuth. A further one replaces the least recently used. In applications. */
+  applications: 30,
+  /** Maximum length of the ID of an OAuth client. That of a registered client contains its name and its redirect URIs. In characters. */
+  oauthClientIdLength: 2000,
+  /** Maximum size of the result of an MCP tool, as JSON. Whatever it contains, it fits the 25,000 tokens that common clients accept. In bytes. */
+  mcpResultBytes: 24576,
   /** Longest period of a retention policy. In days. */
   retentionDays: 3650,
   /** Maximum number of automations of a tenant. In automations. */

@@ -57,6 +57,36 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "type": "string",
             "minLength": 1,
             "maxLength": 36
+          },
+          "range": {
+            "description": "A part of one value of the result, which is returned in its place. A result that is too long has such ranges in `truncated`.",
+            "type": "object",
+            "properties": {
+              "field": {
+                "description": "JSON pointer to the value, such as `/content` or `/items/0/text`. A value that is not a string is read as JSON text.",
+                "type": "string",
+                "maxLength": 512,
+                "pattern": "^(/[\\s\\S]*)?$"
+              },
+              "offset": {
+                "description": "Start, in UTF-16 code units. By default 0.",
+                "type": "integer",
+                "minimum": 0
+              },
+              "length": {
+                "description": "Maximum length, in UTF-16 code units. By default as much as fits.",
+                "type": "integer",
+                "minimum": 1
+              },
+              "hash": {
+                "description": "Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`.",
+                "type": "string"
+              }
+            },
+            "required": [
+              "field"
+            ],
+            "additionalProperties": false
           }
         },
         "required": [],
@@ -332,6 +362,36 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "type": "string",
             "pattern": "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$",
             "format": "uuid"
+          },
+          "range": {
+            "description": "A part of one value of the result, which is returned in its place. A result that is too long has such ranges in `truncated`.",
+            "type": "object",
+            "properties": {
+              "field": {
+                "description": "JSON pointer to the value, such as `/content` or `/items/0/text`. A value that is not a string is read as JSON text.",
+                "type": "string",
+                "maxLength": 512,
+                "pattern": "^(/[\\s\\S]*)?$"
+              },
+              "offset": {
+                "description": "Start, in UTF-16 code units. By default 0.",
+                "type": "integer",
+                "minimum": 0
+              },
+              "length": {
+                "description": "Maximum length, in UTF-16 code units. By default as much as fits.",
+                "type": "integer",
+                "minimum": 1
+              },
+              "hash": {
+                "description": "Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`.",
+                "type": "string"
+              }
+            },
+            "required": [
+              "field"
+            ],
+            "additionalProperties": false
           }
         },
         "required": [
@@ -373,6 +433,36 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "type": "string",
             "minLength": 1,
             "maxLength": 512
+          },
+          "range": {
+            "description": "A part of one value of the result, which is returned in its place. A result that is too long has such ranges in `truncated`.",
+            "type": "object",
+            "properties": {
+              "field": {
+                "description": "JSON pointer to the value, such as `/content` or `/items/0/text`. A value that is not a string is read as JSON text.",
+                "type": "string",
+                "maxLength": 512,
+                "pattern": "^(/[\\s\\S]*)?$"
+              },
+              "offset": {
+                "description": "Start, in UTF-16 code units. By default 0.",
+                "type": "integer",
+                "minimum": 0
+              },
+              "length": {
+                "description": "Maximum length, in UTF-16 code units. By default as much as fits.",
+                "type": "integer",
+                "minimum": 1
+              },
+              "hash": {
+                "description": "Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`.",
+                "type": "string"
+              }
+            },
+            "required": [
+              "field"
+            ],
+            "additionalProperties": false
           }
         },
         "required": [
@@ -620,6 +710,36 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "type": "string",
             "minLength": 1,
             "maxLength": 64
+          },
+          "range": {
+            "description": "A part of one value of the result, which is returned in its place. A result that is too long has such ranges in `truncated`.",
+            "type": "object",
+            "properties": {
+              "field": {
+                "description": "JSON pointer to the value, such as `/content` or `/items/0/text`. A value that is not a string is read as JSON text.",
+                "type": "string",
+                "maxLength": 512,
+                "pattern": "^(/[\\s\\S]*)?$"
+              },
+              "offset": {
+                "description": "Start, in UTF-16 code units. By default 0.",
+                "type": "integer",
+                "minimum": 0
+              },
+              "length": {
+                "description": "Maximum length, in UTF-16 code units. By default as much as fits.",
+                "type": "integer",
+                "minimum": 1
+              },
+              "hash": {
+                "description": "Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`.",
+                "type": "string"
+              }
+            },
+            "required": [
+              "field"
+            ],
+            "additionalProperties": false
           }
         },
         "required": [
@@ -1001,6 +1121,36 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "minimum": 1,
             "maximum": 43200000,
             "default": 3600000
+          },
+          "range": {
+            "description": "A part of one value of the result, which is returned in its place. A result that is too long has such ranges in `truncated`.",
+            "type": "object",
+            "properties": {
+              "field": {
+                "description": "JSON pointer to the value, such as `/content` or `/items/0/text`. A value that is not a string is read as JSON text.",
+                "type": "string",
+                "maxLength": 512,
+                "pattern": "^(/[\\s\\S]*)?$"
+              },
+              "offset": {
+                "description": "Start, in UTF-16 code units. By default 0.",
+                "type": "integer",
+                "minimum": 0
+              },
+              "length": {
+                "description": "Maximum length, in UTF-16 code units. By default as much as fits.",
+                "type": "integer",
+                "minimum": 1
+              },
+              "hash": {
+                "description": "Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`.",
+                "type": "string"
+              }
+            },
+            "required": [
+              "field"
+            ],
+            "additionalProperties": false
           }
         },
         "required": [
@@ -1055,6 +1205,36 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "minimum": 1,
             "maximum": 10,
             "default": 1
+          },
+          "range": {
+            "description": "A part of one value of the result, which is returned in its place. A result that is too long has such ranges in `truncated`.",
+            "type": "object",
+            "properties": {
+              "field": {
+                "description": "JSON pointer to the value, such as `/content` or `/items/0/text`. A value that is not a string is read as JSON text.",
+                "type": "string",
+                "maxLength": 512,
+                "pattern": "^(/[\\s\\S]*)?$"
+              },
+              "offset": {
+                "description": "Start, in UTF-16 code units. By default 0.",
+                "type": "integer",
+                "minimum": 0
+              },
+              "length": {
+                "description": "Maximum length, in UTF-16 code units. By default as much as fits.",
+                "type": "integer",
+                "minimum": 1
+              },
+              "hash": {
+                "description": "Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`.",
+                "type": "string"
+              }
+            },
+            "required": [
+              "field"
+            ],
+            "additionalProperties": false
           }
         },
         "required": [
@@ -1074,7 +1254,7 @@ export const MCP_TOOLS: readonly McpTool[] = [
     "operation": "SessionFiles.content",
     "definition": {
       "name": "read_file",
-      "description": "Returns the current content of a workspace file. Fails with `FILE_TOO_LARGE` if it exceeds `fileBytes`.",
+      "description": "Returns the current content of a workspace file, or the beginning of a long one. For another part, pass `range` with the field `/content` and an offset.",
       "inputSchema": {
         "type": "object",
         "properties": {
@@ -1089,6 +1269,36 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "type": "string",
             "maxLength": 4096,
             "minLength": 1
+          },
+          "range": {
+            "description": "A part of one value of the result, which is returned in its place. A result that is too long has such ranges in `truncated`.",
+            "type": "object",
+            "properties": {
+              "field": {
+                "description": "JSON pointer to the value, such as `/content` or `/items/0/text`. A value that is not a string is read as JSON text.",
+                "type": "string",
+                "maxLength": 512,
+                "pattern": "^(/[\\s\\S]*)?$"
+              },
+              "offset": {
+                "description": "Start, in UTF-16 code units. By default 0.",
+                "type": "integer",
+                "minimum": 0
+              },
+              "length": {
+                "description": "Maximum length, in UTF-16 code units. By default as much as fits.",
+                "type": "integer",
+                "minimum": 1
+              },
+              "hash": {
+                "description": "Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`.",
+                "type": "string"
+              }
+            },
+            "required": [
+              "field"
+            ],
+            "additionalProperties": false
           }
         },
         "required": [
@@ -1125,6 +1335,36 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "type": "string",
             "minLength": 1,
             "maxLength": 512
+          },
+          "range": {
+            "description": "A part of one value of the result, which is returned in its place. A result that is too long has such ranges in `truncated`.",
+            "type": "object",
+            "properties": {
+              "field": {
+                "description": "JSON pointer to the value, such as `/content` or `/items/0/text`. A value that is not a string is read as JSON text.",
+                "type": "string",
+                "maxLength": 512,
+                "pattern": "^(/[\\s\\S]*)?$"
+              },
+              "offset": {
+                "description": "Start, in UTF-16 code units. By default 0.",
+                "type": "integer",
+                "minimum": 0
+              },
+              "length": {
+                "description": "Maximum length, in UTF-16 code units. By default as much as fits.",
+                "type": "integer",
+                "minimum": 1
+              },
+              "hash": {
+                "description": "Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`.",
+                "type": "string"
+              }
+            },
+            "required": [
+              "field"
+            ],
+            "additionalProperties": false
           }
         },
         "required": [],
@@ -1139,3 +1379,6 @@ export const MCP_TOOLS: readonly McpTool[] = [
     }
   }
 ];
+
+/** Scopes of OAuth: the permissions that the tools need. */
+export const MCP_SCOPES: readonly string[] = ["session:read","session:create","session:write"];

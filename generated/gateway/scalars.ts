@@ -214,8 +214,8 @@ export const SCALARS = {
   /** Command for the shell. */
   SetupCommand: { minLength: 1, maxLength: 4000 },
   /**
-   * A way to sign in: `password`, `passkey`, `sso` for the provider of a tenant, `github`, `google`, `microsoft`, or `device` for a command
-   * line that another sign-in has approved. Later versions may add others.
+   * A way to sign in: `password`, `passkey`, `sso` for the provider of a tenant, `github`, `google`, `microsoft`, `device` for a command
+   * line that another sign-in has approved, or `application` for a client of MCP that it has allowed. Later versions may add others.
    */
   SignInMethod: { maxLength: 64 },
   /** Name of a single sign-on provider, chosen by the caller. Part of its redirect URL. */

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import Database from "better-sqlite3";
 import { createLogger } from "../../server/core/observability/logger.ts";
+import { hashOfToken, newToken } from "../../server/core/security/tokens.ts";
 import { OwnIdentity } from "../../server/identity/builtin/own-identity.ts";
 import { WITHOUT_CLAIMS, WITHOUT_DIRECTORIES } from "../../server/identity/provider/protocol.ts";
 
@@ -33,7 +34,7 @@ const identity = new OwnIdentity({
     ...WITHOUT_CLAIMS,
     "may-join": async () => true,
     accept: async () => null,
-    membership: async () => null,
+    membership: async () => "member",
     announce: async () => true,
     count: async () => null,
     record: async () => true,
@@ -50,6 +51,7 @@ const { totpURI } = (await post("two-factor/enable", { password: PASSWORD })) as
 const secret = new URL(totpURI).searchParams.get("secret") ?? "";
 const { TOTP } = await import("otpauth");
 await post("two-factor/verify-totp", { code: new TOTP({ secret }).generate() });
+const application = await allowApplication();
 await identity.close();
 
 const database = new Database(join(folder, "identity.db"));
@@ -60,14 +62,28 @@ const out = fileURLToPath(new URL(`released/${name}`, import.meta.url));
 await rm(out, { recursive: true, force: true });
 await mkdir(out, { recursive: true });
 for (const file of ["identity.db", "secrets.json"]) await cp(join(folder, file), join(out, file));
-await writeFile(join(out, "person.json"), `${JSON.stringify({ email: "ada@example.com", secret }, null, 2)}\n`);
+await writeFile(join(out, "person.json"), `${JSON.stringify({ email: "ada@example.com", secret, application }, null, 2)}\n`);
 await rm(folder, { recursive: true });
 
-async function post(path: string, body: object): Promise<unknown> {
+/** Returns the fields with which an application refreshes its token. */
+async function allowApplication(): Promise<object> {
+  const { client_id } = (await post("oauth/register", { redirect_uris: ["http://127.0.0.1/back"] })) as { client_id: string };
+  const verifier = newToken();
+  const query = `client_id=${client_id}&response_type=code&code_challenge_method=S256&code_challenge=${hashOfToken(verifier)}`;
+  const { url } = (await post("applications/allow", { query, tenantId: "main", scopes: [] })) as { url: string };
+  const form = `client_id=${client_id}&grant_type=authorization_code&code_verifier=${verifier}&code=${new URL(url).searchParams.get("code")}`;
+  const { refresh_token } = (await post("oauth/token", form)) as { refresh_token: string };
+  return { client_id, refresh_token };
+}
+
+/** @param body a form if it is text */
+async function post(path: string, body: object | string): Promise<unknown> {
+  const isForm = typeof body === "string";
+  const type = isForm ? "application/x-www-form-urlencoded" : "application/json";
   const response = await fetch(`${identity.url}/auth/${path}`, {
     method: "POST",
-    headers: { "content-type": "application/json", origin: PUBLIC_URL, cookie: cookies, "x-diminuendo-proxy": identity.proxyKey },
-    body: JSON.stringify(body),
+    headers: { "content-type": type, origin: PUBLIC_URL, cookie: cookies, "x-diminuendo-proxy": identity.proxyKey },
+    body: isForm ? body : JSON.stringify(body),
   });
   if (!response.ok) throw new Error(`${path}: ${response.status} ${await response.text()}`);
   const set = response.headers.getSetCookie().map((cookie) => cookie.split(";")[0]);

@@ -36,7 +36,7 @@ export const SMALL: ReadonlySet<string> = new Set([
     "uploads",
   ],
   // Accounts: settings, a few rows for each person, and rows that expire.
-  ...["company", "library", "ssoProvider", "account", "former_link", "passkey", "user"],
+  ...["company", "library", "ssoProvider", "account", "application", "former_link", "passkey", "user"],
   ...["device_approver", "device_provider", "deviceCode", "ended_session", "failure", "sign_in_event", "used_code", "verification"],
   // One row for each name of an event that a room limits.
   "removed",

@@ -16,6 +16,7 @@ import { PreviewServer } from "../transports/previews/preview-server.ts";
 import { createHttpServer } from "../transports/rest/http-server.ts";
 import { Idempotency } from "../transports/rest/idempotency.ts";
 import { McpOperations } from "../transports/rest/mcp-operations.ts";
+import { issuersOf } from "../transports/rest/mcp-routes.ts";
 import { OperationPipeline } from "../transports/rest/operation-pipeline.ts";
 import { RequestLimits, TenantLimits } from "../transports/rest/request-limits.ts";
 import { SlowRequests } from "../transports/rest/slow-requests.ts";
@@ -148,6 +149,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     proxies,
     signIn: signInWith(config, now),
     identity: core.identity ?? null,
+    issuers: issuersOf(config),
     scim: modules.people.scim,
     hooks: { integrations: modules.integrations.service, automationWebhooks: modules.automations.automations.receiver, gate: core.gate },
     answers: modules.notifications.answers,

@@ -320,6 +320,15 @@ enum Limit {
   /** Maximum number of API keys of a member. */
   @unit("keys") apiKeys: 100,
 
+  /** Maximum number of applications that a person has allowed by OAuth. A further one replaces the least recently used. */
+  @unit("applications") applications: 30,
+
+  /** Maximum length of the ID of an OAuth client. That of a registered client contains its name and its redirect URIs. */
+  @unit("characters") oauthClientIdLength: 2000,
+
+  /** Maximum size of the result of an MCP tool, as JSON. Whatever it contains, it fits the 25,000 tokens that common clients accept. */
+  @unit("bytes") mcpResultBytes: 24576,
+
   /** Longest period of a retention policy. */
   @unit("days") retentionDays: 3650,
 

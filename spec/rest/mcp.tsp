@@ -38,6 +38,25 @@ model McpResponse {
   error?: Record<unknown>;
 }
 
+/** A part of one value of the result, which is returned in its place. A result that is too long has such ranges in `truncated`. */
+@published
+model McpRange {
+  /** JSON pointer to the value, such as `/content` or `/items/0/text`. A value that is not a string is read as JSON text. */
+  @maxLength(512)
+  @pattern("^(/[\\s\\S]*)?$")
+  field: string;
+
+  /** Start, in UTF-16 code units. By default 0. */
+  offset?: Count;
+
+  /** Maximum length, in UTF-16 code units. By default as much as fits. */
+  @minValue(1)
+  length?: safeint;
+
+  /** Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`. */
+  hash?: string;
+}
+
 /** The notification was received. */
 model McpNotified {
   @statusCode _: 202;
@@ -49,7 +68,8 @@ interface Mcp {
   /**
    * Handles an MCP message. This is the transport Streamable HTTP, without sessions or streams. Each tool is an endpoint of this API, with
    * its permission, rate limit and audit entry. Errors of the transport, such as an unsupported version, are JSON-RPC responses with the
-   * status that MCP defines.
+   * status that MCP defines. A result has at most `mcpResultBytes`: a page then has fewer items, and `truncated` lists the values that
+   * were shortened, each with the arguments that read on. A response with status 401 names the metadata for signing in by OAuth.
    */
   @post
   @countsAsRead
@@ -88,7 +108,11 @@ interface Mcp {
   "Returns the events of a session, oldest first. To follow a turn, call it again with the `seq` of the last event as `afterSeq`. A turn ends with `turn_complete`, `turn_stopped` or `turn_error`. After `permission_requested` or `question_requested` it waits for `answer_request`."
 );
 @@tool(SessionFiles.list, "list_files");
-@@tool(SessionFiles.content, "read_file");
+@@tool(
+  SessionFiles.content,
+  "read_file",
+  "Returns the current content of a workspace file, or the beginning of a long one. For another part, pass `range` with the field `/content` and an offset."
+);
 
 /** The gateway as an MCP server. */
 @requirements("rest-v2")
@@ -98,4 +122,10 @@ enum McpToolRules {
 
   /** A tool call that its endpoint would reject, as for lack of a permission, has a result with `isError` and the problem details. */
   `REST-TOOL-2`,
+
+  /** A result beyond `mcpResultBytes` lists its shortened values in `truncated`, and the argument `range` returns any part of them. */
+  `REST-TOOL-3`,
+
+  /** A response of `/api/v1/mcp` with status 401 has `resource_metadata` in `WWW-Authenticate`, as RFC 9728 defines it. */
+  `REST-TOOL-4`,
 }

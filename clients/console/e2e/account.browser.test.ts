@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
-import { IdentityGateway, PASSWORD } from "../../../server/test/fixtures/identity-gateway.ts";
+import { IdentityGateway, PASSWORD, Person } from "../../../server/test/fixtures/identity-gateway.ts";
+import { OauthApplication } from "../../../server/test/fixtures/oauth-application.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { addAuthenticator, DESK, expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
-test("the first owner joins by the printed link, adds a passkey, and signs in with it", async () => {
+test("the first owner joins by the printed link, adds a passkey, signs in with it, and connects an application", async () => {
   const gateway = await IdentityGateway.start();
   const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, `${gateway.url}/join#${gateway.ownerToken}`);
@@ -35,8 +36,15 @@ test("the first owner joins by the printed link, adds a passkey, and signs in wi
   await checkLayout();
   await page.getByRole("button", { name: "Sign in with a passkey" }).click();
   await page.waitForURL(`${gateway.url}/`);
-  await page.goto(`${gateway.url}/settings`);
-  await page.getByText("ada@example.com · main · Owner").waitFor();
+
+  const application = await OauthApplication.register(new Person(gateway.url), `${gateway.url}/account`);
+  await page.goto(`${gateway.url}/authorize${application.query()}`);
+  await page.getByLabel("Create sessions").uncheck();
+  await page.getByRole("button", { name: "Allow" }).click();
+  await page.getByText("main · session:read, session:write").waitFor();
+  expect((await application.redeem(new URL(page.url()).searchParams.get("code") ?? "")).status).toBe(200);
+  await page.getByRole("button", { name: "Revoke Editor" }).click();
+  await page.getByRole("heading", { name: "Applications" }).waitFor({ state: "detached" });
   const stored = await page.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }, document.cookie]));
   expect(stored).not.toMatch(/eyJ|session/);
   expect(complaints).toEqual([]);

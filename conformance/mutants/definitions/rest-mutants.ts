@@ -115,6 +115,13 @@ export const FRONT_END_MUTANTS: readonly Mutant[] = [
   onHttp({ name: "tool-argument-dropped", rule: "REST-TOOL-1", about: "Ignores an argument of a tool." }, () => ({
     request: (request) => (request.path === "/api/v1/mcp" ? replacedInBody(request, ',"name":"By a tool"', "") : request),
   })),
+  onHttp({ name: "tool-result-cut-silently", rule: "REST-TOOL-3", about: "Does not list the values that it has shortened." }, () => ({
+    answer: ({ path }, answer) =>
+      path === "/api/v1/mcp" ? { ...answer, body: JSON.stringify(answer.body).replace('"truncated":', '"other":') } : answer,
+  })),
+  onHttp({ name: "mcp-sign-in-unnamed", rule: "REST-TOOL-4", about: "Does not name the metadata of the sign-in." }, () => ({
+    answer: (_request, answer) => ({ ...answer, headers: { ...answer.headers, "www-authenticate": "Bearer" } }),
+  })),
   onHttp({ name: "tool-error-unmarked", rule: "REST-TOOL-2", about: "Reports a rejected tool call as a success." }, () => ({
     answer: ({ path }, answer) =>
       path === "/api/v1/mcp" ? { ...answer, body: JSON.stringify(answer.body).replace('"isError":true', '"isError":false') } : answer,

@@ -28,6 +28,7 @@ export function emitMcpTools(protocol: Pick<ProtocolModel, "operations" | "$defs
     const inputSchema = inputOf(operation, protocol.$defs);
     return { operation: key, definition: { name: tool?.name, description: tool?.description ?? doc, inputSchema, annotations } };
   });
+  const scopes = [...new Set(marked.flatMap(({ permission }) => permission ?? []))];
   // A model knows the tools, and not their endpoints.
   const json = marked.reduce(
     (text, { method, path, tool }) => text.replaceAll(`\`${method} ${path}\``, `\`${tool?.name}\``),
@@ -48,11 +49,12 @@ export interface McpTool {
   };
 }`,
     `/** All tools. */\nexport const MCP_TOOLS: readonly McpTool[] = ${json};`,
+    `/** Scopes of OAuth: the permissions that the tools need. */\nexport const MCP_SCOPES: readonly string[] = ${JSON.stringify(scopes)};`,
   );
 }
 
 /** Returns the schema of a tool's arguments: the parameters of path and query, and the fields of the body. */
-function inputOf({ resource, name, parameters, body }: OperationModel, $defs: ProtocolModel["$defs"]): JsonSchema {
+function inputOf({ resource, name, method, parameters, body }: OperationModel, $defs: ProtocolModel["$defs"]): JsonSchema {
   // The caller of an operation that waits needs a key to wait again.
   const waits = parameters.some(({ wireName }) => wireName === "prefer");
   const given = parameters.filter((parameter) => parameter.in !== "header" || (waits && parameter.wireName === "idempotency-key"));
@@ -61,9 +63,11 @@ function inputOf({ resource, name, parameters, body }: OperationModel, $defs: Pr
   if (twice !== undefined)
     throw operationError({ resource, name }, `cannot be a @tool: ${twice.name} is a parameter and a field of the body.`);
   const properties = given.map((one) => [one.name, inlined({ ...one.schema, ...(one.doc ? { description: one.doc } : {}) }, $defs)]);
+  // A range repeats the request, which must have no further effect.
+  const range = method === "GET" || waits ? { range: inlined({ ...$defs["McpRange"], additionalProperties: false }, $defs) } : {};
   return {
     type: "object",
-    properties: { ...Object.fromEntries(properties), ...fields },
+    properties: { ...Object.fromEntries(properties), ...fields, ...range },
     required: [...given.filter((parameter) => parameter.required).map((parameter) => parameter.name), ...required],
     additionalProperties: false,
   };

@@ -6,6 +6,7 @@ import { createRecovery } from "../../identity/provider/account-recovery.ts";
 import { PostgresAccounts } from "../../identity/provider/store/postgres-accounts.ts";
 import { deviceOf, PASSWORD } from "../../test/fixtures/identity-gateway.ts";
 import { IdentityProcess } from "../../test/fixtures/identity-process.ts";
+import { OauthApplication } from "../../test/fixtures/oauth-application.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { OWNER } from "../testing/create-database.ts";
 import { movePart } from "../testing/move-part.ts";
@@ -27,6 +28,8 @@ test("passwords, second factors, sessions and keys work after a move into a clus
   const totp = new TOTP({ secret: new URL(totpURI).searchParams.get("secret") ?? "" });
   await ada.auth("two-factor/verify-totp", { code: totp.generate() });
   let refreshToken = await deviceOf(identity.person(), ada);
+  const application = await OauthApplication.register(identity.person());
+  const { body: tokens } = await application.redeem(await application.allowedBy(ada));
   const [endedId] = identity.ended;
   const { body: keys } = await ada.auth(".well-known/jwks.json");
 
@@ -34,6 +37,11 @@ test("passwords, second factors, sessions and keys work after a move into a clus
     await ada.token();
     ({ refreshToken } = (await identity.person().auth("access-token", { tenantId: "main", refreshToken })).body);
     expect(refreshToken).toEqual(expect.any(String));
+    expect((await application.refresh(tokens.refresh_token)).status).toBe(200);
+    expect((await application.redeem(await application.allowedBy(ada, [], "lab"))).status).toBe(200);
+    const userId = (await ada.auth("get-session")).body.user.id;
+    await identity.identity.command({ kind: "end-applications", userId, tenantId: "lab", before: Date.now() });
+    expect((await ada.auth("applications")).body.applications).toMatchObject([{ name: "Editor", tenantId: "main" }]);
     const phone = identity.person();
     expect((await phone.signIn(EMAIL)).body).toMatchObject({ twoFactorRedirect: true });
     expect((await phone.auth(`two-factor/${path}`, { code })).status).toBe(200);

@@ -74,7 +74,9 @@ const NETWORK = {
       "private addresses and ranges that [webhooks](../guides/webhooks.md), [notifications](../guides/notifications.md), push services and the MCP servers of members may use, like `10.0.0.0/8`, separated by commas. Dev mode adds loopback",
   },
   INTEGRATION_NETWORKS: { about: "the same for [integrations](../guides/integrations.md) and [repositories](../guides/repositories.md)" },
-  SIGN_IN_PROVIDER_NETWORKS: { about: "the same for providers of [single sign-on](../operate/sign-in.md#single-sign-on)" },
+  SIGN_IN_PROVIDER_NETWORKS: {
+    about: "the same for metadata documents of MCP clients, and for providers of [single sign-on](../operate/sign-in.md#single-sign-on)",
+  },
 } as const;
 
 const RATE_LIMITS = {
@@ -128,7 +130,7 @@ const EXTERNAL_PROVIDER = {
   JWKS_URL: { about: "address of the issuer's keys, if they are at neither place" },
   AUTH_AUDIENCE: {
     about:
-      "accepted `aud` values, separated by commas; `*` accepts any. Without it, the gateway stores the audience of the first accepted token and requires it from then on",
+      "accepted `aud` values, separated by commas; `*` accepts any. Without it, the gateway stores the audience of the first accepted token and requires it from then on. The MCP endpoint also accepts [tokens for its own URL](../operate/sign-in.md#mcp-clients)",
   },
   AUTH_TENANT_CLAIM: { default: "tenant_id", about: "claim that holds the tenant" },
   AUTH_EMAIL_CLAIM: { default: "email", about: "claim that holds the email address" },
@@ -140,7 +142,7 @@ const EXTERNAL_PROVIDER = {
   AUTH_CLIENT_ID: {
     about: "client ID for [sign-in to the console](../operate/sign-in.md#sign-in-to-the-console). Without it, the console asks for a token",
   },
-  AUTH_SCOPE: { default: "openid profile email", about: "scopes that the console requests" },
+  AUTH_SCOPE: { default: "openid profile email", about: "scopes that the console and MCP clients request" },
 } as const;
 
 const AGENTS = {

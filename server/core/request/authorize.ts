@@ -74,9 +74,10 @@ export function requireRecentSignIn({ key, signIn }: Membership, now: number): v
  */
 export function requirePermission(membership: Membership, permission: Permission, reason = ""): void {
   if (membership.may(permission)) return;
-  const { key, member } = membership;
+  const { key, member, signIn } = membership;
   if (member.grant === NO_ROLE) throw new GatewayError("FORBIDDEN", "You are not a member of this tenant.");
-  const lacking = key !== null && member.may(permission) ? "Your API key" : `Your role "${member.grant.name}"`;
+  const credential = signIn === null ? "Your API key" : "The scope of your token";
+  const lacking = key !== null && member.may(permission) ? credential : `Your role "${member.grant.name}"`;
   throw new GatewayError("FORBIDDEN", `${reason}${lacking} does not include ${permission}.`);
 }
 

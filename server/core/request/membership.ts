@@ -15,6 +15,8 @@ export interface Claims extends Partial<SignIn> {
   audiences?: readonly string[];
   /** Name of the issuer; undefined for the first one. */
   issuer?: string;
+  /** Present in the token of an application, which is valid only at the MCP endpoint, and only with these permissions. */
+  scopes?: readonly Permission[];
 }
 
 /** The sign-in that a token was issued for, as far as its issuer reports it. */
@@ -49,7 +51,7 @@ export interface Membership {
   readonly role: Role;
   /** The member who calls, or who owns the API key. Compare members, not memberships, to decide whether two callers are the same user. */
   readonly member: Member;
-  /** Null if the member calls with a token. */
+  /** Null if the member calls with their own token. An application is limited like a key, so it has this and `signIn`. */
   readonly key: KeyAccess | null;
   /** Null for an API key, and for a token without information about it. */
   readonly signIn: Partial<SignIn> | null;
@@ -140,7 +142,7 @@ export class CredentialAccess implements Membership {
   }
 
   get actor(): string {
-    return this.key === null ? this.member.actor : `key:${this.key.id}`;
+    return this.key === null || this.signIn !== null ? this.member.actor : `key:${this.key.id}`;
   }
 
   get identity(): Identity {

@@ -9,7 +9,7 @@ import type { TokenVerifier } from "../people/auth/authenticator.ts";
 import { IssuerKeys } from "../people/auth/issuer-keys.ts";
 import { JwtVerifier } from "../people/auth/jwt-verifier.ts";
 import type { AccountCommand } from "../provider/protocol.ts";
-import { AUDIENCE, AUTH_PATH, KEYS_PATH } from "../provider/protocol.ts";
+import { AUDIENCE, AUTH_PATH, KEYS_PATH, mcpResource } from "../provider/protocol.ts";
 import { type IdentityAnswers, OwnIdentity } from "./own-identity.ts";
 
 export interface BuiltinIdentityOptions extends Pick<ModuleContext, "gateways" | "logger" | "now"> {
@@ -66,6 +66,7 @@ export class BuiltinIdentity implements TokenVerifier {
       issuer,
       keys,
       audience,
+      resource: mcpResource(config.publicUrl),
       claimNames: { tenant: "tenant_id", email: "email" },
       tenant: null,
       hasSignIn: true,

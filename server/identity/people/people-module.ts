@@ -1,3 +1,4 @@
+import { addJob } from "../../core/jobs/add-job.ts";
 import type { EncryptedColumn, Module, ModuleContext } from "../../core/modules/module.ts";
 import { EmailDomains } from "../../core/platform/email-domains.ts";
 import { MembershipIndex } from "../../core/platform/membership-index.ts";
@@ -20,6 +21,7 @@ import { invitationMailer } from "./invitations/invitation-email.ts";
 import { deleteInvitation, forgetInvitationsFor, Invitations } from "./invitations/invitations.ts";
 import { InvitationsOperations } from "./invitations/invitations-operations.ts";
 import { claimAnswers } from "./members/address-claims.ts";
+import { applicationRemoval } from "./members/application-removal.ts";
 import { Departures, FORMER_REMOVAL_JOB } from "./members/departures.ts";
 import { type ErasableAccounts, Erasures } from "./members/erasures.ts";
 import { MemberDirectory } from "./members/member-directory.ts";
@@ -104,6 +106,7 @@ export function peopleModule(context: ModuleContext, { parts, verifier, identity
   const onRemoved = (tenantId: string, userId: string) => void apiKeys.forgetOwner(tenantId, userId);
   const departures = new Departures({ ...context, members, roleChanges, onRemoved });
   const erasures = new Erasures({ ...context, forgetInvitationsFor, members, accounts: identity, index });
+  const revocation = applicationRemoval(identity);
   const service = new MembersService({
     storage,
     members,
@@ -183,7 +186,7 @@ export function peopleModule(context: ModuleContext, { parts, verifier, identity
       directories: directory.operations,
     },
     messages: { members: service },
-    jobs: [FORMER_REMOVAL_JOB, erasures.job],
+    jobs: [FORMER_REMOVAL_JOB, erasures.job, revocation],
     holdingsOf: async (tenantId, userId) => [
       ...(await keys.store.ofUser(tenantId, userId)).map(({ id, name }) => ({ kind: "apiKey", id, name, outcome: "deleted" }) as const),
       ...(await invitations.ofMember(tenantId, userId)).map(
@@ -193,6 +196,7 @@ export function peopleModule(context: ModuleContext, { parts, verifier, identity
     onMemberRemoval: async (tenantId, userId, actor) => [
       ...(await keys.store.deletionsOf(tenantId, userId, actor)),
       ...(await invitations.ofMember(tenantId, userId)).flatMap(({ id }) => deleteInvitation(id, actor)),
+      ...(identity === null ? [] : addJob({ type: revocation.type, input: { userId, before: now() }, priority: "high" })),
     ],
     onMemberErasure: async (tenantId, userId) => ((await members.read(tenantId, userId))?.removed === 1 ? forgetPerson(userId) : []),
     encryptedColumns: [PROVIDER_SECRETS],

@@ -5,6 +5,8 @@ import { APIError, createAuthMiddleware, isAPIError } from "better-auth/api";
 import { deviceAuthorization, jwt, twoFactor } from "better-auth/plugins";
 import { mayResetByEmail, prepareReset } from "./account-recovery.ts";
 import { disownClaim } from "./address-claims.ts";
+import { consentEndpoints } from "./applications/consent-endpoints.ts";
+import { oauthEndpoints } from "./applications/oauth-endpoints.ts";
 import type { IdentityDatabase } from "./database.ts";
 import { type Email, emailSender, type SendEmail } from "./email.ts";
 import { askGateway, checkAddressConfirmed, checkSignIn, endpoints, freeInvitedAddress, mayJoin } from "./endpoints.ts";
@@ -239,6 +241,8 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
       }),
       ssoFailureLog((message) => onProblem("warn", message)),
       endpoints({ gateway, services, socialAccounts, database, refreshTokens, companies, signing }),
+      consentEndpoints({ settings, gateway, database, events }),
+      oauthEndpoints({ settings, gateway, database, signing }),
       // Behind the second factor, which withdraws sessions.
       signInRecorder(events),
     ],

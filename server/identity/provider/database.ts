@@ -25,6 +25,8 @@ export class IdentityDatabase {
     // Anybody can begin a sign-in, and need not complete it.
     const expired = new Date(now - HOUR_MS).toISOString();
     for (const table of ['"deviceCode"', "verification"]) await store.run(`DELETE FROM ${table} WHERE "expiresAt" < ?`, expired);
+    // No cookie leads the library to the session of an application.
+    await store.run('DELETE FROM session WHERE id IN (SELECT session_id FROM application) AND "expiresAt" < ?', expired);
     // The process was killed while it created an account. Without a way to sign in, its address could not even be used again. People from
     // a company stay: they have none while their company changes its provider.
     const incomplete =
@@ -48,6 +50,7 @@ export class IdentityDatabase {
     await this.store.transact([
       // An account without a password or another link keeps it, so that nobody else gets the account by its address.
       statement(`DELETE FROM former_link WHERE tenant_id = ? AND user_id IN (SELECT "userId" FROM account)`, tenantId),
+      statement("DELETE FROM session WHERE id IN (SELECT session_id FROM application WHERE tenant_id = ?)", tenantId),
       ...userIds.flatMap((userId) => deletions.map((sql) => statement(sql, userId))),
     ]);
     this.store.rewrite();

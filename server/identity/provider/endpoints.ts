@@ -10,7 +10,7 @@ import { type GatewayLink, NoAnswerError } from "./gateway-link.ts";
 import type { SignedInPerson, SsoProvider } from "./protocol.ts";
 import { SSO_REQUIRED, TOKEN_LIFETIME_S } from "./protocol.ts";
 import type { RefreshTokens } from "./refresh-tokens.ts";
-import { authenticatedAt, type SessionOrigin, signedInAt } from "./session-origins.ts";
+import { APPLICATION_METHOD, authenticatedAt, CONSENT_PATH, type SessionOrigin, signedInAt } from "./session-origins.ts";
 import type { SocialAccounts } from "./social/social-accounts.ts";
 import { withBody } from "./spec-endpoint.ts";
 import { expireSession } from "./sso/directories.ts";
@@ -31,13 +31,19 @@ export interface EndpointsOptions {
 type StoredSession = Session & Partial<SessionOrigin>;
 
 /** A person who has signed in. */
-interface SignedIn {
+export interface SignedIn {
   readonly user: User & { readonly twoFactorEnabled?: boolean };
   readonly session: StoredSession;
 }
 
 /** Endpoints that would turn an old session into a new one. */
-const NEEDS_RECENT_SIGN_IN = new Set(["/device/approve", "/services/link", "/services/unlink", "/passkey/generate-register-options"]);
+const NEEDS_RECENT_SIGN_IN = new Set([
+  CONSENT_PATH,
+  "/device/approve",
+  "/services/link",
+  "/services/unlink",
+  "/passkey/generate-register-options",
+]);
 /**
  * Endpoints that would give access to all tenants of a person. A session that began with single sign-on opens only the company's
  * tenant, so it cannot use them.
@@ -71,29 +77,9 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
         message: "The refresh token was used before, so this session was ended. Sign in again.",
       });
     }
-    const where = [{ field: "id", value: owner.sessionId }];
-    const session = await context.context.adapter.findOne<Session>({ model: "session", where });
-    const user = session === null ? null : await context.context.internalAdapter.findUserById(session.userId);
-    if (session === null || user === null || new Date(session.expiresAt).getTime() < Date.now()) throw notSignedIn();
-    return { session, user };
-  };
-
-  /** Returns whether a tenant accepts the kind of a session, and for how many more seconds. */
-  const standingIn = async (session: StoredSession, tenantId: string): Promise<{ isAllowed: boolean; leftS: number }> => {
-    const { userId, provider = null } = session;
-    const { isAllowed, maxAgeMs } = await askGateway(() => gateway.ask("sign-in-rules", { tenantId, userId, provider }));
-    return { isAllowed, leftS: Math.floor((signedInAt(session) + (maxAgeMs ?? Number.POSITIVE_INFINITY) - Date.now()) / 1000) };
-  };
-
-  /** Applies the rules of a tenant to a session. Returns the lifetime of its next token, in seconds. */
-  const lifetimeFor = async (session: StoredSession, tenantId: string): Promise<number> => {
-    const { isAllowed, leftS } = await standingIn(session, tenantId);
-    if (!isAllowed) throw new APIError("FORBIDDEN", SSO_REQUIRED);
-    if (leftS > 0) return Math.min(leftS, TOKEN_LIFETIME_S);
-    // The session still opens the person's other tenants.
-    if (!session.provider) throw new APIError("FORBIDDEN", TOO_OLD);
-    await expireSession(database.store, session.id);
-    throw notSignedIn();
+    const caller = await findSignIn(context, owner.sessionId);
+    if (caller === null) throw notSignedIn();
+    return caller;
   };
 
   return {
@@ -102,12 +88,7 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
       accessToken: createAuthEndpoint("/access-token", withBody(ROUTES.accessToken), async (context) => {
         const { tenantId, refreshToken } = context.body;
         const { user, session } = await callerOf(context, refreshToken);
-        // A provider must not redirect the email of other tenants than its own.
-        const storesAddress = Boolean(session.provider) || (await database.isAddressAccepted(user.id));
-        const person = { ...toSignedInPerson({ user, session }), invitation: await invitationOf(context) };
-        const role = await askGateway(() => gateway.ask("membership", { ...person, tenantId, storesAddress }));
-        if (role === null) throw new APIError("FORBIDDEN", { code: "NOT_A_MEMBER", message: "You are not a member of this tenant." });
-        const expiresIn = await lifetimeFor(session, tenantId);
+        const expiresIn = await enterTenant({ gateway, database }, { user, session }, tenantId, await invitationOf(context));
         // A token that was not given must not use up the refresh token.
         const next = refreshToken === undefined ? null : await refreshTokens.replace(refreshToken, Date.now());
         const accessToken = await signJWT(context, { options: signing, payload: tokenClaims({ user, session }, tenantId, expiresIn) });
@@ -117,7 +98,9 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
         const caller = await callerOf(context, context.body.refreshToken);
         const person = { ...toSignedInPerson(caller), invitation: await invitationOf(context) };
         const all = await askGateway(() => gateway.ask("tenants", person));
-        const judged = await Promise.all(all.map(async (tenant) => ({ tenant, ...(await standingIn(caller.session, tenant.tenantId)) })));
+        const judged = await Promise.all(
+          all.map(async (tenant) => ({ tenant, ...(await standingIn(gateway, caller.session, tenant.tenantId)) })),
+        );
         const tenants = judged
           .filter(({ isAllowed }) => isAllowed)
           .map(({ tenant, leftS }) => (leftS > 0 ? tenant : { ...tenant, needsSignIn: true }));
@@ -126,7 +109,8 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
       sessions: createAuthEndpoint("/sessions", { method: "GET" }, async (context) => {
         const { user, session: current } = await signedIn(context);
         const sessions = visibleSessions(await context.context.internalAdapter.listSessions(user.id), current);
-        return context.json({ sessions: sessions.map((session) => toSessionView(session, current.id)) });
+        const devices = sessions.filter(({ method }) => method !== APPLICATION_METHOD);
+        return context.json({ sessions: devices.map((session) => toSessionView(session, current.id)) });
       }),
       endSessions: createAuthEndpoint("/sessions/end", withBody(ROUTES.endSessions), async (context) => {
         const { id, others, refreshToken } = context.body;
@@ -173,6 +157,41 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
       }),
     },
   } satisfies BetterAuthPlugin;
+}
+
+/** Returns a session with its person; null if it has ended or expired. */
+export async function findSignIn({ context }: GenericEndpointContext, sessionId: string): Promise<SignedIn | null> {
+  const session = await context.adapter.findOne<Session>({ model: "session", where: [{ field: "id", value: sessionId }] });
+  const user = session === null ? null : await context.internalAdapter.findUserById(session.userId);
+  return session === null || user === null || new Date(session.expiresAt).getTime() < Date.now() ? null : { session, user };
+}
+
+/** Applies the membership and the rules of a tenant to a session. Returns the lifetime of its next token, in seconds. @throws APIError */
+export async function enterTenant(
+  { gateway, database }: Pick<EndpointsOptions, "gateway" | "database">,
+  { user, session }: SignedIn,
+  tenantId: string,
+  invitation: string | null,
+): Promise<number> {
+  // A provider must not redirect the email of other tenants than its own.
+  const storesAddress = Boolean(session.provider) || (await database.isAddressAccepted(user.id));
+  const person = { ...toSignedInPerson({ user, session }), invitation };
+  const role = await askGateway(() => gateway.ask("membership", { ...person, tenantId, storesAddress }));
+  if (role === null) throw new APIError("FORBIDDEN", { code: "NOT_A_MEMBER", message: "You are not a member of this tenant." });
+  const { isAllowed, leftS } = await standingIn(gateway, session, tenantId);
+  if (!isAllowed) throw new APIError("FORBIDDEN", SSO_REQUIRED);
+  if (leftS > 0) return Math.min(leftS, TOKEN_LIFETIME_S);
+  // The session still opens the person's other tenants.
+  if (!session.provider) throw new APIError("FORBIDDEN", TOO_OLD);
+  await expireSession(database.store, session.id);
+  throw notSignedIn();
+}
+
+/** Returns whether a tenant accepts the kind of a session, and for how many more seconds. */
+async function standingIn(gateway: GatewayLink, session: StoredSession, tenantId: string): Promise<{ isAllowed: boolean; leftS: number }> {
+  const { userId, provider = null } = session;
+  const { isAllowed, maxAgeMs } = await askGateway(() => gateway.ask("sign-in-rules", { tenantId, userId, provider }));
+  return { isAllowed, leftS: Math.floor((signedInAt(session) + (maxAgeMs ?? Number.POSITIVE_INFINITY) - Date.now()) / 1000) };
 }
 
 function shownProvider({ id, tenantId, company }: SsoProvider) {
@@ -276,7 +295,7 @@ function visibleSessions(sessions: readonly StoredSession[], { provider }: Store
   return provider ? sessions.filter((session) => session.provider === provider) : sessions;
 }
 
-function tokenClaims({ user, session }: SignedIn, tenantId: string, lifetime: number): Record<string, unknown> {
+export function tokenClaims({ user, session }: SignedIn, tenantId: string, lifetime: number): Record<string, unknown> {
   const iat = Math.floor(Date.now() / 1000);
   return {
     iat,
@@ -296,7 +315,7 @@ function toSessionView({ id, createdAt, updatedAt, ipAddress, userAgent }: Sessi
   return { id, createdAt, updatedAt, address: ipAddress ?? "", userAgent: userAgent ?? "", isCurrent: id === currentId };
 }
 
-function notSignedIn(): APIError {
+export function notSignedIn(): APIError {
   return new APIError("UNAUTHORIZED", { code: "NOT_SIGNED_IN", message: "You are not signed in." });
 }
 

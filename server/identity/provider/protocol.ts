@@ -1,3 +1,4 @@
+import { PATHS } from "../../../generated/gateway/paths.ts";
 import type { SignInMethod } from "../../../generated/gateway/types.ts";
 import type { SocialClient } from "../../core/config/social-sign-in.ts";
 import type { CounterIncrement, WindowCount } from "../../core/util/gateways.ts";
@@ -202,6 +203,23 @@ export const TOKEN_LIFETIME_S = 600;
 /** Time for which the gateway has to remember an ended session: its tokens have expired afterwards, whatever the clocks say. */
 export const ENDED_MS = (TOKEN_LIFETIME_S + 60) * 1000;
 
+/* OAuth for applications, which are clients of the MCP endpoint. */
+
+/** Path of the authorization endpoint, below the public URL. */
+export const CONSENT_PAGE = "/authorize";
+/** Paths of the other endpoints, below `AUTH_PATH`. */
+export const OAUTH_PATHS = { registration: "/oauth/register", token: "/oauth/token", revocation: "/oauth/revoke" } as const;
+export const GRANT_TYPES: readonly string[] = ["authorization_code", "refresh_token"];
+
+export function issuerUrl(publicUrl: string): string {
+  return new URL(publicUrl + AUTH_PATH).href;
+}
+
+/** Returns the audience of the tokens of applications. */
+export function mcpResource(publicUrl: string): string {
+  return new URL(publicUrl.replace(/(?<!\/)\/+$/, "") + PATHS["Mcp.send"]).href;
+}
+
 /* Messages about addresses that nobody has confirmed. */
 
 /** Grounds for a new account: the token of an invitation, or the single sign-on provider that has verified the address. */
@@ -286,6 +304,8 @@ export type AccountCommand = { readonly userId: string } & (
   | { readonly kind: "has-own-sign-in" }
   /** Ends the sessions that began at the providers of a tenant, or all sessions if that is null. */
   | { readonly kind: "end-sign-ins"; readonly tenantId: string | null }
+  /** Revokes the applications that were allowed in a tenant until a time, in Unix milliseconds. */
+  | { readonly kind: "end-applications"; readonly tenantId: string; readonly before: number }
   /** Changes an account that can sign in only at a provider. The result is whether the account has the address then. */
   | { readonly kind: "describe"; readonly provider: string; readonly name: string | null; readonly email: string }
 );

@@ -15,6 +15,7 @@ function limited() {
     now: () => clock.now,
     callers: {
       signInOf: async (headers) => headers.get("cookie"),
+      applicationOf: async () => null,
       accountsOf: async (headers) => headers.get("cookie")?.split("+") ?? [],
     },
   });

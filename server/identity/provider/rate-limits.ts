@@ -2,7 +2,8 @@ import { unescape as decode } from "node:querystring";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 import type { CounterIncrement, WindowCount } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
-import type { RefreshTokens } from "./refresh-tokens.ts";
+import { OAUTH_PATHS } from "./protocol.ts";
+import { APPLICATION_TOKENS, RefreshTokens } from "./refresh-tokens.ts";
 import type { Accounts } from "./store/account-store.ts";
 
 export const CHECKS: Quota = { name: "auth", max: 10 };
@@ -19,7 +20,7 @@ const COUNTING_RULES: readonly (readonly [RegExp, Counting])[] = [
   [/^\/(reset-password|passkey\/verify-authentication)$/, "proof"],
   [/^\/(two-factor\/.*|change-password|device(\/approve|\/deny)?)$/, "guess"],
   [/^\/(request-password-reset|send-verification-email)$/, "email"],
-  [/^\/(sign-in\/.*|device\/code|passkey\/generate-authenticate-options)$/, "start"],
+  [/^\/(sign-in\/.*|device\/code|oauth\/(register|revoke)|passkey\/generate-authenticate-options)$/, "start"],
 ];
 /** Errors by which a device with a valid code learns the state of its sign-in. */
 const DEVICE_STATES: readonly unknown[] = ["authorization_pending", "slow_down", "access_denied", "expired_token"];
@@ -100,7 +101,10 @@ export class RateLimits {
       case "start":
         return this.#countFirst([of(here, STARTS)], handle);
       case "other": {
-        const signIn = await callers.signInOf(request.headers, (await jsonFields(request))["refreshToken"]);
+        const signIn =
+          path === OAUTH_PATHS.token
+            ? await callers.applicationOf(new URLSearchParams(await request.clone().text()).getAll("refresh_token").at(-1) ?? "")
+            : await callers.signInOf(request.headers, (await jsonFields(request))["refreshToken"]);
         return signIn === null ? this.#countFailure(of(here, OTHERS), handle) : this.#countFirst([of(`sign-in ${signIn}`, OTHERS)], handle);
       }
     }
@@ -223,6 +227,8 @@ async function jsonFields(message: Request | Response): Promise<Readonly<Record<
 interface Callers {
   /** Returns the ID of the sign-in that a refresh token belongs to, or without a valid one the cookie; null if there is none. */
   signInOf(headers: Headers, refreshToken: unknown): Promise<string | null>;
+  /** Returns the ID of the application that a refresh token belongs to; null if there is none. */
+  applicationOf(refreshToken: string): Promise<string | null>;
   /** Returns the accounts that are signed in or wait for their second factor. A request with cookies of both counts for both. */
   accountsOf(headers: Headers): Promise<string[]>;
 }
@@ -238,6 +244,9 @@ export function callers(accounts: Accounts, refreshTokens: Pick<RefreshTokens, "
       const owner = typeof refreshToken === "string" ? await refreshTokens.ownerOf(refreshToken, Date.now()) : null;
       if (owner !== null) return owner.sessionId;
       return headers.has("cookie") ? ((await sessionsOf(headers))[0]?.id ?? null) : null;
+    },
+    async applicationOf(refreshToken) {
+      return (await new RefreshTokens(accounts, APPLICATION_TOKENS).ownerOf(refreshToken, Date.now()))?.sessionId ?? null;
     },
     async accountsOf(headers) {
       const sql = 'SELECT value AS "userId" FROM verification WHERE identifier IN (?, ?)';

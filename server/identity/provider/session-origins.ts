@@ -43,6 +43,10 @@ export const SOCIAL_CALLBACK = "/callback/:id";
 /** Cookie with the service at which a person has signed in, while they are asked for a code. */
 export const FIRST_FACTOR_COOKIE = "first_factor";
 
+/** Endpoint that creates the session of an application, and the method of that session. */
+export const CONSENT_PATH = "/applications/allow";
+export const APPLICATION_METHOD = "application";
+
 const BY_PASSWORD: SessionOrigin = {
   method: "password",
   mfa: false,
@@ -110,6 +114,7 @@ export class SessionOrigins {
     if (path.startsWith("/sso/callback/")) return this.#atProvider(String(params?.["providerId"]));
     if (path === SOCIAL_CALLBACK) return { ...BY_PASSWORD, method: String(params?.["id"]) };
     if (path === "/device/token") return this.#ofDevice(context, String(body?.device_code));
+    if (path === CONSENT_PATH) return ofApplication(context);
     if (path === "/passkey/verify-authentication") return { ...BY_PASSWORD, method: "passkey", mfa: true };
     // A session may replace another one, as after codes were turned on.
     const replaced = context.context.session?.session as Partial<SessionOrigin> | undefined;
@@ -143,6 +148,13 @@ export class SessionOrigins {
     const authTime = session && new Date(signedInAt(session));
     return { ...originOf(session ?? {}), authTime, method: "device", provider: await this.#companies.providerOfDevice(deviceCode) };
   }
+}
+
+/** An application continues the sign-in of the session that allows it. */
+function ofApplication({ context }: GenericEndpointContext): SessionOrigin {
+  const session: (Partial<SessionOrigin> & { createdAt: Date }) | undefined = context.session?.session;
+  if (session === undefined) throw new Error("Nobody has allowed the application.");
+  return { ...originOf(session), authTime: new Date(signedInAt(session)), method: APPLICATION_METHOD };
 }
 
 function originOf(session: Partial<SessionOrigin>): SessionOrigin {

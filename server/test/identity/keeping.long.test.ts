@@ -1,10 +1,13 @@
-import { cp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { cp, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { TOTP } from "otpauth";
 import { expect, test } from "vitest";
 import { until } from "../fixtures/concordance-process.ts";
 import { IdentityGateway, PASSWORD, Person } from "../fixtures/identity-gateway.ts";
+import { IdentityProcess } from "../fixtures/identity-process.ts";
+import { OauthApplication } from "../fixtures/oauth-application.ts";
 
 const RELEASED = new URL("../../../scripts/compatibility/released/", import.meta.url);
 /** Accounts of each format, written by `scripts/compatibility/record-accounts.ts`. */
@@ -12,29 +15,36 @@ const FORMATS = (await readdir(RELEASED)).filter((name) => name.startsWith("acco
 
 test.each(FORMATS)("people sign in with the accounts of %s", async (format) => {
   const folder = new URL(`${format}/`, RELEASED);
-  const gateway = await IdentityGateway.start({}, async (dataDir) => {
-    await cp(folder, join(dataDir, "identity"), { recursive: true });
-    const database = new Database(join(dataDir, "identity/identity.db"));
-    // A column is missing, as in a format that is older still.
-    database.exec("ALTER TABLE session DROP COLUMN mfa");
-    database.close();
-  });
+  const accounts = await mkdtemp(join(tmpdir(), "accounts-"));
+  await cp(folder, accounts, { recursive: true });
+  const database = new Database(join(accounts, "identity.db"));
+  // A column is missing, as in a format that is older still.
+  database.exec("ALTER TABLE session DROP COLUMN mfa");
+  database.prepare("UPDATE session SET expiresAt = ?").run(new Date(Date.now() + 3_600_000).toISOString());
+  database.close();
+  const identity = await IdentityProcess.start({}, [], accounts);
   // Before its tables changed, the database was copied.
-  const names = await readdir(join(gateway.process.dataDir, "identity"));
+  const names = await readdir(accounts);
   const [copy = "", ...others] = names.filter((name) => name.startsWith("identity.db.before-"));
   expect(others).toEqual([]);
-  const kept = new Database(join(gateway.process.dataDir, "identity", copy), { fileMustExist: true });
+  const kept = new Database(join(accounts, copy), { fileMustExist: true });
   expect(kept.prepare("SELECT email FROM user").pluck().all()).toEqual(["ada@example.com"]);
   expect(kept.prepare("SELECT name FROM pragma_table_info('session')").pluck().all()).not.toContain("mfa");
   kept.close();
-  const { secret } = JSON.parse(await readFile(new URL("person.json", folder), "utf8")) as { secret: string };
-  const person = new Person(gateway.url);
+  const { secret, application } = JSON.parse(await readFile(new URL("person.json", folder), "utf8")) as {
+    secret: string;
+    application?: Record<string, string>;
+  };
+  const person = identity.person();
   expect(await person.signIn("ada@example.com")).toMatchObject({ status: 200, body: { twoFactorRedirect: true } });
   const code = new TOTP({ secret }).generate();
   expect(await person.auth("two-factor/verify-totp", { code })).toMatchObject({
     status: 200,
     body: { user: { email: "ada@example.com" } },
   });
+  const client = await OauthApplication.register(identity.person());
+  const tokens = application === undefined ? client.redeem(await client.allowedBy(person)) : client.refresh("", application);
+  expect(await tokens).toMatchObject({ status: 200, body: { scope: "session:read" } });
 });
 
 test("without its secrets, accounts stay closed and unchanged, and the log names the remedy", async () => {

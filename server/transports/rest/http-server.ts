@@ -34,7 +34,8 @@ import type { SocketIoEndpoint } from "../socket-io/socket-io-endpoint.ts";
 import { addWebSocketRoutes, UPGRADE_CONSTRAINT, type WebSocketEndpoint } from "../websocket/websocket-routes.ts";
 import { addAnswerRoutes } from "./answer-routes.ts";
 import { addHookRoutes, type HookReceivers } from "./hook-routes.ts";
-import { addMcpRules } from "./mcp-routes.ts";
+import type { McpIssuers } from "./mcp-discovery.ts";
+import { addMcpDiscovery, addMcpRules } from "./mcp-routes.ts";
 import { OpenResponse } from "./open-response.ts";
 import type { OperationPipeline } from "./operation-pipeline.ts";
 import { addConsole } from "./pages/console.ts";
@@ -57,6 +58,8 @@ export interface HttpServerOptions extends Pick<ModuleContext, "gateways" | "met
   signIn: () => Promise<SignIn | null>;
   /** The gateway's own identity provider; null if people sign in elsewhere. */
   identity: { address(): IdentityAddress } | null;
+  /** Null if the gateway requires no token. */
+  issuers: McpIssuers | null;
   /** Directories of companies. They are served only with `identity`. */
   scim: Scim;
   /** Services that send requests to the gateway. */
@@ -180,6 +183,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
       strictTransportSecurity: { includeSubDomains: false },
     });
     addMcpRules(api, origins);
+    if (options.issuers !== null) addMcpDiscovery(api, options.issuers, proxies);
     for (const row of ROUTES.filter((one) => one.authenticated && !isUpload(one))) addRoute(api, row, states, options);
     await api.register(async (uploads) => {
       // The pipeline reads the body, after it has authorized the caller.

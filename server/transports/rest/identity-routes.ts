@@ -2,7 +2,7 @@ import { Agent, request as send } from "node:http";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { IdentityAddress } from "../../identity/builtin/builtin-identity.ts";
-import { ADDRESS_HEADER, AUTH_PATH, LOGOUT_PATH, PROXY_KEY_HEADER } from "../../identity/provider/protocol.ts";
+import { ADDRESS_HEADER, AUTH_PATH, LOGOUT_PATH, OAUTH_PATHS, PROXY_KEY_HEADER } from "../../identity/provider/protocol.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import { unknownPathError } from "../http/send-problem.ts";
 
@@ -17,7 +17,7 @@ const DIRECT = new Agent({ keepAlive: true, timeout: 5000 });
 /** Endpoints of the identity process that the gateway forwards. All others stay closed, whatever an upgrade of the library adds. */
 const FORWARDED = {
   GET: [
-    ...[".well-known/jwks.json", "get-session", "sessions", "verify-email", "device"],
+    ...[".well-known/jwks.json", "get-session", "sessions", "verify-email", "device", "applications"],
     ...["providers", "providers/linked", "sso/callback/:providerId", "services", "services/linked", "callback/:service"],
     ...["passkey/list-user-passkeys", "passkey/generate-register-options", "passkey/generate-authenticate-options"],
   ],
@@ -27,6 +27,7 @@ const FORWARDED = {
     ...["change-password", "two-factor/enable", "two-factor/disable", "two-factor/verify-totp", "two-factor/verify-backup-code"],
     ...["two-factor/generate-backup-codes", "passkey/verify-registration", "passkey/verify-authentication", "passkey/delete-passkey"],
     ...["passkey/update-passkey", "device/code", "device/token", "device/approve", "device/deny", "sign-in/social"],
+    ...["applications/request", "applications/allow", "applications/revoke"],
   ],
 } as const;
 /** Request headers that are passed on. The client's address comes from the gateway alone. */
@@ -53,11 +54,11 @@ export function addIdentityRoutes(app: FastifyInstance, options: IdentityRoutesO
   const handler = (request: FastifyRequest, reply: FastifyReply) => forward(request, reply, options);
   for (const path of FORWARDED.GET) app.get(`${AUTH_PATH}/${path}`, handler);
   for (const path of FORWARDED.POST) app.post(`${AUTH_PATH}/${path}`, handler);
-  // Providers send a form. Its token authenticates it, and no cookie does.
-  app.register(async (logout) => {
+  // Providers and OAuth clients send a form. Its token authenticates it, and no cookie does.
+  app.register(async (forms) => {
     const options = { parseAs: "buffer", bodyLimit: BODY_BYTES } as const;
-    logout.addContentTypeParser("application/x-www-form-urlencoded", options, (_request, body, done) => done(null, body));
-    logout.post(`${AUTH_PATH}${LOGOUT_PATH}/:providerId`, handler);
+    forms.addContentTypeParser("application/x-www-form-urlencoded", options, (_request, body, done) => done(null, body));
+    for (const path of [`${LOGOUT_PATH}/:providerId`, ...Object.values(OAUTH_PATHS)]) forms.post(`${AUTH_PATH}${path}`, handler);
   });
 }
 

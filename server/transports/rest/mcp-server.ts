@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { Readable } from "node:stream";
 import {
   createMcpHandler,
@@ -8,13 +9,17 @@ import {
   type Tool,
   WebStandardStreamableHTTPServerTransport,
 } from "@modelcontextprotocol/server";
+import { McpRange as validateMcpRange } from "../../../generated/gateway/config-validators.js";
 import { MCP_TOOLS, type McpTool } from "../../../generated/gateway/mcp-tools.ts";
 import { ROUTES, type RouteRow } from "../../../generated/gateway/routes.ts";
+import type { McpRange } from "../../../generated/gateway/types.ts";
+import { explain } from "../../../generated/runtime/validation.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { toProblem } from "../http/problem.ts";
+import { type Fields, fitResult, type Repetition, readRange, smallerLimit } from "./mcp-results.ts";
 import type { HttpRequest, OperationPipeline } from "./operation-pipeline.ts";
 import type { RequestLimits } from "./request-limits.ts";
 
@@ -66,8 +71,8 @@ function createServer(call: SessionCall, options: McpOptions): Server {
   server.setRequestHandler("tools/call", async ({ params }) => {
     const tool = TOOLS.find(({ definition }) => definition.name === params.name);
     if (tool === undefined) throw new ProtocolError(ProtocolErrorCode.InvalidParams, "There is no such tool. tools/list names them.");
-    const { json, isError } = await callTool(tool, params.arguments ?? {}, call, options);
-    return { content: [{ type: "text", text: json }], structuredContent: JSON.parse(json), isError };
+    const { body, isError } = await callTool(tool, params.arguments ?? {}, call, options);
+    return { content: [{ type: "text", text: JSON.stringify(body) }], structuredContent: body, isError };
   });
   return server;
 }
@@ -84,46 +89,96 @@ interface RoutedTool {
   readonly definition: McpTool["definition"];
 }
 
-type Arguments = Readonly<Record<string, unknown>>;
+/** The body of a response, or its problem details. */
+interface ToolResponse {
+  readonly status: number;
+  readonly body: Fields;
+}
 
-/** Handles a tool call as a request to its endpoint. Returns the body of the response, or the problem details. */
+/** Handles a tool call as a request to its endpoint. Returns as much of the response as fits into a result. */
 async function callTool(
   tool: RoutedTool,
-  given: Arguments,
+  given: Fields,
   call: SessionCall,
   { pipeline, limits, metrics }: ToolCallOptions,
-): Promise<{ json: string; isError: boolean }> {
+): Promise<{ body: Fields; isError: boolean }> {
   const { row } = tool;
   const { operation } = row;
   const logger = () => call.logger.child({ tool: tool.definition.name });
   const startedAt = performance.now();
-  const end = (status: number, json: string) => {
-    metrics.recordRequest({ operation, status, durationMs: performance.now() - startedAt });
-    return { json, isError: status >= 400 };
+  const failed = (error: unknown): ToolResponse => {
+    const problem = toProblem(toGatewayError(error, logger), call.actor.correlationId ?? "");
+    const details = problem.details?.map(({ path, message }) => ({ path: path.replace(ERROR_LOCATION, ""), message }));
+    return { status: problem.status, body: JSON.parse(JSON.stringify({ ...problem, details })) };
   };
-  try {
+  const send = async (added: Fields): Promise<ToolResponse> => {
+    const { reply, replied } = await pipeline().handle(row, toolRequest(tool, { ...given, ...added }, call), call.membership, logger);
+    replied();
+    if (reply.stream !== undefined) throw new Error(`${operation} has answered a tool call with a stream.`);
+    return { status: reply.status, body: JSON.parse(reply.body) };
+  };
+  const respond = async () => {
     // The message that carries the call has been counted as a read.
     const counted = row.requestClass === "read" ? null : await limits.count(row.requestClass, call.membership);
     if (counted?.rejection) throw counted.rejection;
-    const { reply, replied } = await pipeline().handle(row, toolRequest(tool, given, call), call.membership, logger);
-    replied();
-    if (reply.stream !== undefined) throw new Error(`${operation} has answered a tool call with a stream.`);
-    return end(reply.status, reply.body);
-  } catch (error) {
-    const problem = toProblem(toGatewayError(error, logger), call.actor.correlationId ?? "");
-    const details = problem.details?.map(({ path, message }) => ({ path: path.replace(ERROR_LOCATION, ""), message }));
-    return end(problem.status, JSON.stringify({ ...problem, details }));
+    return fittingResponse(tool, given, (added) => send(added).catch(failed));
+  };
+  const { status, body } = await respond().catch(failed);
+  metrics.recordRequest({ operation, status, durationMs: performance.now() - startedAt });
+  return { body, isError: status >= 400 };
+}
+
+/** Returns the range that a call asks for, or else its shortened response. @param send sends the request with further arguments */
+async function fittingResponse(tool: RoutedTool, given: Fields, send: (added: Fields) => Promise<ToolResponse>): Promise<ToolResponse> {
+  const { properties } = tool.definition.inputSchema;
+  const range = "range" in properties ? checkedRange(given["range"]) : null;
+  // Only its key reads the rest of a long answer without running the turn again.
+  const lacksKey = "idempotencyKey" in properties && given["idempotencyKey"] == null;
+  if (lacksKey && range !== null) throw invalidField("/idempotencyKey", "must be that of the call whose result the range is of");
+  let added: Fields = lacksKey ? { idempotencyKey: randomUUID() } : {};
+  for (;;) {
+    const { status, body } = await send(added);
+    // The problem details of a failed turn contain its answer.
+    const hasContent = status < 400 || "turn" in body;
+    if (range !== null && hasContent) {
+      return { status: 200, body: readRange(body, range, { limit: given["limit"], idempotencyKey: given["idempotencyKey"] }) };
+    }
+    // Only the endpoint knows the cursor of a smaller page.
+    const limit = "limit" in properties ? smallerLimit(body, tool.row.operation === "Sessions.messages") : null;
+    if (limit === null || limit >= Number(added["limit"] ?? Number.POSITIVE_INFINITY)) {
+      return { status, body: fitResult(body, hasContent ? repetitionOf(tool, body, added) : null) };
+    }
+    added = { limit };
   }
 }
 
+function repetitionOf({ row, definition }: RoutedTool, body: Fields, added: Fields): Repetition | null {
+  if (row.operation === "Sessions.create") return { tool: "get_session", added: { sessionId: body["id"] } };
+  return "range" in definition.inputSchema.properties ? { added } : null;
+}
+
+/** Validates the argument `range`. Returns null if there is none. @throws GatewayError INVALID_MESSAGE */
+function checkedRange(given: unknown): McpRange | null {
+  if (given == null) return null;
+  const range = typeof given === "object" ? Object.fromEntries(Object.entries(given).filter(([, value]) => value !== null)) : given;
+  if (!validateMcpRange(range)) {
+    const [first] = explain(validateMcpRange.errors);
+    throw invalidField(`/range${first?.path ?? ""}`, first?.message ?? "must be a range");
+  }
+  const { field, offset, length, hash, ...others } = range as McpRange;
+  if (Object.keys(others).length > 0) throw invalidField("/range", "must have only the fields field, offset, length, hash");
+  return range as McpRange;
+}
+
 /** Distributes the arguments of a tool over path, query and body. @throws GatewayError INVALID_MESSAGE */
-function toolRequest({ row, definition }: RoutedTool, given: Arguments, { http, actor }: SessionCall): HttpRequest {
+function toolRequest({ row, definition }: RoutedTool, given: Fields, { http, actor }: SessionCall): HttpRequest {
   const headers = { accept: "application/json", prefer: `wait=${WAIT_SECONDS}` };
   const places = { path: {}, query: {}, header: headers, body: {} };
   const { properties } = definition.inputSchema;
   for (const [name, value] of Object.entries(given)) {
     // A model that misspells an option has to learn that it had no effect.
     if (!Object.hasOwn(properties, name)) throw invalidField("", `must have only the arguments ${Object.keys(properties).join(", ")}`);
+    if (name === "range") continue;
     const parameter = row.parameters.find((one) => one.name === name);
     // Models send null for a parameter that they do not need.
     if (parameter !== undefined && value === null) continue;

@@ -1,10 +1,15 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { Client, StreamableHTTPClientTransport } from "@modelcontextprotocol/client";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { expect, onTestFinished, test } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { MCP_TOOLS } from "../../../generated/gateway/mcp-tools.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { testVerifier } from "../../identity/people/auth/testing/test-verifier.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
+import { TestIssuer } from "../../test/fixtures/test-issuer.ts";
 
 const ADA = "acme~ada";
 const PATH = "/api/v1/mcp";
@@ -20,6 +25,7 @@ async function connect({ url }: TestGateway, token: string, mode: "legacy" | { p
   const call = async (name: string, given: Record<string, unknown> = {}): Promise<any> => {
     const { content, structuredContent, isError } = await client.callTool({ name, arguments: given });
     expect(content).toEqual([{ type: "text", text: JSON.stringify(structuredContent) }]);
+    expect(Buffer.byteLength(JSON.stringify(structuredContent))).toBeLessThanOrEqual(LIMITS.mcpResultBytes);
     return isError ? { problem: structuredContent } : structuredContent;
   };
   return { client, call, errors };
@@ -104,4 +110,74 @@ test("the endpoint needs a token, rejects pages of other origins and unknown ver
   expect([stream.status, stream.headers.get("allow")]).toEqual([405, "POST"]);
   const unknown = await gateway.request("POST", PATH, { token: ADA, body: { ...body, method: "prompts/list" } });
   expect(await unknown.json()).toMatchObject({ id: 0, error: { code: -32601 } });
+});
+
+test("long answers, files and lists arrive in parts, and reading on runs nothing again", async () => {
+  const agents = new ScriptedAgents();
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
+  const { call } = await connect(gateway, ADA);
+  const { id: sessionId } = await call("create_session", { agentType: "scripted" });
+  const text = "0123456789".repeat(3000);
+  const given = { sessionId, text };
+  const restOf = async (name: string, first: object, { truncated }: { truncated: { next: object }[] }) => {
+    let rest = "";
+    for (let next = truncated[0]?.next; next; ) {
+      const part = await call(name, { ...first, ...next });
+      rest += part.content;
+      next = part.next;
+    }
+    return rest;
+  };
+  for (let count = 0; count < 3; count++) {
+    const running = call("run_turn", given);
+    const turn = await agents.next();
+    turn.output.text(count + text);
+    turn.complete();
+    const result = await running;
+    expect(result.text + (await restOf("run_turn", given, result))).toBe(count + text);
+  }
+  expect((await call("run_turn", { ...given, range: { field: "/text" } })).problem.details[0].path).toBe("/idempotencyKey");
+
+  const newest = await call("list_messages", { sessionId });
+  expect(newest.items[0].text + (await restOf("list_messages", { sessionId }, newest))).toBe(`0${text}`);
+  const oldest = await call("list_messages", { sessionId, cursor: newest.nextCursor });
+  expect([newest.items.length, oldest.items.length, oldest.nextCursor]).toEqual([5, 1, null]);
+  const pages = [await call("list_events", { sessionId })];
+  while (pages.at(-1).nextCursor !== null) pages.push(await call("list_events", { sessionId, cursor: pages.at(-1).nextCursor }));
+  const seqs = pages.flatMap(({ items }) => items).map(({ seq }) => seq);
+  expect(seqs).toEqual(Array.from({ length: pages.at(-1).lastSeq }, (_, index) => index + 1));
+
+  await writeFile(join(gateway.workspaceOf(sessionId), "log"), text);
+  const read = (range: unknown) => call("read_file", { sessionId, path: "log", range });
+  expect(await read(null)).toMatchObject({ size: 30_000, truncated: [{ field: "/content", total: 30_000 }] });
+  expect(await read({ field: "/content", offset: 29_997, length: null })).toMatchObject({ content: "789", next: null });
+  for (const range of ["1-2", {}, { field: "content" }, { field: "", offset: -1 }, { field: "", start: 1 }]) {
+    expect((await read(range)).problem.details[0].path).toMatch(/^\/range/);
+  }
+});
+
+test("a client finds the issuer, whose token for the endpoint alone has only its scopes, and only there", async () => {
+  const issuer = await TestIssuer.start();
+  const env = { AUTH_URL: issuer.url, AUTH_AUDIENCE: "diminuendo", PUBLIC_URL: "https://example.com/agents" };
+  const gateway = await startTestGateway({ withTokens: true, env, verifier: await testVerifier(issuer.url, { env }) });
+  const [resource, wellKnown] = [env.PUBLIC_URL + PATH, "/.well-known/oauth-protected-resource"];
+  const { headers } = await gateway.request("POST", PATH, { body: {} });
+  expect(headers.get("www-authenticate")).toBe(`Bearer resource_metadata="${env.PUBLIC_URL}${wellKnown}${PATH}"`);
+  for (const path of [`/agents${wellKnown}${PATH}`, `${wellKnown}/agents${PATH}`]) {
+    expect(await (await gateway.request("GET", path)).json()).toMatchObject({ resource, authorization_servers: [issuer.url] });
+  }
+  expect((await gateway.request("GET", "/.well-known/oauth-authorization-server")).status).toBe(404);
+
+  const tokenFor = (aud: string[]) => issuer.token({ sub: "ada", tenant_id: "acme", aud, scope: "openid session:read session:create" });
+  const [token, ordinary] = [await tokenFor([resource]), await tokenFor([resource, "diminuendo"])];
+  const { call } = await connect(gateway, token);
+  const turn = { sessionId: (await call("create_session", { agentType: "echo" })).id, text: "Go" };
+  expect((await call("start_turn", turn)).problem.detail).toBe("The scope of your token does not include session:write.");
+  expect(await (await connect(gateway, ordinary)).call("start_turn", turn)).toHaveProperty("turnId");
+  const audit = await gateway.request("GET", "/api/v1/audit?type=session.created", { token: ordinary });
+  expect(await audit.json()).toMatchObject({ items: [{ actor: "user:ada" }] });
+  for (const path of ["/api/v1/sessions", "/api/v1/invitations/any/accept", "/api/v1/tenants", "/acp"]) {
+    expect((await gateway.request("POST", path, { token, body: {} })).status, path).toBe(401);
+  }
+  expect(await (await gateway.open()).request({ type: "authenticate", token }, "error")).toMatchObject({ code: "AUTH_FAILED" });
 });

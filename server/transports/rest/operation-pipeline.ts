@@ -113,6 +113,7 @@ export class OperationPipeline {
     }
     const { authenticator } = this.#options;
     if (row.forOperators) return authenticator.operator(token ?? "", address);
+    if (row.operation === "Mcp.send") return authenticator.mcpClient(token ?? "", address);
     // Those who are not members read nothing. They can call the public writes, by which they join.
     return row.isPublic && row.method !== "GET"
       ? authenticator.identify(token ?? "", address)

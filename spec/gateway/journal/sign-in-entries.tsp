@@ -47,8 +47,8 @@ model SignInEntries {
 }
 
 /**
- * A way to sign in: `password`, `passkey`, `sso` for the provider of a tenant, `github`, `google`, `microsoft`, or `device` for a command
- * line that another sign-in has approved. Later versions may add others.
+ * A way to sign in: `password`, `passkey`, `sso` for the provider of a tenant, `github`, `google`, `microsoft`, `device` for a command
+ * line that another sign-in has approved, or `application` for a client of MCP that it has allowed. Later versions may add others.
  */
 @maxLength(64)
 scalar SignInMethod extends string;

@@ -5,6 +5,7 @@ import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { AuthError, auth, currentSignIn, type User } from "./auth-client.ts";
+import type { Application } from "./consent-page.tsx";
 import { NewPassword } from "./join-page.tsx";
 import { openPage, type TenantOfPerson, tenants } from "./navigation.ts";
 import { addPasskey } from "./passkeys.ts";
@@ -16,6 +17,7 @@ import { TwoFactor } from "./two-factor.tsx";
 interface Account {
   readonly user: User;
   readonly sessions: readonly Session[];
+  readonly applications: readonly (Application & Pick<Session, "id" | "updatedAt"> & { readonly tenantId: string })[];
   readonly passkeys: readonly { readonly id: string; readonly name?: string; readonly createdAt: string }[];
   readonly tenants: readonly TenantOfPerson[];
   readonly ssoProviders: readonly SsoProvider[];
@@ -189,6 +191,25 @@ export function AccountPage(): JSX.Element {
           )}
         </div>
       </section>
+      {account.applications.length > 0 && (
+        <section>
+          <h2>Applications</h2>
+          <p class="soft">They use sessions in your name. A new password, or signing out all other devices, also revokes them.</p>
+          <div class="card rows">
+            {account.applications.map(({ id, name, publisher, destination, tenantId, scopes, updatedAt }) => (
+              <Entry
+                key={id}
+                name={`${name} (${publisher ?? destination})`}
+                description={`${tenantId} · ${scopes.join(", ")} · Last used ${formatDate(updatedAt)}`}
+              >
+                <Button size="small" aria-label={`Revoke ${name}`} disabled={isBusy} onClick={() => change("applications/revoke", { id })}>
+                  Revoke
+                </Button>
+              </Entry>
+            ))}
+          </div>
+        </section>
+      )}
     </div>
   );
 }
@@ -268,14 +289,24 @@ async function loaded(): Promise<Account | null> {
     openPage("sign-in#account");
     return null;
   }
-  const [{ sessions }, passkeys, ofPerson, { providers: ssoProviders }, ways] = await Promise.all([
+  const [{ sessions }, passkeys, ofPerson, { providers: ssoProviders }, ways, allowed] = await Promise.all([
     auth<Pick<Account, "sessions">>("sessions"),
     auth<Account["passkeys"]>("passkey/list-user-passkeys"),
     tenants(),
     auth<{ readonly providers: readonly SsoProvider[] }>("providers/linked"),
     auth<Pick<Account, "services" | "hasPassword">>("services/linked"),
+    auth<Pick<Account, "applications">>("applications"),
   ]);
-  return { user: signIn.user, isSso: Boolean(signIn.session.provider), sessions, passkeys, tenants: ofPerson, ssoProviders, ...ways };
+  return {
+    user: signIn.user,
+    isSso: Boolean(signIn.session.provider),
+    sessions,
+    passkeys,
+    tenants: ofPerson,
+    ssoProviders,
+    ...ways,
+    ...allowed,
+  };
 }
 
 /** Returns browser and system of a device, as far as its user agent names them. */

@@ -5,6 +5,7 @@ import { ROOT } from "../page/root.ts";
 import "../page/preferences.ts";
 import "../styles/index.css";
 import { AccountPage } from "./account-page.tsx";
+import { ConsentPage } from "./consent-page.tsx";
 import { DevicePage } from "./device-page.tsx";
 import { ResetPasswordPage, VerifyEmailPage } from "./email-pages.tsx";
 import { JoinPage } from "./join-page.tsx";
@@ -13,6 +14,7 @@ import { SignInPage } from "./sign-in-page.tsx";
 /** Pages that people need before the console can connect, by path. */
 const PAGES: Readonly<Record<string, FunctionComponent>> = {
   account: AccountPage,
+  authorize: ConsentPage,
   device: DevicePage,
   join: JoinPage,
   "reset-password": ResetPasswordPage,

@@ -29,11 +29,11 @@ export async function auth<Answer>(path: string, body?: object): Promise<Answer>
     await new Promise((resolve) => setTimeout(resolve, seconds * 1000));
     response = await send();
   }
-  const answer = (await response.json().catch(() => ({}))) as { code?: string; message?: string; detail?: string };
+  const answer = (await response.json().catch(() => ({}))) as Partial<Record<"code" | "message" | "detail" | "error_description", string>>;
   if (response.ok) return answer as Answer;
   // The message refers to a link, and that of the sign-up may have expired.
   if (answer.code === "EMAIL_NOT_VERIFIED") await auth("send-verification-email", { email: (await signedInUser())?.email });
-  throw new AuthError(answer.code ?? "", answer.message ?? answer.detail ?? "That did not work. Try again.");
+  throw new AuthError(answer.code ?? "", answer.message ?? answer.detail ?? answer.error_description ?? "That did not work. Try again.");
 }
 
 export interface User {

@@ -63,12 +63,16 @@ export class AudienceGuard {
     return guard;
   }
 
+  accepts(audiences: readonly string[]): boolean {
+    const expected = this.#expected;
+    if (expected === null || expected === "*") return true;
+    // Tokens without an audience are compared like one with its own audience.
+    return expected.length === 0 ? audiences.length === 0 : audiences.some((one) => expected.includes(one));
+  }
+
   /** @throws GatewayError AUTH_FAILED when a token is for someone else */
   check(audiences: readonly string[]): void {
-    const expected = this.#expected;
-    if (expected === null || expected === "*") return;
-    // Tokens without an audience are compared like one with its own audience.
-    if (expected.length === 0 ? audiences.length === 0 : audiences.some((one) => expected.includes(one))) return;
+    if (this.accepts(audiences)) return;
     this.#warn(audiences);
     throw authFailed("The token's aud does not match the expected audience.");
   }

@@ -74,12 +74,15 @@ export class Authenticator {
       checkOwner(owner, byKey.membership);
       return byKey;
     }
-    return this.#enter(token, address, async (claims) => {
+    return this.#enter(token, address, (claims) => {
       checkOwner(owner, claims);
-      this.#platform.gate.check(claims.tenantId);
-      if (this.#platform.signIns !== null) await this.#platform.signIns.check(claims);
-      return this.#members.membership(claims);
+      return this.#memberOf(claims);
     });
+  }
+
+  /** Like `authenticate`, but also accepts the token of an application, which all other methods reject. */
+  async mcpClient(token: string, address: string): Promise<Authenticated> {
+    return (await this.#byKey(token, address)) ?? this.#enter(token, address, (claims) => this.#memberOf(claims), true);
   }
 
   /**
@@ -117,15 +120,24 @@ export class Authenticator {
     return caller;
   }
 
+  async #memberOf(claims: Claims): Promise<Member> {
+    this.#platform.gate.check(claims.tenantId);
+    if (this.#platform.signIns !== null) await this.#platform.signIns.check(claims);
+    return this.#members.membership(claims);
+  }
+
   /** Verifies a token, and admits its bearer. */
-  async #enter(token: string, address: string, memberOf: (claims: Claims) => Promise<Member>): Promise<Authenticated> {
+  async #enter(token: string, address: string, memberOf: (claims: Claims) => Promise<Member>, isMcp = false): Promise<Authenticated> {
     const claims = await this.#verifier.verify(token, address);
+    const { scopes, sessionId = "application" } = claims;
+    if (scopes !== undefined && !isMcp) throw new GatewayError("AUTH_FAILED", "The token is valid only at the MCP endpoint.");
     // The verifier may have answered from its cache.
     this.#access.check(claims.sessionId);
     const enter = async () => memberOf(claims);
     const member = await (this.#verifier.admit?.(claims, enter) ?? enter());
-    const isKnown = claims.sessionId !== undefined || claims.authenticatedAt !== undefined;
-    const membership = isKnown ? new CredentialAccess(member, { signIn: claims }) : member;
+    const key = scopes === undefined ? null : { id: sessionId, version: 0, permissions: new Set(scopes) };
+    const isKnown = key !== null || claims.sessionId !== undefined || claims.authenticatedAt !== undefined;
+    const membership = isKnown ? new CredentialAccess(member, { key, signIn: claims }) : member;
     return { membership, expiresAt: claims.expiresAt };
   }
 }

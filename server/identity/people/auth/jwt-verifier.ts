@@ -12,7 +12,7 @@ import type { AudienceGuard } from "./audience-guard.ts";
 import type { TokenVerifier } from "./authenticator.ts";
 import type { IssuerKeys } from "./issuer-keys.ts";
 import { TokenCache } from "./token-cache.ts";
-import { audiencesOf, authFailed, CLOCK_TOLERANCE_S, type ClaimNames, readClaims, readSignIn } from "./token-claims.ts";
+import { audiencesOf, authFailed, CLOCK_TOLERANCE_S, type ClaimNames, readClaims, readScopes, readSignIn } from "./token-claims.ts";
 
 /** Separates the name of an issuer from its user ID. */
 const ISSUER_SEPARATOR = ":";
@@ -24,6 +24,8 @@ export interface JwtVerifierOptions extends Pick<ModuleContext, "now"> {
   issuer: string;
   keys: IssuerKeys;
   audience: AudienceGuard;
+  /** URL of the MCP endpoint. A token for it that `audience` does not accept is that of an application. */
+  resource?: string | undefined;
   claimNames: ClaimNames;
   /** Tenant of all tokens; null if each token has its own tenant claim. */
   tenant: string | null;
@@ -63,13 +65,15 @@ export class JwtVerifier implements TokenVerifier {
     const known = this.#cache.get(token, this.#options.now());
     if (known !== undefined) return known;
     const verified = async () => {
-      const { audience, claimNames, tenant, binding = UNBOUND, hasSignIn = false, now } = this.#options;
+      const { audience, resource, claimNames, tenant, binding = UNBOUND, hasSignIn = false, now } = this.#options;
       const payload = await this.#payload(token);
       const audiences = audiencesOf(payload);
-      audience.check(audiences);
+      const isApplication = resource !== undefined && audiences.includes(resource) && !audience.accepts(audiences);
+      if (!isApplication) audience.check(audiences);
       const claims = {
         ...bindClaims(readClaims(payload, claimNames, tenant), binding),
         ...(hasSignIn ? readSignIn(payload) : {}),
+        ...(isApplication ? { scopes: readScopes(payload) } : {}),
         audiences,
       };
       this.#cache.set(token, claims, now());
@@ -78,8 +82,8 @@ export class JwtVerifier implements TokenVerifier {
     return this.#attempts.hear(address, verified, (error) => error instanceof GatewayError && error.code === "AUTH_FAILED");
   }
 
-  admit<T>({ audiences = [] }: Claims, enter: () => Promise<T>): Promise<T> {
-    return this.#options.audience.admit(audiences, enter);
+  admit<T>({ audiences = [], scopes }: Claims, enter: () => Promise<T>): Promise<T> {
+    return scopes === undefined ? this.#options.audience.admit(audiences, enter) : enter();
   }
 
   /**

@@ -1,5 +1,7 @@
 import type { JWTPayload } from "jose";
+import { PERMISSIONS_OF } from "../../../../generated/gateway/permissions.ts";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
+import type { Permission } from "../../../../generated/gateway/types.ts";
 import { codePoints } from "../../../../generated/runtime/validation.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Claims, SignIn } from "../../../core/request/membership.ts";
@@ -59,6 +61,12 @@ export function readSignIn({ sid, auth_time: time, amr, has_mfa: hasSecondFactor
     ...(isAtCompany === true ? { isAtCompany } : {}),
     lacksSecondFactor: hasSecondFactor === true && !(Array.isArray(amr) && amr.includes("mfa")),
   };
+}
+
+/** Returns the permissions among the scopes of a token. Entra and Okta name the claim `scp`. Pure. */
+export function readScopes({ scope, scp }: JWTPayload): Permission[] {
+  const named = [scope ?? scp].flat().flatMap((one) => (typeof one === "string" ? one.split(" ") : []));
+  return PERMISSIONS_OF.owner.filter((permission) => named.includes(permission));
 }
 
 /** Returns the audiences of a token. Access tokens of Amazon Cognito have no `aud`, but `client_id`. */

@@ -6,6 +6,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Claims } from "../../../core/request/membership.ts";
 import { truncate } from "../../../core/security/error-message.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
+import { mcpResource } from "../../provider/protocol.ts";
 import { AudienceGuard, audienceFile } from "./audience-guard.ts";
 import type { TokenVerifier } from "./authenticator.ts";
 import { IssuerKeys } from "./issuer-keys.ts";
@@ -13,7 +14,7 @@ import { type IssuerBinding, JwtVerifier } from "./jwt-verifier.ts";
 
 export interface TokenVerifierOptions extends Pick<ModuleContext, "logger" | "now"> {
   issuer: string;
-  config: Omit<AuthenticationConfig, "authUrl">;
+  config: Omit<AuthenticationConfig, "authUrl"> & { readonly publicUrl?: string | null };
   /** Folder of the stored audiences: `FILES_DIR` in a cluster. */
   dataDir: string;
   gateways?: Gateways;
@@ -38,7 +39,7 @@ export async function openTokenVerifier(options: TokenVerifierOptions): Promise<
 }
 
 async function openVerifier(
-  { dataDir, gateways, logger, isPrepared = false, now, clock = () => performance.now() }: TokenVerifierOptions,
+  { config: { publicUrl }, dataDir, gateways, logger, isPrepared = false, now, clock = () => performance.now() }: TokenVerifierOptions,
   issuer: string,
   config: IssuerConfig,
   binding: IssuerBinding,
@@ -53,6 +54,7 @@ async function openVerifier(
     issuer,
     keys,
     audience: await AudienceGuard.open({ configured: config.authAudience, issuer, file: audienceFile(dataDir), gateways, logger, clock }),
+    resource: publicUrl ? mcpResource(publicUrl) : undefined,
     claimNames: { tenant: config.authTenantClaim, email: config.authEmailClaim },
     tenant: config.authTenant,
     binding,

@@ -65,6 +65,11 @@ export async function endAgedSessions(accounts: Accounts, providers: readonly Ss
 export async function runCommand(accounts: Accounts, command: AccountCommand): Promise<boolean> {
   const { userId } = command;
   if (command.kind === "end-sign-ins") return endSignIns(accounts, userId, command.tenantId);
+  if (command.kind === "end-applications") {
+    const sql = `DELETE FROM session WHERE "userId" = ? AND "createdAt" <= ?
+      AND EXISTS (SELECT 1 FROM application WHERE session_id = session.id AND tenant_id = ?)`;
+    return (await accounts.run(sql, userId, new Date(command.before).toISOString(), command.tenantId)) > 0;
+  }
   const hasOwnSignIn = (await accounts.query(OWN_SIGN_IN, userId, userId)).length > 0;
   if (command.kind === "has-own-sign-in") return hasOwnSignIn;
   const { provider, name, email } = command;

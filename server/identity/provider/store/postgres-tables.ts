@@ -37,6 +37,11 @@ export const DEFINITIONS = `
     hash text PRIMARY KEY, session_id text NOT NULL REFERENCES session (id) ON DELETE CASCADE, replaced_at bigint
   );
   CREATE INDEX IF NOT EXISTS refresh_token_by_session ON refresh_token (session_id);
+  CREATE TABLE IF NOT EXISTS application (
+    session_id text PRIMARY KEY REFERENCES session (id) ON DELETE CASCADE, tenant_id text NOT NULL, client_id text NOT NULL,
+    name text NOT NULL, redirect_uri text NOT NULL, scope text NOT NULL, challenge text NOT NULL, code_hash text NOT NULL UNIQUE,
+    is_redeemed integer NOT NULL
+  );
   CREATE TABLE IF NOT EXISTS signed_in (session_id text PRIMARY KEY);
   CREATE TABLE IF NOT EXISTS company (provider text PRIMARY KEY, issuer text NOT NULL);
   CREATE TABLE IF NOT EXISTS device_provider (device_code text PRIMARY KEY, provider text);

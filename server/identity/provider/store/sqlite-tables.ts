@@ -8,6 +8,7 @@ import type { AccountChange } from "../protocol.ts";
  * - `ended_session`: sessions that were deleted, in whatever way; the gateway rejects their tokens
  * - `refresh_token`: hashes of the tokens of clients without cookies
  * - `sign_in_event`: events that the gateway has not recorded yet
+ * - `application`: sessions that belong to OAuth clients, with their tenant, scopes and authorization code
  * - `signed_in`: sessions whose beginning was noted, so that it happens once
  * - `company`: providers at which somebody may have signed in, with the issuer to which the links of their accounts belong
  * - `device_provider`: codes of devices that a person has approved, with the provider of that person's session
@@ -35,6 +36,11 @@ export const TABLES = `
     address TEXT,
     second_factor INTEGER NOT NULL,
     time INTEGER NOT NULL
+  );
+  CREATE TABLE IF NOT EXISTS application (
+    session_id TEXT PRIMARY KEY REFERENCES session (id) ON DELETE CASCADE, tenant_id TEXT NOT NULL, client_id TEXT NOT NULL,
+    name TEXT NOT NULL, redirect_uri TEXT NOT NULL, scope TEXT NOT NULL, challenge TEXT NOT NULL, code_hash TEXT NOT NULL UNIQUE,
+    is_redeemed INTEGER NOT NULL
   );
   CREATE TABLE IF NOT EXISTS signed_in (session_id TEXT PRIMARY KEY) WITHOUT ROWID;
   CREATE TABLE IF NOT EXISTS company (provider TEXT PRIMARY KEY, issuer TEXT NOT NULL) WITHOUT ROWID;

@@ -6,6 +6,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { CONSOLE_PATHS } from "../../../../generated/gateway/console-paths.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import type { SignIn } from "../../../identity/people/auth/sign-in.ts";
+import { CONSENT_PAGE } from "../../../identity/provider/protocol.ts";
 import type { ReverseProxies } from "../../http/reverse-proxies.ts";
 import { unknownPathError } from "../../http/send-problem.ts";
 import { BUILT_CONSOLE, warnIfOutdated } from "./built-files.ts";
@@ -42,7 +43,7 @@ export interface ConsoleOptions {
 /** Page of the link of an invitation. */
 const JOIN = "/join";
 /** Pages for accounts at the gateway itself. */
-const ACCOUNT_PAGES = [JOIN, "/sign-in", "/account", "/device", "/reset-password", "/verify-email"];
+const ACCOUNT_PAGES = [JOIN, CONSENT_PAGE, "/sign-in", "/account", "/device", "/reset-password", "/verify-email"];
 const YEAR_S = 31_536_000;
 
 /** Serves the web console, and its assets. `/` is the console for browsers, and describes the gateway to programs. */

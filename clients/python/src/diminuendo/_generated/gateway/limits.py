@@ -310,6 +310,15 @@ AGENT_HOST_WAIT: Final = 900000
 API_KEYS: Final = 100
 """Maximum number of API keys of a member. In keys."""
 
+APPLICATIONS: Final = 30
+"""Maximum number of applications that a person has allowed by OAuth. A further one replaces the least recently used. In applications."""
+
+OAUTH_CLIENT_ID_LENGTH: Final = 2000
+"""Maximum length of the ID of an OAuth client. That of a registered client contains its name and its redirect URIs. In characters."""
+
+MCP_RESULT_BYTES: Final = 24576
+"""Maximum size of the result of an MCP tool, as JSON. Whatever it contains, it fits the 25,000 tokens that common clients accept. In bytes."""
+
 RETENTION_DAYS: Final = 3650
 """Longest period of a retention policy. In days."""
 
