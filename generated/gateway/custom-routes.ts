@@ -1,6 +1,6 @@
 // Generated from spec/routes/*.tsp by `npm run generate`. Do not edit.
 
-import type { AccessTokenRequest, AnswerForm, DeviceCodeRequest, DeviceTokenRequest, InvitationToOpen, SignInProof, SignOutRequest, SocialLink, SocialSignInRequest } from "./types.ts";
+import type { AccessTokenRequest, AnswerForm, ApplicationMetadata, ApplicationToRevoke, ApplicationTokenRequest, ApplicationTokenToRevoke, Consent, ConsentRequest, DeviceCodeRequest, DeviceTokenRequest, InvitationToOpen, SignInProof, SignOutRequest, SocialLink, SocialSignInRequest } from "./types.ts";
 
 /** JSON Schema of a request body, without references. */
 export type BodySchema<Body> = Record<string, unknown> & { default?: Body };
@@ -23,6 +23,19 @@ export const CUSTOM_ROUTES = {
     signInAtService: { method: "POST", path: "/auth/sign-in/social", body: {"type":"object","properties":{"provider":{"type":"string"},"callbackURL":{"type":"string","minLength":1,"maxLength":2000},"errorCallbackURL":{"type":"string","minLength":1,"maxLength":2000}},"required":["provider","callbackURL"]} as BodySchema<SocialSignInRequest> },
     linkService: { method: "POST", path: "/auth/services/link", body: {"type":"object","properties":{"provider":{"type":"string"},"callbackURL":{"type":"string","minLength":1,"maxLength":2000},"errorCallbackURL":{"type":"string","minLength":1,"maxLength":2000}},"required":["provider","callbackURL"]} as BodySchema<SocialSignInRequest> },
     unlinkService: { method: "POST", path: "/auth/services/unlink", body: {"type":"object","properties":{"provider":{"type":"string","enum":["github","google","microsoft"]}},"required":["provider"]} as BodySchema<SocialLink> },
+  },
+  mcpDiscovery: {
+    resource: { method: "GET", path: "/.well-known/oauth-protected-resource/api/v1/mcp" },
+    server: { method: "GET", path: "/.well-known/oauth-authorization-server/auth" },
+  },
+  applications: {
+    register: { method: "POST", path: "/auth/oauth/register", body: {"type":"object","properties":{"client_name":{"anyOf":[{"type":"string"},{"type":"null"}]},"redirect_uris":{"type":"array","items":{"type":"string"}}},"required":["redirect_uris"]} as BodySchema<ApplicationMetadata> },
+    token: { method: "POST", path: "/auth/oauth/token", body: {"type":"object","properties":{"grant_type":{"type":"string","enum":["authorization_code","refresh_token"]},"client_id":{"type":"string"},"code":{"type":"string"},"code_verifier":{"type":"string"},"redirect_uri":{"type":"string"},"refresh_token":{"type":"string"},"scope":{"type":"string"},"resource":{"type":"string"}},"required":["grant_type","client_id"]} as BodySchema<ApplicationTokenRequest> },
+    revokeToken: { method: "POST", path: "/auth/oauth/revoke", body: {"type":"object","properties":{"token":{"type":"string"}},"required":["token"]} as BodySchema<ApplicationTokenToRevoke> },
+    describe: { method: "POST", path: "/auth/applications/request", body: {"type":"object","properties":{"query":{"type":"string"}},"required":["query"]} as BodySchema<ConsentRequest> },
+    allow: { method: "POST", path: "/auth/applications/allow", body: {"type":"object","properties":{"query":{"type":"string"},"tenantId":{"type":"string","maxLength":64},"scopes":{"type":"array","items":{"type":"string"}}},"required":["query","tenantId","scopes"]} as BodySchema<Consent> },
+    list: { method: "GET", path: "/auth/applications" },
+    revoke: { method: "POST", path: "/auth/applications/revoke", body: {"type":"object","properties":{"id":{"type":"string","maxLength":100}},"required":["id"]} as BodySchema<ApplicationToRevoke> },
   },
   incomingHooks: {
     automation: { method: "POST", path: "/hooks/:automationId/:secret" },

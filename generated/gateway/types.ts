@@ -852,6 +852,25 @@ export type AgentValue = string;
  */
 export type AgentsFile = Record<string, AgentConfig>;
 
+/** An application that a person has allowed. */
+export interface AllowedApplication {
+  /** ID of its sign-in. */
+  id: string;
+  /** Name that the application gives itself. */
+  name: string;
+  /** Host of its metadata document; null if it has registered itself. */
+  publisher: string | null;
+  /** Host or scheme of its redirect URI. */
+  destination: string;
+  /** Permissions that it requests, or was allowed. */
+  scopes: string[];
+  tenantId: TenantId;
+  /** Time of the consent. */
+  createdAt: Instant;
+  /** Time of its last token. */
+  updatedAt: Instant;
+}
+
 /** An answer in the form of an answer link. */
 export interface AnswerForm {
   /** Value of one of the page's buttons. */
@@ -956,6 +975,59 @@ export interface ApiKeyWithSecret {
   createdAt: Instant;
   /** The key. Send it as a token: `Authorization: Bearer dim_…`. */
   key: string;
+}
+
+/** Description of an OAuth client. Other fields of RFC 7591 are ignored. */
+export interface ApplicationMetadata {
+  /** Name on the consent page, which shows its first 80 characters. */
+  client_name?: string | null;
+  /** Addresses with `https`, with `http` on loopback, where any port matches, or with the scheme of an application. */
+  redirect_uris: string[];
+}
+
+/** An application that a person revokes. */
+export interface ApplicationToRevoke {
+  /** ID of its sign-in. */
+  id: string;
+}
+
+/** Request for the tokens of an application. */
+export interface ApplicationTokenRequest {
+  /** Kind of the proof. */
+  grant_type: "authorization_code" | "refresh_token";
+  /** ID of the registration, or URL of the client's metadata document. */
+  client_id: string;
+  /** Authorization code, which works once within 5 minutes. */
+  code?: string;
+  /** Verifier of PKCE. Required with `code`. */
+  code_verifier?: string;
+  /** Address that has received the code. */
+  redirect_uri?: string;
+  /** Latest refresh token. */
+  refresh_token?: string;
+  /** Some of the allowed scopes, separated by spaces. By default all. */
+  scope?: string;
+  /** URL of the MCP endpoint. */
+  resource?: string;
+}
+
+/** A token that an application gives up. */
+export interface ApplicationTokenToRevoke {
+  /** Refresh token or access token. */
+  token: string;
+}
+
+/** Tokens of an application. */
+export interface ApplicationTokens {
+  /** Token for `/api/v1/mcp`. Everything else rejects it with `AUTH_FAILED`. */
+  access_token: string;
+  token_type: "Bearer";
+  /** Lifetime of the access token, in seconds. */
+  expires_in: Count;
+  /** Token for the next request. */
+  refresh_token: string;
+  /** Scopes of the access token, separated by spaces. */
+  scope: string;
 }
 
 /** A permission request was granted or rejected. */
@@ -2447,6 +2519,36 @@ export interface Connected {
   heartbeatIntervalMs: number;
   /** Current time of the server, in Unix milliseconds. */
   ts: UnixMillis;
+}
+
+/** Consent of a person. */
+export interface Consent {
+  /** Query with which the application has opened the page `/authorize`. */
+  query: string;
+  /** Tenant that the application may use. */
+  tenantId: string;
+  /** Those of the requested scopes that it gets. It always gets `session:read`. */
+  scopes: string[];
+}
+
+/** Content of the consent page. */
+export interface ConsentQuestion {
+  /** Name that the application gives itself. */
+  name: string;
+  /** Host of its metadata document; null if it has registered itself. */
+  publisher: string | null;
+  /** Host or scheme of its redirect URI. */
+  destination: string;
+  /** Permissions that it requests, or was allowed. */
+  scopes: string[];
+  /** Address that reports a denial to the application. */
+  denialUrl: string;
+}
+
+/** An authorization request of OAuth 2.1. */
+export interface ConsentRequest {
+  /** Query with which the application has opened the page `/authorize`. */
+  query: string;
 }
 
 /** SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits. */
@@ -5655,6 +5757,16 @@ export interface McpRequest {
   params?: Record<string, unknown>;
 }
 
+/** Metadata of the MCP endpoint, as RFC 9728 defines it. */
+export interface McpResourceMetadata {
+  /** URL of the endpoint. */
+  resource: string;
+  /** Issuers at which clients sign in. */
+  authorization_servers: string[];
+  /** Scopes to request. */
+  scopes_supported: string[];
+}
+
 /** A JSON-RPC response of the Model Context Protocol. */
 export interface McpResponse {
   /** Version of JSON-RPC. */
@@ -7507,6 +7619,16 @@ export interface RecordedStep {
 /** Correlation ID chosen by the client. */
 export type Ref = string;
 
+/** A registered OAuth client. It has no secret, and does not expire. */
+export interface RegisteredApplication {
+  /** ID of at most `oauthClientIdLength`. */
+  client_id: string;
+  /** Name on the consent page, which shows its first 80 characters. */
+  client_name?: string | null;
+  /** Addresses with `https`, with `http` on loopback, where any port matches, or with the scheme of an application. */
+  redirect_uris: string[];
+}
+
 /** Web address of a remote, such as `https://github.com/acme/shop`. */
 export type RemoteAddress = string;
 
@@ -9227,7 +9349,7 @@ export interface SignInError {
   code?: string;
   /** Human-readable error message. */
   message?: string;
-  /** Kind of the error in the terms of OAuth, in place of `code`, in the device flow. */
+  /** Kind of the error in the terms of OAuth, in place of `code`, in the device flow and for applications. */
   error?: string;
   /** Human-readable error message that belongs to `error`. */
   error_description?: string;

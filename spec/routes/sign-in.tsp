@@ -18,7 +18,7 @@ model SignInError {
   /** Human-readable error message. */
   message?: string;
 
-  /** Kind of the error in the terms of OAuth, in place of `code`, in the device flow. */
+  /** Kind of the error in the terms of OAuth, in place of `code`, in the device flow and for applications. */
   error?: string;
 
   /** Human-readable error message that belongs to `error`. */

@@ -1,8 +1,9 @@
 import { randomBytes } from "node:crypto";
 import { APIError } from "better-auth/api";
-import { z } from "zod";
+import { CUSTOM_ROUTES } from "../../../../generated/gateway/custom-routes.ts";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { parsedJson } from "../../../core/util/json.ts";
+import { withBody } from "../spec-endpoint.ts";
 
 /** An OAuth client, as it describes itself. */
 export interface Client {
@@ -17,7 +18,7 @@ const LOOPBACK = ["localhost", "127.0.0.1", "[::1]"];
 /** Schemes that a browser handles itself, and that lead to no application. */
 const BROWSER_SCHEME = /^(about|blob|data|file|filesystem|ftp|javascript|vbscript|view-source|wss?):$/;
 
-const metadata = z.object({ client_id: z.string().optional(), client_name: z.string().nullish(), redirect_uris: z.array(z.string()) });
+const metadata = withBody(CUSTOM_ROUTES.applications.register).body;
 
 /** Returns an error in the format of OAuth. */
 export function oauthError(error: string, description: string): APIError {
@@ -53,7 +54,7 @@ export async function findClient(id: string, fetchDocument: typeof fetch): Promi
     .then((response) => (response.status === 200 ? response.json() : null))
     // The reason would reveal what is in the gateway's network.
     .catch(() => null);
-  if (metadata.safeParse(document).data?.client_id === id) return readClient(document);
+  if ((document as { client_id?: unknown } | null)?.client_id === id) return readClient(document);
   throw oauthError("invalid_client", "The metadata document of the application cannot be fetched, or has another client_id.");
 }
 

@@ -1,12 +1,14 @@
 import type { BetterAuthPlugin } from "better-auth";
 import { createAuthEndpoint } from "better-auth/api";
-import { z } from "zod";
+import { CUSTOM_ROUTES } from "../../../../generated/gateway/custom-routes.ts";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { AllowedApplication } from "../../../../generated/gateway/types.ts";
 import { restrictedFetch } from "../../../core/security/restricted-fetch.ts";
 import { type EndpointsOptions, enterTenant, findSignIn, notSignedIn, type SignedIn, signedIn } from "../endpoints.ts";
 import { type IdentitySettings, issuerUrl, mcpResource } from "../protocol.ts";
 import { APPLICATION_METHOD, CONSENT_PATH } from "../session-origins.ts";
 import type { SignInEvents } from "../sign-in-events.ts";
+import { withBody } from "../spec-endpoint.ts";
 import { type Application, ApplicationStore } from "./application-store.ts";
 import { answerUrl, BASIC_SCOPE, readAuthorization } from "./authorization-request.ts";
 import { DOCUMENT_BYTES, destinationOf } from "./clients.ts";
@@ -18,9 +20,7 @@ export interface ConsentOptions extends Pick<EndpointsOptions, "gateway" | "data
 
 /** Lifetime of an authorization code, in ms. */
 const CODE_MS = 300_000;
-const question = z.object({ query: z.string() });
-const consent = question.extend({ tenantId: z.string().max(64), scopes: z.array(z.string()) });
-const revocation = z.object({ id: z.string().max(100) });
+const { applications: ROUTES } = CUSTOM_ROUTES;
 
 /** Endpoints by which a person who is signed in allows, lists and revokes applications. */
 export function consentEndpoints(options: ConsentOptions) {
@@ -36,14 +36,14 @@ export function consentEndpoints(options: ConsentOptions) {
   return {
     id: "consent",
     endpoints: {
-      describeRequest: createAuthEndpoint("/applications/request", { method: "POST", body: question }, async (context) => {
+      describeRequest: createAuthEndpoint("/applications/request", withBody(ROUTES.describe), async (context) => {
         // Strangers must not make the gateway fetch documents.
         await signedIn(context);
         const request = await read(context.body.query);
         const denialUrl = answerUrl(request, { error: "access_denied", iss });
         return context.json({ ...shownClient(request), scopes: request.scopes, denialUrl });
       }),
-      allowApplication: createAuthEndpoint(CONSENT_PATH, { method: "POST", body: consent }, async (context) => {
+      allowApplication: createAuthEndpoint(CONSENT_PATH, withBody(ROUTES.allow), async (context) => {
         const caller = await signedIn(context);
         const { query, tenantId, scopes: chosen } = context.body;
         const request = await read(query);
@@ -66,7 +66,7 @@ export function consentEndpoints(options: ConsentOptions) {
       listApplications: createAuthEndpoint("/applications", { method: "GET" }, async (context) => {
         return context.json({ applications: (await visibleTo(await signedIn(context))).map(shownApplication) });
       }),
-      revokeApplication: createAuthEndpoint("/applications/revoke", { method: "POST", body: revocation }, async (context) => {
+      revokeApplication: createAuthEndpoint("/applications/revoke", withBody(ROUTES.revoke), async (context) => {
         const ending = (await visibleTo(await signedIn(context))).filter(({ id }) => id === context.body.id);
         for (const { id } of ending) await database.endSession("id", id);
         return context.json({ ended: ending.length });
@@ -79,7 +79,7 @@ function shownClient({ name, clientId, redirectUri }: Pick<Application, "name" |
   return { name, publisher: URL.parse(clientId)?.host ?? null, destination: destinationOf(redirectUri) };
 }
 
-function shownApplication(application: Application) {
+function shownApplication(application: Application): AllowedApplication {
   const { id, tenantId, scope, createdAt, updatedAt } = application;
   return { id, ...shownClient(application), tenantId, scopes: scope.split(" "), createdAt, updatedAt };
 }

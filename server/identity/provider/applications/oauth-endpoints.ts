@@ -3,6 +3,7 @@ import type { BetterAuthPlugin, GenericEndpointContext } from "better-auth";
 import { createAuthEndpoint, isAPIError } from "better-auth/api";
 import { signJWT, verifyJWT } from "better-auth/plugins";
 import { z } from "zod";
+import type { ApplicationTokens } from "../../../../generated/gateway/types.ts";
 import { hashOfToken } from "../../../core/security/tokens.ts";
 import { type EndpointsOptions, enterTenant, findSignIn, tokenClaims } from "../endpoints.ts";
 import { GRANT_TYPES, type IdentitySettings, mcpResource, OAUTH_PATHS } from "../protocol.ts";
@@ -60,7 +61,7 @@ export function oauthEndpoints(options: OauthOptions) {
     return { application, consume: () => refreshTokens.replace(token, Date.now(), next).then(() => next) };
   };
 
-  const issue = async (context: GenericEndpointContext, form: Form, { application, consume }: Grant) => {
+  const issue = async (context: GenericEndpointContext, form: Form, { application, consume }: Grant): Promise<ApplicationTokens> => {
     const { id, tenantId } = application;
     const scope = selectScopes(form["scope"], application.scope.split(" ")).join(" ");
     const caller = await findSignIn(context, id);
