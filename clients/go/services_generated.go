@@ -484,7 +484,8 @@ type MCPService struct{ client *Client }
 
 // Send handles an MCP message. This is the transport Streamable HTTP, without sessions or streams. Each tool is an endpoint of this API, with
 // its permission, rate limit and audit entry. Errors of the transport, such as an unsupported version, are JSON-RPC responses with the
-// status that MCP defines.
+// status that MCP defines. A result has at most `mcpResultBytes`: a page then has fewer items, and `truncated` lists the values that
+// were shortened, each with the arguments that read on. A response with status 401 names the metadata for signing in by OAuth.
 //
 // `POST /api/v1/mcp`. Requires `session:read`.
 func (s *MCPService) Send(ctx context.Context, body MCPRequest, params MCPSendParams, options ...CallOption) (*MCPResponse, error) {

@@ -15250,10 +15250,19 @@ var valid0 = true;
 }
 if(valid0){
 if(data.hash !== undefined){
+let data3 = data.hash;
 const _errs8 = errors;
-if(typeof data.hash !== "string"){
+if(errors === _errs8){
+if(typeof data3 === "string"){
+if(data3.length > 64 && func_0044e423799d(data3) > 64){
+validate_whole_McpRange.errors = [{instancePath:instancePath+"/hash",schemaPath:"#/properties/hash/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+}
+else {
 validate_whole_McpRange.errors = [{instancePath:instancePath+"/hash",schemaPath:"#/properties/hash/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
+}
 }
 var valid0 = _errs8 === errors;
 }

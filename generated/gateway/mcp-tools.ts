@@ -80,7 +80,8 @@ export const MCP_TOOLS: readonly McpTool[] = [
               },
               "hash": {
                 "description": "Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`.",
-                "type": "string"
+                "type": "string",
+                "maxLength": 64
               }
             },
             "required": [
@@ -385,7 +386,8 @@ export const MCP_TOOLS: readonly McpTool[] = [
               },
               "hash": {
                 "description": "Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`.",
-                "type": "string"
+                "type": "string",
+                "maxLength": 64
               }
             },
             "required": [
@@ -456,7 +458,8 @@ export const MCP_TOOLS: readonly McpTool[] = [
               },
               "hash": {
                 "description": "Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`.",
-                "type": "string"
+                "type": "string",
+                "maxLength": 64
               }
             },
             "required": [
@@ -733,7 +736,8 @@ export const MCP_TOOLS: readonly McpTool[] = [
               },
               "hash": {
                 "description": "Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`.",
-                "type": "string"
+                "type": "string",
+                "maxLength": 64
               }
             },
             "required": [
@@ -1144,7 +1148,8 @@ export const MCP_TOOLS: readonly McpTool[] = [
               },
               "hash": {
                 "description": "Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`.",
-                "type": "string"
+                "type": "string",
+                "maxLength": 64
               }
             },
             "required": [
@@ -1228,7 +1233,8 @@ export const MCP_TOOLS: readonly McpTool[] = [
               },
               "hash": {
                 "description": "Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`.",
-                "type": "string"
+                "type": "string",
+                "maxLength": 64
               }
             },
             "required": [
@@ -1292,7 +1298,8 @@ export const MCP_TOOLS: readonly McpTool[] = [
               },
               "hash": {
                 "description": "Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`.",
-                "type": "string"
+                "type": "string",
+                "maxLength": 64
               }
             },
             "required": [
@@ -1358,7 +1365,8 @@ export const MCP_TOOLS: readonly McpTool[] = [
               },
               "hash": {
                 "description": "Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`.",
-                "type": "string"
+                "type": "string",
+                "maxLength": 64
               }
             },
             "required": [

@@ -2527,7 +2527,7 @@ export interface Consent {
   query: string;
   /** Tenant that the application may use. */
   tenantId: string;
-  /** Those of the requested scopes that it gets. It always gets `session:read`. */
+  /** Requested scopes that it gets. It always gets `session:read`. */
   scopes: string[];
 }
 
@@ -5743,6 +5743,18 @@ export interface McpOAuthConfig {
   clientSecret?: string;
   /** Scopes to request, separated by spaces. By default those that the server announces. `offline_access` is added if it is supported. */
   scope?: string;
+}
+
+/** A part of one value of the result, which is returned in its place. A result that is too long has such ranges in `truncated`. */
+export interface McpRange {
+  /** JSON pointer to the value, such as `/content` or `/items/0/text`. A value that is not a string is read as JSON text. */
+  field: string;
+  /** Start, in UTF-16 code units. By default 0. */
+  offset?: Count;
+  /** Maximum length, in UTF-16 code units. By default as much as fits. */
+  length?: number;
+  /** Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`. */
+  hash?: string;
 }
 
 /** A JSON-RPC request or notification of the Model Context Protocol. */
@@ -9356,8 +9368,8 @@ export interface SignInError {
 }
 
 /**
- * A way to sign in: `password`, `passkey`, `sso` for the provider of a tenant, `github`, `google`, `microsoft`, or `device` for a command
- * line that another sign-in has approved. Later versions may add others.
+ * A way to sign in: `password`, `passkey`, `sso` for the provider of a tenant, `github`, `google`, `microsoft`, `device` for a command
+ * line that another sign-in has approved, or `application` for a client of MCP that it has allowed. Later versions may add others.
  */
 export type SignInMethod = string;
 

@@ -54,6 +54,7 @@ model McpRange {
   length?: safeint;
 
   /** Hash from an earlier result. If the value has changed since, the call fails with `CONFLICT`. */
+  @maxLength(64)
   hash?: string;
 }
 

@@ -119,7 +119,7 @@ model Consent {
   @maxLength(64)
   tenantId: string;
 
-  /** Those of the requested scopes that it gets. It always gets `session:read`. */
+  /** Requested scopes that it gets. It always gets `session:read`. */
   scopes: string[];
 }
 

@@ -40,6 +40,9 @@ export interface KeyAccess {
   readonly permissions: ReadonlySet<Permission>;
 }
 
+/** ID in the `KeyAccess` of every application. No API key has it. */
+export const APPLICATION_KEY = "application";
+
 /** Access of a caller to a tenant. Its permissions are live: a change applies to the next call, also on open connections. */
 export interface Membership {
   readonly userId: string;
@@ -142,7 +145,7 @@ export class CredentialAccess implements Membership {
   }
 
   get actor(): string {
-    return this.key === null || this.signIn !== null ? this.member.actor : `key:${this.key.id}`;
+    return this.key === null || this.key.id === APPLICATION_KEY ? this.member.actor : `key:${this.key.id}`;
   }
 
   get identity(): Identity {

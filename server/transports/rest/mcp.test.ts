@@ -168,12 +168,16 @@ test("a client finds the issuer, whose token for the endpoint alone has only its
   }
   expect((await gateway.request("GET", "/.well-known/oauth-authorization-server")).status).toBe(404);
 
-  const tokenFor = (aud: string[]) => issuer.token({ sub: "ada", tenant_id: "acme", aud, scope: "openid session:read session:create" });
+  const tokenFor = (aud: string[], scope = "openid session:read session:create") =>
+    issuer.token({ sub: "ada", tenant_id: "acme", aud, scope });
   const [token, ordinary] = [await tokenFor([resource]), await tokenFor([resource, "diminuendo"])];
   const { call } = await connect(gateway, token);
   const turn = { sessionId: (await call("create_session", { agentType: "echo" })).id, text: "Go" };
   expect((await call("start_turn", turn)).problem.detail).toBe("The scope of your token does not include session:write.");
   expect(await (await connect(gateway, ordinary)).call("start_turn", turn)).toHaveProperty("turnId");
+  const writer = await connect(gateway, await tokenFor([resource], "session:read session:write"));
+  const corrected = await writer.call("run_turn", { ...turn, whenBusy: "queue", outputSchema: { const: 7 }, maxCorrections: 1 });
+  expect(corrected).toMatchObject({ problem: { turn: { corrections: 1 } } });
   const audit = await gateway.request("GET", "/api/v1/audit?type=session.created", { token: ordinary });
   expect(await audit.json()).toMatchObject({ items: [{ actor: "user:ada" }] });
   for (const path of ["/api/v1/sessions", "/api/v1/invitations/any/accept", "/api/v1/tenants", "/acp"]) {

@@ -109,6 +109,7 @@ interface ConsentFormProps {
 function ConsentForm({ question, choice, onAllow }: ConsentFormProps): JSX.Element {
   const { name, publisher, destination, email, scopes } = question;
   const choices = question.tenants.map(({ tenantId, role }) => [tenantId, `${tenantId} (${role})`] as const);
+  const kept = choices.find(([tenantId]) => tenantId === choice?.tenantId)?.[0];
   return (
     <Form action="Allow" onSubmit={({ tenantId = "" }, data) => onAllow({ tenantId, scopes: data.getAll("scope").map(String) })}>
       <p>
@@ -118,7 +119,7 @@ function ConsentForm({ question, choice, onAllow }: ConsentFormProps): JSX.Eleme
         asks to act as {email}. {publisher === null ? "Its name is not verified." : `Its name comes from ${publisher}.`} The access goes to{" "}
         <strong>{destination}</strong>.
       </p>
-      <SelectField label="Tenant" name="tenantId" value={choice?.tenantId ?? chosenTenant() ?? ""} choices={choices} />
+      <SelectField label="Tenant" name="tenantId" value={kept ?? chosenTenant() ?? ""} choices={choices} />
       <fieldset>
         <legend>As far as your role allows, it can:</legend>
         {scopes.map((scope) => {

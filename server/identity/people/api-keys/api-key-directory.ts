@@ -3,7 +3,7 @@ import type { Permission } from "../../../../generated/gateway/types.ts";
 import { AddressRanges } from "../../../../packages/network/address-ranges.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { CredentialAccess, type KeyAccess } from "../../../core/request/membership.ts";
+import { APPLICATION_KEY, CredentialAccess, type KeyAccess } from "../../../core/request/membership.ts";
 import { isSameSecret } from "../../../core/security/tokens.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
@@ -66,7 +66,8 @@ export class ApiKeyDirectory implements KeyAuthenticator {
     // Opening a tenant creates it, and its folder may have been removed.
     if (!storage.hasRegistry(tenantId)) return [];
     const own = (await members.current(tenantId, userId))?.identity.permissions ?? [];
-    if (keyId === null) return own;
+    // An application can sign no link. A call that its scopes have admitted continues like that of any token.
+    if (keyId === null || keyId === APPLICATION_KEY) return own;
     const key = await store.read(tenantId, keyId);
     if (key === null || (key.expiresAt !== null && key.expiresAt <= now())) return [];
     return own.filter((permission) => key.permissions.includes(permission));

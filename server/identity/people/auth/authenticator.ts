@@ -1,7 +1,14 @@
 import type { OperatorAuthority } from "../../../core/platform/operator-authority.ts";
 import type { TenantGate } from "../../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { type Claims, CredentialAccess, Member, type Membership, OperatorAccess } from "../../../core/request/membership.ts";
+import {
+  APPLICATION_KEY,
+  type Claims,
+  CredentialAccess,
+  Member,
+  type Membership,
+  OperatorAccess,
+} from "../../../core/request/membership.ts";
 import { NO_ROLE } from "../../../core/request/role-grant.ts";
 import type { Authenticated, OpenAccess } from "../access/open-access.ts";
 import type { MemberDirectory } from "../members/member-directory.ts";
@@ -129,13 +136,13 @@ export class Authenticator {
   /** Verifies a token, and admits its bearer. */
   async #enter(token: string, address: string, memberOf: (claims: Claims) => Promise<Member>, isMcp = false): Promise<Authenticated> {
     const claims = await this.#verifier.verify(token, address);
-    const { scopes, sessionId = "application" } = claims;
+    const { scopes } = claims;
     if (scopes !== undefined && !isMcp) throw new GatewayError("AUTH_FAILED", "The token is valid only at the MCP endpoint.");
     // The verifier may have answered from its cache.
     this.#access.check(claims.sessionId);
     const enter = async () => memberOf(claims);
     const member = await (this.#verifier.admit?.(claims, enter) ?? enter());
-    const key = scopes === undefined ? null : { id: sessionId, version: 0, permissions: new Set(scopes) };
+    const key = scopes === undefined ? null : { id: APPLICATION_KEY, version: 0, permissions: new Set(scopes) };
     const isKnown = key !== null || claims.sessionId !== undefined || claims.authenticatedAt !== undefined;
     const membership = isKnown ? new CredentialAccess(member, { key, signIn: claims }) : member;
     return { membership, expiresAt: claims.expiresAt };

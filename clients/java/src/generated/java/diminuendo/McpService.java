@@ -13,7 +13,8 @@ public final class McpService {
   /**
    * Handles an MCP message. This is the transport Streamable HTTP, without sessions or streams. Each tool is an endpoint of this API, with
    * its permission, rate limit and audit entry. Errors of the transport, such as an unsupported version, are JSON-RPC responses with the
-   * status that MCP defines.
+   * status that MCP defines. A result has at most {@code mcpResultBytes}: a page then has fewer items, and {@code truncated} lists the values that
+   * were shortened, each with the arguments that read on. A response with status 401 names the metadata for signing in by OAuth.
    * <p>{@code POST /api/v1/mcp}. Requires {@code session:read}.
    */
   public McpResponse send(McpRequest body, McpSendParams params, CallOption... options) {
@@ -23,7 +24,8 @@ public final class McpService {
   /**
    * Handles an MCP message. This is the transport Streamable HTTP, without sessions or streams. Each tool is an endpoint of this API, with
    * its permission, rate limit and audit entry. Errors of the transport, such as an unsupported version, are JSON-RPC responses with the
-   * status that MCP defines.
+   * status that MCP defines. A result has at most {@code mcpResultBytes}: a page then has fewer items, and {@code truncated} lists the values that
+   * were shortened, each with the arguments that read on. A response with status 401 names the metadata for signing in by OAuth.
    * <p>{@code POST /api/v1/mcp}. Requires {@code session:read}.
    */
   public McpResponse send(McpRequest body, CallOption... options) {
