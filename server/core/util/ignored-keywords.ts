@@ -91,7 +91,8 @@ function ownProblem(schema: Readonly<Record<string, unknown>>, path: string): st
   return `${has(ignored)}, and no constraint but "type": use the keywords of JSON Schema, or begin an annotation with "x-"`;
 }
 
-function* subschemas(schema: Readonly<Record<string, unknown>>): Generator<[place: string, part: unknown]> {
+/** Yields the schemas directly within a schema. */
+export function* subschemas(schema: Readonly<Record<string, unknown>>): Generator<[place: string, part: unknown]> {
   for (const [keyword, value] of Object.entries(schema)) {
     const hasSchemas = WITH_SCHEMAS.includes(keyword);
     if (hasSchemas ? Array.isArray(value) : WITH_NAMED_SCHEMAS.includes(keyword) && isRecord(value)) {

@@ -2,6 +2,7 @@ import { Ajv } from "ajv";
 import { Ajv2020, type ErrorObject, type FuncKeywordDefinition, type ValidateFunction } from "ajv/dist/2020.js";
 import formats from "ajv-formats";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { compilePattern, parseSchema } from "./dialects.ts";
 import { findJson } from "./find-json.ts";
 
 /* Checks answers against schemas of users. Both can make that take any time and memory, so only `output.worker.ts` may call it. */
@@ -13,16 +14,7 @@ export type OutputCheck = { readonly output: unknown } | { readonly problems: re
 const MAX_PROBLEMS = 10;
 const MAX_PROBLEM_LENGTH = 300;
 
-/** Schemas are also written for engines that accept escapes such as `\-`, which the flag `u` rejects. */
-function regExp(pattern: string, flags: string): RegExp {
-  try {
-    return new RegExp(pattern, flags);
-  } catch {
-    return new RegExp(pattern);
-  }
-}
-regExp.code = "regExp";
-
+const regExp = Object.assign(compilePattern, { code: "regExp" });
 const OPTIONS = { strict: false, logger: false, allErrors: true, ownProperties: true, inlineRefs: false, code: { regExp } } as const;
 
 const MULTIPLE_OF: FuncKeywordDefinition = {
@@ -49,7 +41,7 @@ function draft(Compiler: typeof Ajv2020 | typeof Ajv) {
 
 /** @param json a schema as JSON. @throws Error with a message for its author */
 export function compileSchema(json: string): ValidateFunction {
-  const { $schema, ...schema } = JSON.parse(json) as Record<string, unknown>;
+  const { $schema, ...schema } = parseSchema(json);
   const found = $schema === undefined ? DEFAULT_DRAFT : DRAFTS.get(String($schema).replace(/^https?:\/\/|#$/g, ""));
   if (found === undefined) throw new Error("$schema must name draft 2020-12 or draft-07");
   if (schema["$async"]) throw new Error("$async is not supported");

@@ -74,6 +74,20 @@ test("schemas as Pydantic and Zod write them are enforced", () => {
   expect(() => compileSchema('{"$async":true}')).toThrow("$async");
 });
 
+test.each([
+  [{ anyOf: [{ type: "integer" }, { type: "number" }], ge: 3 }, 3, 2],
+  [{ minimum: 0, exclusiveMinimum: true }, 1, 0],
+  [{ anyOf: [{ type: "string" }], nullable: true }, null, 0],
+  [{ items: [{ type: "string" }], additionalItems: false }, ["a"], ["a", "b"]],
+  [{ prefixItems: Array(2).fill({ $id: "Name", type: "string" }) }, ["a", "b"], ["a", 1]],
+  [{ pattern: "(?i)\\A(?P<word>ab)\\\\z\\z" }, "AB\\z", "ab\\zz"],
+  [{ format: "uuid4" }, "00000000-0000-4000-8000-000000000000", "00000000-0000-1000-8000-000000000000"],
+  [{ properties: { ge: { const: { ge: 1 } } } }, { ge: { ge: 1 } }, { ge: { minimum: 1 } }],
+])("the dialect of a library is enforced: %j", (schema, output, invalid) => {
+  expect(check(schema, JSON.stringify(output))).toEqual({ output });
+  expect(check(schema, JSON.stringify(invalid))).toHaveProperty("problems");
+});
+
 test("a schema that needs too much time or memory fails alone, while the event loop runs", async () => {
   const checker = new OutputChecker(300);
   onTestFinished(() => checker.close());

@@ -1,6 +1,7 @@
 import { serveTasks } from "../../../core/threads/serve-tasks.ts";
 import { ignoredKeywordProblem } from "../../../core/util/ignored-keywords.ts";
 import { checkOutput, compileSchema } from "./check-output.ts";
+import { parseSchema } from "./dialects.ts";
 import type { OutputCalls, SchemaFailure } from "./output-checker.ts";
 
 function orFailure<Result>(run: () => Result): Result | SchemaFailure {
@@ -14,7 +15,7 @@ function orFailure<Result>(run: () => Result): Result | SchemaFailure {
 serveTasks<OutputCalls>({
   compile: ({ schema }) =>
     orFailure(() => {
-      const failure = ignoredKeywordProblem(JSON.parse(schema));
+      const failure = ignoredKeywordProblem(parseSchema(schema));
       if (failure !== null) return { failure };
       // A first use finds the simplest loops of references.
       compileSchema(schema)({});
