@@ -145,7 +145,7 @@ interface Jobs {
 
   /**
    * Cancels a job. If it is running, it is interrupted, and its result is discarded. Cancelling a cancelled job changes nothing. Fails with
-   * `CONFLICT` if the job has ended otherwise, or if it keeps a schedule going: change the automation instead.
+   * `CONFLICT` if the job has ended otherwise, or if a schedule, a turn, a comparison or a review depends on it: stop that instead.
    */
   @post
   @route("/{jobId}/cancel")

@@ -55,6 +55,11 @@ export function cancelJob({ type, dedupeKey }: { type: string; dedupeKey: string
   return { sql: CANCEL, params: [Date.now(), type, dedupeKey], notification: { type: "job.cancelled" } };
 }
 
+/** Returns the statement that removes the open job of a type with a key, unless it is running. */
+export function removeWaitingJob({ type, dedupeKey }: { type: string; dedupeKey: string }): Statement {
+  return { sql: "DELETE FROM jobs WHERE type = ? AND dedupe_key = ? AND ended_at IS NULL AND owner IS NULL", params: [type, dedupeKey] };
+}
+
 /**
  * Returns the statement that lets the waiting job of a type with a key run now. If it is running, and then throws `LaterError`, it runs
  * again at once. In a lane, it still comes after the earlier jobs.

@@ -250,10 +250,13 @@ test("a job that only waits for an endpoint takes no place of others, nor does o
     testJob(async () => undefined),
     testJob(() => gate.promise, { type: "deliver", waitsFor: "endpoints" }),
     testJob(() => gate.promise, { type: "ask", waitsFor: "agents" }),
+    testJob(() => gate.promise, { type: "call", waitsFor: "turns" }),
   ]);
   const running = async (type: string) => (await jobs()).filter((job) => job.type === type && job.state === "running").length;
   await transact(...Array.from({ length: 120 }, () => addJob({ type: "deliver", input: "" })).flat());
   await expect.poll(() => running("deliver")).toBe(100);
+  await transact(...Array.from({ length: 250 }, () => addJob({ type: "call", input: "" })).flat());
+  await expect.poll(() => running("call")).toBe(250);
   await transact(...Array.from({ length: 50 }, () => addJob({ type: "ask", input: "" })).flat());
   await expect.poll(() => running("ask")).toBe(50);
   await transact(...add("x"));

@@ -52,7 +52,7 @@ interface Pool {
 const TAKE_AGAIN_MS = 1000;
 /** Time that running jobs have to end when the gateway shuts down, in ms. The next start repeats those that do not. */
 const SHUTDOWN_MS = 2000;
-const LONG_WAITS: ReadonlySet<Pool["waitsFor"]> = new Set(["agents", "commands"] as const);
+const LONG_WAITS: ReadonlySet<Pool["waitsFor"]> = new Set(["agents", "commands", "turns"] as const);
 const MOVED = "The job moves to another gateway.";
 
 /** Runs the jobs of all tenants. In a cluster, each attempt runs on the gateway whose transaction has taken it. */
@@ -69,6 +69,8 @@ export class JobRunner {
     { waitsFor: "agents", total: 200, perTenant: 100, used: 0, due: new Set() },
     { waitsFor: "endpoints", total: 200, perTenant: 100, used: 0, due: new Set() },
     { waitsFor: "commands", total: 4, perTenant: 2, used: 0, due: new Set() },
+    // A turn whose job waited for a place would run without its time limit. `perTenant` is finite because SQL takes it as a limit.
+    { waitsFor: "turns", total: Number.POSITIVE_INFINITY, perTenant: 2 ** 30, used: 0, due: new Set() },
   ];
   /** Attempts that are running, with their tenant. */
   readonly #running = new Map<Promise<void>, string>();

@@ -33,13 +33,13 @@ export interface JobDefinition<Input> {
   readonly timeLimit: number;
   /**
    * Set if the job does little but wait for others. It then takes no place of other jobs. Many wait for agents and endpoints at a time, but
-   * few for commands, which use the CPU of the gateway's host.
+   * few for commands, which use the CPU of the gateway's host. Jobs that wait for `turns` which run without them have no limit.
    */
-  readonly waitsFor?: "agents" | "endpoints" | "commands";
+  readonly waitsFor?: "agents" | "endpoints" | "commands" | "turns";
   /** Whether a job is removed as soon as it is done, because there are many, and something else records them. */
   readonly removeWhenDone?: boolean;
-  /** Whether each job adds the next one. People cannot cancel such a job, as nothing would continue. */
-  readonly isChain?: boolean;
+  /** Set if people cannot cancel the job, for example because it adds the next one: the message that says what to do instead. */
+  readonly cancelHint?: string;
   /**
    * Does the work of a job. An attempt that was interrupted is repeated, so effects outside of the registry may happen again.
    *

@@ -51,8 +51,7 @@ export class JobsOperations implements rest.JobsOperations<Call> {
       const definition = this.#options.runner.definition(row.type);
       if (row.state === "cancelled") return { statements: [], job: row };
       if (row.state === "done") throw new GatewayError("CONFLICT", "The job is done already.");
-      if (definition?.isChain)
-        throw new GatewayError("CONFLICT", "The job runs a schedule. Pause, change or delete its automation instead.");
+      if (definition?.cancelHint !== undefined) throw new GatewayError("CONFLICT", definition.cancelHint);
       const job: JobRow = { ...row, state: "cancelled", ended_at: now, run_at: null, revive_at: null };
       return { statements: [cancelRow(row, now), ...givenUp(definition, row, "cancelled")], job };
     });

@@ -1,13 +1,11 @@
 import type { NewTurn, TurnUsage } from "../../../generated/gateway/types.ts";
 import { toMicros } from "../../billing/credits.ts";
-import { TurnFollower } from "../../sessions/api/background/turn-follower.ts";
-import { sessionNotFound } from "../../sessions/errors.ts";
-import { readTurnDuration, readTurnId, type TurnEnd, upToDateQuery } from "../../sessions/history/history.ts";
-import { stopTurn } from "../../sessions/runtime/stop-turns.ts";
+import { readTurnDuration, type TurnEnd, upToDateQuery } from "../../sessions/history/history.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { type AgentTurnResult, turnOutcome } from "../automations/turns/turn-outcome.ts";
 import { answerByPolicy, answerRequests, type RequestPolicy } from "../turn-calls/request-policy.ts";
 import { addUsage } from "../turn-calls/turn-result.ts";
+import { TurnSupervisor } from "../turn-calls/turn-supervisor.ts";
 import type { JobParts } from "./comparison-parts.ts";
 
 /** Number of times that a turn is started if its agent exits with the gateway. */
@@ -77,33 +75,25 @@ async function runOnce({ storage, sessions, logger }: JobParts, turn: JobTurn, s
   const [sessionId, clientTurnId] = [session.record.id, `${turn.id}.${start}`];
   const policy = { permissions, questions: permissions === "ask" ? "ask" : "dismiss" } as const;
   const warn = (error: unknown) => logger.warn({ sessionId, error }, "following the turn of a job failed");
-  // A session without events has no database yet.
-  let turnId = session.log.lastSeq === 0 ? undefined : await readTurnId(await upToDateQuery(storage, sessionId), clientTurnId);
-  const onChange = () => {
-    if (turnId === undefined) return;
-    answerRequests(call, turnId, policy);
-    turn.onWaiting?.([...session.state.requests.values()].some((request) => answerByPolicy(request, policy) === null)).catch(warn);
-  };
-  const onSpent = (id: string, credits: string) => {
-    // Not during the delivery, because a stop appends events.
-    if (id === turnId && toMicros(credits) > allowance) queueMicrotask(() => stopTurn(session, id, membership.userId).catch(warn));
-  };
-  const follower = new TurnFollower({ session, broadcaster: sessions.broadcaster, storage, onChange, onSpent });
+  const supervisor = new TurnSupervisor({ storage, turns: sessions.turns, broadcaster: sessions.broadcaster }, session);
   try {
-    if (turnId === undefined) {
-      if (await isStopped()) return null;
-      signal.throwIfAborted();
-      const prompt = await turn.prompt(start > 1);
-      ({ turnId } = await sessions.turns.acceptTurn({ type: "run_turn", sessionId, clientTurnId, whenBusy: "queue", ...prompt }, call));
-      call.replied();
-    }
-    onChange();
+    const earlier = await supervisor.find(clientTurnId);
+    if (earlier === undefined && (await isStopped())) return null;
+    signal.throwIfAborted();
+    const turnId = earlier ?? (await supervisor.begin(call, { clientTurnId, ...(await turn.prompt(start > 1)) }));
+    const stop = new AbortController();
+    const ending = supervisor.end({
+      ...{ turnId, userId: membership.userId, stop: stop.signal, interrupted: signal },
+      onSpent: (credits) => toMicros(credits) > allowance && stop.abort(),
+      onChange() {
+        answerRequests(call, turnId, policy);
+        turn.onWaiting?.([...session.state.requests.values()].some((request) => answerByPolicy(request, policy) === null)).catch(warn);
+      },
+    });
     // A stop during the acceptance has found no turn.
-    if (await isStopped()) await stopTurn(session, turnId, membership.userId);
-    const end = await follower.end(turnId, true, signal);
-    if (end === null) throw sessionNotFound(sessionId);
+    const [end] = await Promise.all([ending, isStopped().then((wasStopped) => wasStopped && stop.abort())]);
     return end;
   } finally {
-    follower.close();
+    supervisor.close();
   }
 }

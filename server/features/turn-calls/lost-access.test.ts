@@ -1,9 +1,7 @@
 import { expect, test } from "vitest";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
-import { answer, run, token } from "./testing/run-turn.ts";
-
-const OPTIONS = [{ optionId: "yes", name: "Yes", kind: "allow_once" }] as const;
+import { answer, callJobs, PERMISSION, run, token } from "./testing/run-turn.ts";
 
 test("a deleted API key ends a call and an AG-UI run with that cause, and its policy allows nothing more", async () => {
   const agents = new ScriptedAgents();
@@ -23,9 +21,10 @@ test("a deleted API key ends a call and an AG-UI run with that cause, and its po
   await gateway.request("DELETE", `/api/v1/api-keys/${id}`, { token });
   expect(await (await waiting).json()).toMatchObject({ status: 401, code: "AUTH_FAILED" });
   expect(await stream.text()).toMatch(/RUN_ERROR.*AUTH_FAILED/);
+  await expect.poll(() => callJobs(gateway)).toMatchObject([{ state: "running" }]);
   const watcher = await connect(token);
   let isDecided = false;
-  const decision = turn.output.requestPermission({ title: "Count", options: [...OPTIONS] }).finally(() => (isDecided = true));
+  const decision = turn.output.requestPermission(PERMISSION).finally(() => (isDecided = true));
   expect(await watcher.text()).toContain('"interrupt"');
   await gateway.request("GET", `/api/v1/sessions/${sessionId}/events`, { token });
   expect(isDecided).toBe(false);

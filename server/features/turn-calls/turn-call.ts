@@ -1,133 +1,134 @@
-import type { ErrorCode, TurnRequest, TurnResult } from "../../../generated/gateway/types.ts";
+import type { ErrorCode, TurnResult } from "../../../generated/gateway/types.ts";
 import { startTimeout } from "../../../packages/async/timeout.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { TurnFollower } from "../../sessions/api/background/turn-follower.ts";
-import type { TurnsService } from "../../sessions/api/turns-service.ts";
-import { sessionNotFound, unlessDeleted } from "../../sessions/errors.ts";
-import { readTurnId, type TurnEnd, upToDateQuery } from "../../sessions/history/history.ts";
+import type { ApiKeyDirectory } from "../../identity/people/api-keys/api-key-directory.ts";
+import type { OwnerCalls } from "../../sessions/directory/owner-calls.ts";
+import { unlessDeleted } from "../../sessions/errors.ts";
+import { isRewound, upToDateQuery } from "../../sessions/history/history.ts";
 import { readTurnReport, type TurnReport } from "../../sessions/history/turn-report.ts";
-import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
-import { stopTurn } from "../../sessions/runtime/stop-turns.ts";
+import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
+import { isOpenTurn } from "../../sessions/runtime/stop-turns.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
+import { type MemberCallParts, memberCall } from "./member-call.ts";
 import { errorMessage, type OutputChecker } from "./output/output-checker.ts";
 import { correctionPrompt } from "./output/prompts.ts";
-import { answerRequests, type RequestPolicy } from "./request-policy.ts";
-import { type CallStart, turnResult } from "./turn-result.ts";
+import { answerRequests } from "./request-policy.ts";
+import { addCallJob, type StoredCall } from "./stored-call.ts";
+import { turnResult } from "./turn-result.ts";
+import { type SupervisorParts, TurnSupervisor } from "./turn-supervisor.ts";
 
-export interface TurnCallOptions extends Pick<ModuleContext, "storage" | "now"> {
-  readonly turns: Pick<TurnsService, "acceptTurn">;
-  readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
+export interface TurnCallOptions extends SupervisorParts, MemberCallParts, Pick<ModuleContext, "now"> {
+  readonly owners: Pick<OwnerCalls, "whileOwned">;
+  readonly apiKeys: Pick<ApiKeyDirectory, "permissionsOf">;
   readonly checker: Pick<OutputChecker, "check" | "checkSchema">;
-}
-
-/** The fields of a request that matter once its turn is accepted. */
-export interface CallTerms extends RequestPolicy, Required<Pick<TurnRequest, "maxCorrections" | "timeLimitMs">> {
-  /** The output schema as JSON; null if there is none. */
-  readonly schema: string | null;
 }
 
 /**
  * Takes an accepted turn to its result: answers the agent's requests, enforces the time limit, and asks for corrections. All its state
- * follows from the log, so a new instance continues where another one was interrupted, or finds the same result again.
+ * follows from the log, and each of its steps takes effect once. So the job and each waiting request run their own instance, also at the
+ * same time, and find the same result.
  */
 export class TurnCall {
   readonly #options: TurnCallOptions;
-  readonly #call: SessionCall;
-  readonly #start: CallStart;
-  readonly #terms: CallTerms;
+  readonly #session: SessionRuntime;
+  readonly #call: StoredCall;
   /** Unix milliseconds. */
   readonly #deadline: number;
   readonly #late = new AbortController();
-  /** Aborted with the error of the call if its turn is withdrawn, whose end the log gets only after the running turn. */
-  readonly #withdrawn = new AbortController();
+  /** Aborted with an error that occurs while the call waits for the end of its turn. */
+  readonly #failed = new AbortController();
   readonly #reports: TurnReport[] = [];
-  /** The turn or correction that has not ended. */
+  /** The turn, or its latest correction. */
   #turnId: string;
 
-  /** @param call refers to the session of the turn */
-  constructor(options: TurnCallOptions, call: SessionCall, start: CallStart, terms: CallTerms) {
+  constructor(options: TurnCallOptions, session: SessionRuntime, call: StoredCall) {
     this.#options = options;
+    this.#session = session;
     this.#call = call;
-    this.#start = start;
-    this.#terms = terms;
-    this.#deadline = Date.parse(start.acceptedAt) + terms.timeLimitMs;
-    this.#turnId = start.turnId;
+    this.#deadline = Date.parse(call.acceptedAt) + call.timeLimitMs;
+    this.#turnId = call.turnId;
   }
 
   /**
-   * @param interrupted ends the call with its reason, and leaves the turn as it is
-   * @throws GatewayError with the result so far, unless the request can be repeated on another gateway
+   * @param interrupted ends this instance with its reason, and leaves the turn as it is
+   * @throws an error for which `isOutcome` holds if the call has failed; after any other one, a new instance continues
    */
   async run(interrupted: AbortSignal): Promise<TurnResult> {
     interrupted.throwIfAborted();
-    const { broadcaster, storage, now } = this.#options;
-    const follower = new TurnFollower({ session: this.#call.session, broadcaster, storage, onChange: () => this.#react() });
+    const { owners, now } = this.#options;
+    const supervisor = new TurnSupervisor(this.#options, this.#session);
     const cancel = startTimeout(this.#deadline - now() + 1, () => this.#late.abort());
     try {
-      return await this.#runTurns(follower, interrupted);
+      const over = AbortSignal.any([interrupted, this.#failed.signal]);
+      return await owners.whileOwned(this.#call.sessionId, over, (signal) => this.#runTurns(supervisor, signal));
     } catch (thrown) {
       interrupted.throwIfAborted();
-      const error = await unlessDeleted(thrown, this.#call.session);
-      if (!(error instanceof GatewayError) || error.code === "SHUTTING_DOWN") throw error;
-      throw new GatewayError(error.code, error.message, { ...error.data, turn: turnResult(this.#start, "failed", this.#reports) });
+      const error = await unlessDeleted(thrown, this.#session);
+      const isRunning = this.#session.deletion === null && isOpenTurn(this.#session, this.#turnId);
+      if (!(error instanceof GatewayError) || error.code === "SHUTTING_DOWN" || isRunning) throw error;
+      throw new GatewayError(error.code, error.message, { ...error.data, turn: turnResult(this.#call, "failed", this.#reports) });
     } finally {
       cancel();
-      follower.close();
+      supervisor.close();
     }
   }
 
-  async #runTurns(follower: TurnFollower, interrupted: AbortSignal): Promise<TurnResult> {
+  async #runTurns(supervisor: TurnSupervisor, interrupted: AbortSignal): Promise<TurnResult> {
     const { storage, checker } = this.#options;
-    const { schema, maxCorrections } = this.#terms;
+    const { sessionId, turnId, userId, schema, maxCorrections } = this.#call;
+    const onChange = () => void this.#react().catch((error: unknown) => this.#failed.abort(error));
     for (let corrections = 0; ; corrections++) {
-      this.#react();
-      const end = await this.#end(follower, interrupted);
-      const report = await readTurnReport(await upToDateQuery(storage, this.#start.sessionId), end);
+      const end = await supervisor.end({ turnId: this.#turnId, userId, stop: this.#late.signal, interrupted, onChange });
+      const report = await readTurnReport(await upToDateQuery(storage, sessionId), end);
       this.#reports.push(report);
       if (end.type === "turn_error") throw new GatewayError(finalCode(end.code), end.message);
       if (end.type === "turn_stopped") throw this.#stoppedAt(end.ts);
-      const result = turnResult(this.#start, "completed", this.#reports);
+      const result = turnResult(this.#call, "completed", this.#reports);
       if (schema === null) return result;
-      const checked = await checker.check(this.#call.membership.tenantId, schema, report.lastMessage);
+      const checked = await checker.check(this.#session.log.tenantId, schema, report.lastMessage);
       if ("output" in checked) return { ...result, output: checked.output };
       if (end.stopReason === "refusal") throw new GatewayError("OUTPUT_INVALID", "The agent declined to answer.");
       if (corrections === maxCorrections) throw invalidOutput(corrections, checked.problems);
-      interrupted.throwIfAborted();
-      await this.#correct(`${this.#start.turnId}.${corrections + 1}`, correctionPrompt(checked.problems, schema));
+      const correction = { clientTurnId: `${turnId}.${corrections + 1}`, text: correctionPrompt(checked.problems, schema) };
+      const earlier = await supervisor.find(correction.clientTurnId);
+      this.#turnId = earlier ?? (await supervisor.begin(await this.#prepareCorrection(interrupted), correction));
     }
   }
 
-  /** Waits for the end of the current turn, and stops it at the deadline. */
-  async #end(follower: TurnFollower, interrupted: AbortSignal): Promise<TurnEnd> {
-    const over = AbortSignal.any([interrupted, this.#withdrawn.signal]);
-    const end = await follower.end(this.#turnId, true, AbortSignal.any([over, this.#late.signal])).catch(async (error: unknown) => {
-      if (over.aborted || !this.#late.signal.aborted) throw error;
-      await stopTurn(this.#call.session, this.#turnId, this.#call.membership.userId);
-      return follower.end(this.#turnId, false, over);
-    });
-    if (end === null) throw sessionNotFound(this.#start.sessionId);
-    return end;
-  }
-
-  /** Starts a correction, unless an earlier instance has. */
-  async #correct(clientTurnId: string, text: string): Promise<void> {
-    const { storage, turns, now } = this.#options;
-    const { sessionId } = this.#start;
-    let turnId = await readTurnId(await upToDateQuery(storage, sessionId), clientTurnId);
-    if (turnId === undefined) {
-      if (now() >= this.#deadline) throw this.#timedOut();
-      ({ turnId } = await turns.acceptTurn({ type: "run_turn", sessionId, text, clientTurnId, whenBusy: "queue" }, this.#call));
+  /** Returns the call by which a correction starts. @throws GatewayError if there must be none */
+  async #prepareCorrection(interrupted: AbortSignal): Promise<SessionCall> {
+    const { storage, now } = this.#options;
+    if (await isRewound(await upToDateQuery(storage, this.#call.sessionId), this.#turnId)) {
+      throw new GatewayError("TURN_STOPPED", "The turn was rewound before it had a result.");
     }
-    this.#turnId = turnId;
-    this.#call.replied();
+    if (now() >= this.#deadline) throw this.#timedOut();
+    const call = await this.#asCaller();
+    // The job has ended if this correction was rejected before, for example by a budget.
+    await storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, addCallJob(this.#call));
+    interrupted.throwIfAborted();
+    return call;
   }
 
-  /** Answers the open requests of the current turn, as far as the policy does, and notices if the turn was withdrawn. */
-  #react(): void {
-    const { session } = this.#call;
-    if (session.state.withdrawn.some(({ turnId }) => turnId === this.#turnId)) this.#withdrawn.abort(this.#stoppedAt(this.#options.now()));
-    answerRequests(this.#call, this.#turnId, this.#terms);
+  /** Answers the open requests of the current turn, as far as the policy does. @throws GatewayError if the turn was withdrawn */
+  async #react(): Promise<void> {
+    const { withdrawn, requests } = this.#session.state;
+    const now = this.#options.now();
+    // The log gets the end of a withdrawn turn only after the running turn.
+    if (withdrawn.some(({ turnId }) => turnId === this.#turnId)) throw this.#stoppedAt(now);
+    if (requests.size === 0 || now >= this.#deadline) return;
+    const call = await this.#asCaller().catch(nullIfDenied);
+    if (call !== null) answerRequests(call, this.#turnId, this.#call);
+  }
+
+  /** Returns a call in the name of the caller. @throws GatewayError if the member or their API key has lost access */
+  async #asCaller(): Promise<SessionCall> {
+    const { userId, keyId, turnId } = this.#call;
+    const { tenantId } = this.#session.log;
+    if (keyId !== null && !(await this.#options.apiKeys.permissionsOf({ tenantId, userId, keyId })).includes("session:write")) {
+      throw new GatewayError("FORBIDDEN", "The API key of the call can no longer run turns.");
+    }
+    return memberCall(this.#options, { tenantId, userId, isAutomatic: keyId !== null, correlationId: turnId }, this.#session);
   }
 
   /** @param time Unix milliseconds */
@@ -136,8 +137,19 @@ export class TurnCall {
   }
 
   #timedOut(): GatewayError {
-    return new GatewayError("TURN_TIMED_OUT", `The turn exceeded its time limit of ${this.#terms.timeLimitMs} ms. Raise timeLimitMs.`);
+    return new GatewayError("TURN_TIMED_OUT", `The turn exceeded its time limit of ${this.#call.timeLimitMs} ms. Raise timeLimitMs.`);
   }
+}
+
+/** Whether an error is the end of a call. It then has the result so far. */
+export function isOutcome(error: unknown): boolean {
+  return error instanceof GatewayError && error.data.turn !== undefined;
+}
+
+/** Returns null for the error of a caller who has lost access to a session. @throws any other error */
+export function nullIfDenied(error: unknown): null {
+  if (error instanceof GatewayError && (error.code === "FORBIDDEN" || error.code === "SESSION_NOT_FOUND")) return null;
+  throw error;
 }
 
 /** Clients take `SHUTTING_DOWN` to mean that nothing has run, and would repeat the request. */

@@ -1,8 +1,11 @@
+import { setMaxListeners } from "node:events";
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
+import { callJob } from "./call-job.ts";
 import { OutputChecker } from "./output/output-checker.ts";
-import { RunningCalls } from "./running-calls.ts";
 import { TurnsOperations } from "./turns-operations.ts";
 
 interface Needs {
@@ -10,17 +13,25 @@ interface Needs {
   readonly people: People;
 }
 
-/** Serves a turn as a function call: one request runs it to its end. */
-export function turnCallsModule({ storage, now }: ModuleContext, needs: Needs) {
+const SHUTTING_DOWN = "The gateway is shutting down. Repeat the request with the same Idempotency-Key to get the result.";
+
+/** Serves a turn as a function call: one request runs it to its end, and a job does so without the request. */
+export function turnCallsModule({ storage, logger, now }: ModuleContext, needs: Needs) {
   const { sessions, turns, directory, broadcaster, owners } = needs.sessions;
+  const { members, apiKeys } = needs.people;
   const checker = new OutputChecker();
-  const calls = new RunningCalls(owners, needs.people.access);
-  broadcaster.onRestriction((restriction) => calls.restrict(restriction));
+  const options = { sessions, turns, broadcaster, owners, members, apiKeys, storage, checker, logger, now, starting: new SerialQueue() };
+  const shutdown = new AbortController();
+  setMaxListeners(0, shutdown.signal);
   return {
     checker,
-    operations: { turns: new TurnsOperations({ sessions, turns, directory, broadcaster, storage, checker, calls, now }) },
-    stopTenant: (tenantId) => calls.stopTenant(tenantId),
-    stop: () => calls.stop(),
+    operations: { turns: new TurnsOperations({ ...options, directory, shutdown: shutdown.signal }) },
+    jobs: [callJob(options)],
+    async stop() {
+      shutdown.abort(new GatewayError("SHUTTING_DOWN", SHUTTING_DOWN));
+      // Lets the waiting requests send their errors.
+      await new Promise(setImmediate);
+    },
     close: () => checker.close(),
   } satisfies Module & { checker: OutputChecker };
 }

@@ -134,6 +134,16 @@ export async function readTurnId(query: Query, clientTurnId: string): Promise<st
   return row?.turn_id;
 }
 
+/** Whether a turn was accepted. */
+export async function hasTurn(query: Query, turnId: string): Promise<boolean> {
+  return (await query("SELECT 1 FROM turns WHERE turn_id = ?", [turnId])).length > 0;
+}
+
+/** Whether a turn that has ended is no longer part of the conversation. */
+export async function isRewound(query: Query, turnId: string): Promise<boolean> {
+  return (await query(TURN_END, [turnId, turnId])).length === 0;
+}
+
 /** Returns the final event of a turn; null if the turn has not ended. */
 export async function readTurnEnd(query: Query, turnId: string): Promise<TurnEnd | null> {
   const [found] = await query<{ json: string }>(TURN_END, [turnId, turnId]);

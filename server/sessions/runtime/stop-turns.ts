@@ -7,6 +7,11 @@ export function openTurnsOf({ state: { queue, active } }: SessionRuntime): Accep
   return [...queue, ...(active === null ? [] : [active.turn])];
 }
 
+/** Whether a turn is queued or running. */
+export function isOpenTurn(session: SessionRuntime, turnId: string): boolean {
+  return openTurnsOf(session).some((turn) => turn.turnId === turnId);
+}
+
 /** Stops a turn, or withdraws it if it is queued. Does nothing if it has ended or is being stopped. */
 export async function stopTurn(session: SessionRuntime, turnId: string, userId: string): Promise<void> {
   if (session.queue.positionOf(turnId) > 0) await session.queue.withdraw(turnId, userId);

@@ -39,6 +39,8 @@ export interface TurnAcceptance extends AcceptedReply {
 
 /** Options of accepting a turn. */
 export interface AcceptTerms {
+  /** ID of the turn; a new UUID by default. */
+  readonly turnId?: string;
   /** Returns the answer to store with the turn; null if the request has no key. */
   readonly keep?: KeepAnswer<AcceptedReply> | undefined;
   /**
@@ -137,7 +139,7 @@ export class TurnIntake {
     if (closing !== null) throw closingError(closing);
     const before = turnsBefore(loop.state, this.#recording) + Number(isHeld && active === null);
     const queued = before > 0 && request.whenBusy !== "interrupt";
-    let turn = this.#turnOf(request, userId);
+    let turn = this.#turnOf(request, userId, terms.turnId ?? randomUUID());
     const reply: AcceptedReply = { turnId: turn.turnId, ...(queued ? { queued: true, position: before } : {}) };
     let hasBegun = false;
     const begin = () => {
@@ -176,12 +178,12 @@ export class TurnIntake {
     hosts.open(turn.turnId);
   }
 
-  #turnOf({ text, clientTurnId, whenBusy }: RunTurnReceived, userId: string): AcceptedTurn {
+  #turnOf({ text, clientTurnId, whenBusy }: RunTurnReceived, userId: string, turnId: string): AcceptedTurn {
     const position = Math.max(this.#lastPosition + 1, this.#options.services.now());
     this.#lastPosition = position;
     const interrupts = whenBusy === "interrupt";
     return {
-      turnId: randomUUID(),
+      turnId,
       text,
       userId,
       position: interrupts ? position - INTERRUPT_OFFSET : position,

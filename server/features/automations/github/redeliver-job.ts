@@ -34,7 +34,7 @@ export function redeliverJob(options: RedeliverJobOptions): JobDefinition<{ read
     timeLimit: 30 * 60_000,
     waitsFor: "endpoints",
     removeWhenDone: true,
-    isChain: true,
+    cancelHint: "The job runs a schedule. Pause, change or delete its automation instead.",
     async run({ automationId }, { tenantId, signal }) {
       const automation = await automations.read(tenantId, automationId);
       if (automation === null || !catchesUp(automation)) return [];

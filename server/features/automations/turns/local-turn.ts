@@ -2,29 +2,23 @@ import type { SessionRestrictions, SettingValues } from "../../../../generated/g
 import { LaterError } from "../../../core/jobs/job.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { Call } from "../../../core/request/call.ts";
-import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Member } from "../../../core/request/membership.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { toScaled } from "../../../core/util/money.ts";
 import { currentSettings } from "../../../sessions/agent/settings/chosen-settings.ts";
-import { TurnFollower } from "../../../sessions/api/background/turn-follower.ts";
-import type { TurnsService } from "../../../sessions/api/turns-service.ts";
 import { sessionMadePrivate } from "../../../sessions/errors.ts";
-import { readTurnId, type TurnEnd, upToDateQuery } from "../../../sessions/history/history.ts";
+import { upToDateQuery } from "../../../sessions/history/history.ts";
 import { readLastMessage } from "../../../sessions/history/turn-report.ts";
-import type { Broadcaster, Subscriber } from "../../../sessions/log/broadcaster.ts";
+import type { Subscriber } from "../../../sessions/log/broadcaster.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
-import { stopTurn } from "../../../sessions/runtime/stop-turns.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import { readFailedPush } from "../../repositories/remotes/session-pushes.ts";
 import { answerRequests, type RequestPolicy } from "../../turn-calls/request-policy.ts";
+import { type SupervisorParts, TurnSupervisor } from "../../turn-calls/turn-supervisor.ts";
 import { type AgentTurnResult, turnOutcome } from "./turn-outcome.ts";
 
-export interface LocalTurnOptions extends Pick<ModuleContext, "storage" | "logger"> {
-  readonly turns: Pick<TurnsService, "acceptTurn">;
-  readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
-}
+export type LocalTurnOptions = SupervisorParts & Pick<ModuleContext, "logger">;
 
 /** Permissions and settings of the agent for a turn. */
 export interface AgentTerms {
@@ -63,35 +57,27 @@ const CREDIT_DECIMALS = 6;
 
 /** Runs a turn in a session that this gateway owns, and waits for its end. Throws like `AgentTurns.run`. */
 export async function runLocalTurn(options: LocalTurnOptions, session: SessionRuntime, turn: LocalTurn): Promise<AgentTurnResult> {
-  const { broadcaster, storage } = options;
+  const { storage } = options;
   const { signal, maxCost } = turn;
   const sessionId = session.record.id;
   const overspent = new AbortController();
   const limit = maxCost === null ? null : toScaled(maxCost, CREDIT_DECIMALS);
-  let ownTurn = "";
-  const onSpent = (turnId: string, credits: string) => {
-    if (turnId !== ownTurn) return;
+  const onSpent = (credits: string) => {
     turn.onSpent?.(credits);
     if (limit !== null && toScaled(credits, CREDIT_DECIMALS) > limit) overspent.abort();
   };
   const { owner: membership, correlationId, terms } = turn;
   const call = Call.forMember<SessionRuntime, Subscriber>({ membership, session, correlationId, logger: () => options.logger });
-  const onChange = () => terms && answerRequests(call, ownTurn, terms.requests);
-  const follower = new TurnFollower({ session, broadcaster, storage, onSpent, onChange });
+  const later = new AbortController();
+  const onAbort = () => signal.reason instanceof LaterError && later.abort(signal.reason);
+  signal.addEventListener("abort", onAbort);
+  onAbort();
+  const supervisor = new TurnSupervisor(options, session);
   try {
-    const { turnId, isRepeated } = await beginTurn(options, call, turn, (accepted) => {
-      ownTurn = accepted;
-    });
-    // The agent of a repeated turn may have asked while nobody followed it.
-    onChange();
-    const end = await awaitTurnEnd(
-      session,
-      follower,
-      { turnId, isRepeated },
-      turn.owner.userId,
-      AbortSignal.any([signal, overspent.signal]),
-    );
-    if (end === null) throw new GatewayError("SESSION_NOT_FOUND", "The session was deleted.", { sessionId });
+    const turnId = await beginTurn(options, supervisor, call, turn);
+    const onChange = () => terms && answerRequests(call, turnId, terms.requests);
+    const stop = AbortSignal.any([signal, overspent.signal]);
+    const end = await supervisor.end({ turnId, userId: membership.userId, stop, interrupted: later.signal, onChange, onSpent });
     const ended = turnOutcome(end);
     if (ended.outcome !== "stopped" && session.record.visibility === "private") {
       const { code, message } = sessionMadePrivate();
@@ -104,7 +90,8 @@ export async function runLocalTurn(options: LocalTurnOptions, session: SessionRu
     const message = `The agent was stopped because it exceeded the limit of ${maxCost} credits.`;
     return { ...result, outcome: "failed", error: { code: "BUDGET_EXCEEDED", message } };
   } finally {
-    follower.close();
+    signal.removeEventListener("abort", onAbort);
+    supervisor.close();
   }
 }
 
@@ -116,47 +103,17 @@ async function withPushOutcome({ storage }: LocalTurnOptions, result: AgentTurnR
   return { ...result, outcome: "failed", error: { code: "OUTPUT_INVALID", message } };
 }
 
-/** @param onTurn called with the ID of the turn before it begins */
-async function beginTurn({ turns, storage }: LocalTurnOptions, call: SessionCall, turn: LocalTurn, onTurn: (turnId: string) => void) {
+async function beginTurn({ storage }: LocalTurnOptions, supervisor: TurnSupervisor, call: SessionCall, turn: LocalTurn): Promise<string> {
   const { owner, prompt, clientTurnId, assignment, terms: { settings } = { settings: {} } } = turn;
-  const sessionId = call.session.record.id;
-  // A session without events has no database yet.
-  const hasBegun = async () =>
-    call.session.log.lastSeq > 0 && (await readTurnId(await upToDateQuery(storage, sessionId), clientTurnId)) !== undefined;
-  if (Object.keys(settings).length > 0 && !(await hasBegun())) {
+  if (Object.keys(settings).length > 0 && (await supervisor.find(clientTurnId)) === undefined) {
     await call.session.scope.admit(call);
     await restoreSettings(call.session, settings, owner.userId);
   }
-  const message = { type: "run_turn", sessionId, text: prompt, clientTurnId, whenBusy: "queue" } as const;
-  const { turnId, duplicate = false } = await turns.acceptTurn(message, call);
-  onTurn(turnId);
-  try {
-    if (assignment !== undefined) {
-      const statement = { sql: assignment.sql, params: [sessionId, turnId, ...assignment.params] };
-      await storage.transact({ kind: "registry", tenantId: owner.tenantId }, [statement]);
-    }
-  } finally {
-    // The turn begins.
-    call.replied();
-  }
-  return { turnId, isRepeated: duplicate };
-}
-
-/** Waits for the end of a turn, and stops it when the signal is aborted. */
-async function awaitTurnEnd(
-  session: SessionRuntime,
-  follower: TurnFollower,
-  { turnId, isRepeated }: { turnId: string; isRepeated: boolean },
-  userId: string,
-  signal: AbortSignal,
-): Promise<TurnEnd | null> {
-  try {
-    return await follower.end(turnId, isRepeated, signal);
-  } catch (error) {
-    if (!signal.aborted || signal.reason instanceof LaterError) throw error;
-  }
-  await stopTurn(session, turnId, userId);
-  return follower.end(turnId, false, new AbortController().signal);
+  return supervisor.begin(call, { text: prompt, clientTurnId }, async (turnId) => {
+    if (assignment === undefined) return;
+    const statement = { sql: assignment.sql, params: [call.session.record.id, turnId, ...assignment.params] };
+    await storage.transact({ kind: "registry", tenantId: owner.tenantId }, [statement]);
+  });
 }
 
 /**
