@@ -422,7 +422,8 @@ type TurnsService struct{ client *Client }
 
 // Run runs a turn to its end and returns its result. Without `sessionId`, it first creates a session, which requires `session:create`.
 //
-// The turn continues if the client disconnects. A request that is repeated with the same `Idempotency-Key` starts nothing: it waits for the
+// The turn keeps its policies, its time limit and its corrections if the client disconnects or the gateway restarts.
+// A request that is repeated with the same `Idempotency-Key` starts nothing: it waits for the
 // same turn, also while the first request is waiting and after a restart of the gateway.
 //
 // If the turn fails, so does the request, with the code of `turn_error`, or with `TURN_STOPPED`, `TURN_TIMED_OUT` or `OUTPUT_INVALID`. The field
@@ -2152,7 +2153,7 @@ func (s *JobsService) Read(ctx context.Context, jobID string, options ...CallOpt
 }
 
 // Cancel cancels a job. If it is running, it is interrupted, and its result is discarded. Cancelling a cancelled job changes nothing. Fails with
-// `CONFLICT` if the job has ended otherwise, or if it keeps a schedule going: change the automation instead.
+// `CONFLICT` if the job has ended otherwise, or if a schedule, a turn, a comparison or a review depends on it: stop that instead.
 //
 // `POST /api/v1/jobs/{jobId}/cancel`. Requires `automation:write`.
 func (s *JobsService) Cancel(ctx context.Context, jobID string, options ...CallOption) (*Job, error) {

@@ -5,7 +5,7 @@ import asyncio
 import httpx
 import pytest
 
-from diminuendo import RestClient, RestError, SyncRestClient
+from diminuendo import Backoff, RequestTimeoutError, RestClient, RestError, SyncRestClient
 
 URL = "http://gateway.example"
 
@@ -15,19 +15,19 @@ async def test_a_turn_is_awaited_in_several_requests_with_one_key_beyond_the_tim
 
     async def answer(request: httpx.Request) -> httpx.Response:
         requests.append(request)
-        if len(requests) == 1:
-            await asyncio.sleep(1)
+        if len(requests) <= 2:
+            await asyncio.sleep(len(requests) - 1)
             return httpx.Response(202, json={"status": "running"})
-        if len(requests) == 2:
+        if len(requests) == 3:
             return httpx.Response(504, html="Gateway Timeout")
         return httpx.Response(200, json={"output": 3})
 
     async with httpx.AsyncClient(transport=httpx.MockTransport(answer)) as http:
         result = await RestClient(URL, http=http, request_timeout=0.9, probe_after=0.1).turns.run(text="Count")
     assert result["output"] == 3
-    assert [request.headers["prefer"] for request in requests] == ["wait=1"] * 3
+    assert [request.headers["prefer"] for request in requests] == ["wait=0", *["wait=1"] * 3]
     assert len({request.headers["idempotency-key"] for request in requests}) == 1
-    assert requests[0].extensions["timeout"]["read"] > 1
+    assert requests[1].extensions["timeout"]["read"] > 1
 
 
 async def test_a_slow_request_reports_its_progress_until_it_has_a_result() -> None:
@@ -54,3 +54,24 @@ def test_a_caller_who_sets_the_preference_gets_the_running_turn_and_an_error_has
     assert raised.value.code == "TURN_STOPPED"
     assert raised.value.turn is not None
     assert raised.value.turn["sessionId"] == session_id
+    assert str(raised.value).endswith(f"(session {session_id}, idempotency key waits)")
+
+
+@pytest.mark.parametrize(("is_accepted", "patience"), [(True, 600), (True, 0), (False, 600)])
+async def test_a_call_waits_only_for_a_known_gateway(is_accepted: bool, patience: float, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("diminuendo.rest.requester.MIN_WAIT", 0)
+    answers = [httpx.Response(202, json={"sessionId": "s"}) if is_accepted else None, *[None] * 9, httpx.Response(200, json={"output": 3})]
+
+    def answer(_: httpx.Request) -> httpx.Response:
+        if (response := answers.pop(0)) is None:
+            raise httpx.ConnectError("Refused.")
+        return response
+
+    async with httpx.AsyncClient(transport=httpx.MockTransport(answer)) as http:
+        call = RestClient(URL, http=http, patience=patience, retry=Backoff(0.001, 0.001)).turns.run(text="Count", idempotency_key="k")
+        if is_accepted and patience:
+            assert (await call)["output"] == 3
+            return
+        with pytest.raises(RequestTimeoutError, match="idempotency key k") as raised:
+            await call
+    assert raised.value.session_id == ("s" if is_accepted else None)

@@ -1,6 +1,7 @@
 """Classes that describe and parse the output of a turn. They are recognized by their methods, so the SDK does not depend on Pydantic."""
 
 import json
+import uuid
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any, Generic, Protocol, TypeAlias, TypeVar
@@ -45,16 +46,19 @@ class OutputRejectedError(DiminuendoError):
     `__cause__` is the error of the class.
     """
 
-    def __init__(self, message: str, result: TurnResult) -> None:
+    def __init__(self, message: str, result: TurnResult, idempotency_key: str | None = None) -> None:
         super().__init__(message)
         self.result = result
+        self.session_id = result.get("sessionId")
+        self.idempotency_key = idempotency_key
 
 
 class OutputParser(Generic[Output]):
     """The schema of an output type, and its parser."""
 
-    def __init__(self, output_type: OutputType[Output]) -> None:
+    def __init__(self, output_type: OutputType[Output], idempotency_key: str | None = None) -> None:
         """Raises TypeError if `output_type` lacks the methods."""
+        self.idempotency_key = str(uuid.uuid4()) if idempotency_key is None else idempotency_key
         self._parse: Callable[[str], Output]
         if hasattr(output_type, "model_json_schema") and hasattr(output_type, "model_validate_json"):
             self.schema: Mapping[str, Any] = output_type.model_json_schema()
@@ -74,4 +78,4 @@ class OutputParser(Generic[Output]):
             # As text, because strict models accept dates, tuples and enums only from JSON.
             return Parsed(self._parse(json.dumps(result["output"])), result)
         except Exception as error:
-            raise OutputRejectedError(f"The output of the turn was rejected by its class: {error}", result) from error
+            raise OutputRejectedError(f"The output of the turn was rejected by its class: {error}", result, self.idempotency_key) from error

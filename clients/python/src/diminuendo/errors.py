@@ -10,6 +10,17 @@ from ._generated.gateway.types import ErrorDetail
 class DiminuendoError(Exception):
     """Base class of the errors raised by the gateway's clients."""
 
+    session_id: str | None = None
+    """Session of the request, if it is known. `turns.run` knows a new one once the gateway has accepted the turn."""
+    idempotency_key: str | None = None
+    """Set by `turns.run`. Call it with this key and the same arguments to wait for the same turn."""
+
+    def __str__(self) -> str:
+        if self.idempotency_key is None:
+            return super().__str__()
+        session = "" if self.session_id is None else f"session {self.session_id}, "
+        return f"{super().__str__()} ({session}idempotency key {self.idempotency_key})"
+
     def __reduce__(self) -> tuple[Any, ...]:
         """Lets `multiprocessing` pass an error to the parent. By default, it would call the constructor with the message only."""
         return type(self).__new__, (type(self),), {**vars(self), "args": self.args}
@@ -24,7 +35,7 @@ class GatewayError(DiminuendoError):
         self.message: str = error.get("message", "")
         self.message_type: str | None = error.get("messageType")
         """`type` of the rejected message."""
-        self.session_id: str | None = error.get("sessionId")
+        self.session_id = error.get("sessionId")
         retry_after_ms = error.get("retryAfterMs")
         self.retry_after: float | None = None if retry_after_ms is None else retry_after_ms / 1000
         """Delay before the message may be sent again, in seconds."""
@@ -38,7 +49,7 @@ class GatewayError(DiminuendoError):
         return facts is not None and facts.retryable
 
     def __str__(self) -> str:
-        return f"{self.code}: {self.message}"
+        return f"{self.code}: {super().__str__()}"
 
 
 class ConnectionLostError(DiminuendoError):

@@ -1,4 +1,4 @@
-import type { RequestProgress } from "../generated/types.ts";
+import type { RequestProgress, TurnRequest, TurnResult } from "../generated/types.ts";
 import { ConnectionLostError, RequestTimeoutError, UnexpectedAnswerError } from "../shared/errors.ts";
 import { randomId } from "../shared/random-id.ts";
 import { type Backoff, backoff, resolveBackoff } from "../shared/reconnect.ts";
@@ -11,6 +11,7 @@ import type { Answer, RequestOptions, RestCaller, RestPages, Route } from "./res
 import { RestError } from "./rest-errors.ts";
 import { askedDelay, firstAnswer, mayRetry, type RetryPolicy } from "./retries.ts";
 import { MIN_WAIT_MS, PREFER, preferredWaitMs, waitPreference } from "./waiting.ts";
+import { WaitingCall } from "./waiting-call.ts";
 
 export interface RestOptions {
   /** URL of the gateway, for example `https://gateway.example`. */
@@ -29,6 +30,11 @@ export interface RestOptions {
   readonly probeAfterMs?: number;
   /** Maximum number of retries of a request that may be repeated. 3 by default. */
   readonly maxRetries?: number;
+  /**
+   * Time for which `turns.run` waits for a gateway that has gone away, in ms. By default four times `requestTimeoutMs`, or 0 if
+   * `maxRetries` is 0.
+   */
+  readonly patienceMs?: number;
   /**
    * Delays between attempts. From 250 to 30,000 ms by default. If a response requests a longer delay, or one beyond
    * `requestTimeoutMs`, the request fails without a retry.
@@ -61,6 +67,13 @@ export class NoTokenError extends Error {
 /** Parameter with the `Idempotency-Key`, which makes a request safe to retry. */
 const KEY = "idempotencyKey";
 
+/** Input of `turns.run`. */
+interface CallInput {
+  readonly [KEY]: string;
+  readonly [PREFER]?: string;
+  readonly body?: TurnRequest;
+}
+
 /** Minimum upload speed assumed when waiting for a response, in characters per ms. */
 const SLOWEST_UPLINK = 128;
 
@@ -79,9 +92,12 @@ export class RestTransport implements RestCaller {
   readonly #base: string;
   readonly #token: TokenSource | undefined;
   readonly #maxRetries: number;
+  readonly #patienceMs: number;
   readonly #fetch: typeof globalThis.fetch;
+  /** Whether a request has succeeded. */
+  #hasContact = false;
 
-  /** @throws TypeError if `url` or `requestTimeoutMs` is invalid */
+  /** @throws TypeError if `url`, `requestTimeoutMs` or `patienceMs` is invalid */
   constructor(options: RestOptions) {
     this.#base = httpUrl(options.url);
     this.#token = options.token;
@@ -90,6 +106,8 @@ export class RestTransport implements RestCaller {
     this.timeoutMs = timeLimit("requestTimeoutMs", options.requestTimeoutMs ?? 30_000);
     this.probeAfterMs = options.probeAfterMs ?? 5000;
     this.#maxRetries = options.maxRetries ?? 3;
+    this.#patienceMs = options.patienceMs ?? (this.#maxRetries > 0 ? 4 * this.timeoutMs : 0);
+    if (!(this.#patienceMs >= 0)) throw new TypeError("patienceMs must be 0 or a positive number.");
     this.delays = resolveBackoff(options.retry);
     const given = options.fetch ?? globalThis.fetch;
     // Browsers require `fetch` to be called without another `this`.
@@ -101,18 +119,43 @@ export class RestTransport implements RestCaller {
     const hasKey = route.headers?.[KEY] !== undefined;
     const keyed = hasKey ? { ...input, [KEY]: (input as { readonly [KEY]?: string })[KEY] ?? randomId() } : input;
     const retryPolicy = route.method === "GET" ? "read" : hasKey ? "keyed" : "never";
+    if (route.headers?.[PREFER] !== undefined && !route.isSlow) return this.#called(route, keyed as CallInput, options);
     const waits = route.headers?.[PREFER] !== undefined && (input as { readonly [PREFER]?: string })[PREFER] === undefined;
     return waits ? this.#waited(route, keyed, options) : this.#retried(route, keyed, options, retryPolicy);
   }
 
-  /** Repeats a request with `Prefer: wait` until its work has ended. */
+  /** Repeats the request of `turns.run` until its turn has ended, unless the caller has set `Prefer`. */
+  async #called<Body>(route: Route, input: CallInput, options: RequestOptions): Promise<Answer<Body>> {
+    const call = new WaitingCall(input[KEY], input.body?.sessionId, this.#patienceMs, this.#hasContact);
+    const waits = input[PREFER] === undefined;
+    let first: Answer<Body> | undefined;
+    for (;;) {
+      const nextAt = performance.now() + MIN_WAIT_MS;
+      // The first response comes at once, so that the session is known if the gateway goes away.
+      const prefer = input[PREFER] ?? (first === undefined ? "wait=0" : waitPreference(this.timeoutMs, false));
+      let retryInMs: number;
+      try {
+        const answer = await this.#retried<Body>(route, { ...input, [PREFER]: prefer }, options, "keyed", (error) => call.failed(error));
+        first ??= answer;
+        if (!waits || answer.status !== 202) return { ...answer, isReplayed: first.isReplayed };
+        call.accepted((answer.body as TurnResult).sessionId);
+        retryInMs = answer === first ? 0 : nextAt - performance.now();
+      } catch (error) {
+        if (!waits || !call.outlasts(error)) throw call.named(error);
+        retryInMs = Math.max(nextAt - performance.now(), askedDelay(error));
+        this.onRetry?.({ endpoint: `${route.method} ${route.path}`, error: error as Error, retryInMs });
+      }
+      if (retryInMs > 0) await pause(retryInMs, options.signal);
+    }
+  }
+
+  /** Repeats a slow request with `Prefer: wait` until its work has ended. */
   async #waited<Body>(route: Route, keyed: object, options: RequestOptions): Promise<Answer<Body>> {
-    const onProgress = route.isSlow ? (options.onProgress ?? this.#onProgress) : undefined;
+    const onProgress = options.onProgress ?? this.#onProgress;
     const waiting = { ...keyed, [PREFER]: waitPreference(this.timeoutMs, onProgress !== undefined) };
     let isReplayed: boolean | undefined;
     let retriesUntil: number | undefined;
-    const patience = () =>
-      route.isSlow && this.#maxRetries > 0 ? performance.now() + preferredWaitMs(waiting[PREFER]) + this.timeoutMs : 0;
+    const patience = () => (this.#maxRetries > 0 ? performance.now() + preferredWaitMs(waiting[PREFER]) + this.timeoutMs : 0);
     // The work may have begun before any response, unless nothing was sent.
     const onFailure = (error: unknown) => {
       if (unsentOf(error) === null) retriesUntil ??= patience();
@@ -122,12 +165,12 @@ export class RestTransport implements RestCaller {
       try {
         const { isProgress, ...answer } = await this.#retried<Body>(route, waiting, options, "keyed", onFailure);
         isReplayed ??= answer.isReplayed;
-        if (isProgress) retriesUntil = patience();
-        if (isProgress) onProgress?.(answer.body as RequestProgress);
-        else if (route.isSlow || answer.status !== 202) return { ...answer, isReplayed };
+        if (!isProgress) return { ...answer, isReplayed };
+        retriesUntil = patience();
+        onProgress?.(answer.body as RequestProgress);
       } catch (error) {
         // A rate limit does not stop work that has begun, and after a restart the next gateway does it.
-        const isLimited = isReplayed !== undefined && error instanceof RestError && error.code === "RATE_LIMITED" && route.isSlow;
+        const isLimited = isReplayed !== undefined && error instanceof RestError && error.code === "RATE_LIMITED";
         if (!isLimited && !(performance.now() + askedDelay(error) < (retriesUntil ?? 0) && mayRetry(error, "keyed", false))) throw error;
         nextAt += askedDelay(error);
       }
@@ -149,6 +192,7 @@ export class RestTransport implements RestCaller {
       try {
         const sentAt = performance.now();
         const answer = (await this.#attempt(request, route, options, retryPolicy)) as Answer<Body>;
+        this.#hasContact = true;
         const { sessionId } = input as { readonly sessionId?: string };
         // A change to a session causes events.
         if (route.method === "POST" && sessionId !== undefined) for (const expect of this.streams) expect(sessionId, sentAt);

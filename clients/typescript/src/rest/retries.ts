@@ -27,13 +27,19 @@ const NOT_PROCESSED_CODES: readonly string[] = ["SHUTTING_DOWN", "OWNER_UNAVAILA
 export function mayRetry(error: unknown, retryPolicy: RetryPolicy, isAgain: boolean): boolean {
   if (error instanceof ConnectionLostError) return retryPolicy !== "never";
   if (error instanceof UnexpectedAnswerError) return retryPolicy === "never" ? error.status === TOO_MANY : isTemporaryStatus(error.status);
-  if (!(error instanceof RestError)) return false;
+  // An error with a turn is its outcome, which a repetition gets again.
+  if (!(error instanceof RestError) || error.turn !== undefined) return false;
   // The request was rejected before it was processed.
   if (error.status === TOO_MANY) return true;
   if (retryPolicy === "read") return TRANSIENT_STATUSES.includes(error.status);
   // An error response releases the key, so a repetition executes the request again. That is unsafe after an error of the
   // configuration store, which may have applied the change.
-  return retryPolicy === "keyed" && (NOT_PROCESSED_CODES.includes(error.code) || (isAgain && isBeingHandled(error)));
+  return retryPolicy === "keyed" && (isUnprocessed(error) || (isAgain && isBeingHandled(error)));
+}
+
+/** Whether a gateway has left a request to the next one. */
+export function isUnprocessed(error: unknown): boolean {
+  return error instanceof RestError && NOT_PROCESSED_CODES.includes(error.code);
 }
 
 /** Whether the first attempt is still in progress. Its response is available later. */

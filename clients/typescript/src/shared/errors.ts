@@ -1,13 +1,21 @@
 import { ERROR_CODES } from "../generated/error-codes.ts";
 import type { ErrorCode, ErrorDetail, Error as ErrorEvent } from "../generated/types.ts";
 
+/** Base class of the errors with which a request fails. */
+export class RequestError extends Error {
+  /** Session of the request, if it is known. `turns.run` knows a new one once the gateway has accepted the turn. */
+  declare readonly sessionId?: string | undefined;
+  /** Set by `turns.run`. Call it with this key and the same body to wait for the same turn. */
+  declare readonly idempotencyKey?: string;
+}
+
 /** The gateway rejected a message, which had no effect, or reported the error for which it closed the connection. */
-export class GatewayError extends Error {
+export class GatewayError extends RequestError {
   override readonly name: string = "GatewayError";
   readonly code: ErrorCode;
   /** `type` of the rejected message. */
   readonly messageType: string | undefined;
-  readonly sessionId: string | undefined;
+  override readonly sessionId: string | undefined;
   /** Delay before the message may be sent again, in ms. */
   readonly retryAfterMs: number | undefined;
   /** The invalid fields. */
@@ -32,12 +40,12 @@ export class GatewayError extends Error {
  * The connection was lost after a message was sent and before it was answered. Whether the message took effect is unknown. Also if no
  * connection was made; the message then names the cause.
  */
-export class ConnectionLostError extends Error {
+export class ConnectionLostError extends RequestError {
   override readonly name = "ConnectionLostError";
 }
 
 /** The response is not from the gateway, for example from a proxy, or is not in the expected format. */
-export class UnexpectedAnswerError extends Error {
+export class UnexpectedAnswerError extends RequestError {
   override readonly name = "UnexpectedAnswerError";
   readonly status: number;
   /** Delay requested by `Retry-After`, in ms. */
@@ -68,7 +76,7 @@ export class ClosedError extends Error {
 }
 
 /** The call was not answered in time. If it was sent, whether it took effect is unknown. */
-export class RequestTimeoutError extends Error {
+export class RequestTimeoutError extends RequestError {
   override readonly name = "RequestTimeoutError";
 
   /** @param cause what prevented the call, if that is known. Its message is appended. */

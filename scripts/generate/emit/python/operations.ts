@@ -182,7 +182,8 @@ their methods. Raises OutputRejectedError if the output matches the schema of th
     `${snakeCase(OUTPUT_SCHEMA)}=parser.schema`,
   ];
   const lines = [
-    "parser = OutputParser(output_type)",
+    "parser = OutputParser(output_type, idempotency_key)",
+    "idempotency_key = parser.idempotency_key",
     `result = ${style.wait}self.${name}${listed("(", passed, ")", INNER)}`,
     "return parser.parse(result)",
   ];

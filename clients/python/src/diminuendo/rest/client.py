@@ -38,6 +38,7 @@ class RestClient(GatewayOperations):
         http: httpx.AsyncClient | None = None,
         on_retry: OnRetry | None = None,
         on_progress: OnProgress | None = None,
+        patience: float | None = None,
     ) -> None:
         """All times are in seconds.
 
@@ -52,14 +53,17 @@ class RestClient(GatewayOperations):
           follows the redirects that keep the method, the endpoint and the query.
         - on_retry: Called before a request is repeated or a stream is opened again. Without it, a stream that stays lost logs a warning.
         - on_progress: Called about every two seconds while a slow request, such as a commit, has not ended.
+        - patience: Time for which `turns.run` waits for a gateway that has gone away. Four times `request_timeout` by default.
 
-        Raises ValueError if `url` is invalid.
+        Raises ValueError if `url` or `patience` is invalid.
         """
         base = http_url(url)
         # Each stream needs its own connection, so that a limit would make further streams and all requests wait.
         client = http or http_client(httpx.Limits(max_connections=None, max_keepalive_connections=20))
         self._own = client if http is None else None
-        self._requester = RestRequester(client, base, token, request_timeout, retry or Backoff(), probe_after, on_retry, on_progress)
+        self._requester = RestRequester(
+            client, base, token, request_timeout, retry or Backoff(), probe_after, on_retry, on_progress, patience
+        )
         super().__init__(self._requester)
 
     async def follow_journal(

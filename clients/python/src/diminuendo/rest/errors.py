@@ -91,6 +91,11 @@ def connection_error(error: httpx.RequestError) -> ConnectionLostError:
     return described
 
 
+def was_sent(error: httpx.RequestError) -> bool:
+    """Whether the request may have arrived."""
+    return not isinstance(error, httpx.ConnectError | httpx.ConnectTimeout | httpx.PoolTimeout)
+
+
 def is_foreign_page(response: httpx.Response) -> bool:
     """Whether a response is a web page of another server, such as the sign-in page of a proxy, and not a file of the gateway."""
     return "x-request-id" not in response.headers and response.headers.get("content-type", "").startswith("text/html")

@@ -5,7 +5,7 @@ import math
 import random
 import time
 import uuid
-from collections.abc import AsyncIterator, Mapping
+from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import aclosing, asynccontextmanager
 from dataclasses import replace
 from typing import Any
@@ -17,11 +17,22 @@ from .._reconnect import Backoff, backoff
 from .._redirects import repeats
 from .._requester import Answer, Request, ServerSentEvent
 from .._token import LEAD, NoTokenError, TokenSource, bearer_of, expiry_of, token_of
-from ..errors import ConnectionLostError, RequestTimeoutError
-from .errors import RestError, UnexpectedAnswerError, body_of, connection_error, error_of, is_foreign_page, is_passing, is_unprocessed
+from ..errors import ConnectionLostError, DiminuendoError, RequestTimeoutError
+from .errors import (
+    RestError,
+    UnexpectedAnswerError,
+    body_of,
+    connection_error,
+    error_of,
+    is_foreign_page,
+    is_passing,
+    is_unprocessed,
+    was_sent,
+)
 from .event_stream import CONNECT_TIMEOUT, EventStream
 from .retry import OnRetry, Retry
 from .waiting import MIN_WAIT, PREFER, OnProgress, is_progress, preferred_wait, wait_preference
+from .waiting_call import WaitingCall
 
 IDEMPOTENCY_KEY = "idempotency-key"
 REPEATABLE = frozenset({"GET", "HEAD"})
@@ -45,7 +56,11 @@ class RestRequester:
         probe_after: float,
         on_retry: OnRetry | None = None,
         on_progress: OnProgress | None = None,
+        patience: float | None = None,
     ) -> None:
+        self._patience = 4 * timeout if patience is None else patience
+        if not self._patience >= 0:
+            raise ValueError("patience must be 0 or a positive number.")
         self._on_progress = on_progress
         self._on_retry = on_retry
         self._http = http
@@ -55,15 +70,18 @@ class RestRequester:
         self._timeout = timeout
         self._limits = limits
         self._probe_after = probe_after
+        self._has_contact = False
         self._streams: WeakSet[EventStream] = WeakSet()
 
     async def request(self, request: Request) -> Answer:
         given = {name: str(value) for name, value in request.headers.items()}
         if request.takes_key:
             given.setdefault(IDEMPOTENCY_KEY, str(uuid.uuid4()))
-        if not (request.waits or request.is_slow) or PREFER in given:
+        if request.waits:
+            return await self._called(replace(request, headers=given))
+        if not request.is_slow or PREFER in given:
             return await self._retried(replace(request, headers=given))
-        prefer = wait_preference(self._timeout, request.is_slow and self._on_progress is not None)
+        prefer = wait_preference(self._timeout, self._on_progress is not None)
         request = replace(request, headers={**given, PREFER: prefer})
         has_begun = False
         while True:
@@ -77,13 +95,45 @@ class RestRequester:
                 next_at += error.retry_after or 0.0
             else:
                 has_begun = is_progress(answer.headers)
-                if not has_begun and (request.is_slow or answer.status != httpx.codes.ACCEPTED):
+                if not has_begun:
                     return answer
-                if has_begun and self._on_progress is not None:
+                if self._on_progress is not None:
                     self._on_progress(answer.body)
             await asyncio.sleep(next_at - time.monotonic())
 
-    async def _retried(self, request: Request) -> Answer:
+    async def _called(self, request: Request) -> Answer:
+        """Sends the request of `turns.run`, and adds the session and the key to its errors."""
+        call = WaitingCall((request.body or {}).get("sessionId"), self._patience, self._has_contact)
+        try:
+            return await (self._retried(request) if PREFER in request.headers else self._until_end(request, call))
+        except DiminuendoError as error:
+            turn = error.turn if isinstance(error, RestError) else None
+            error.session_id = call.session_id if turn is None else turn.get("sessionId")
+            error.idempotency_key = request.headers[IDEMPOTENCY_KEY]
+            raise
+
+    async def _until_end(self, request: Request, call: WaitingCall) -> Answer:
+        while True:
+            next_at = time.monotonic() + MIN_WAIT
+            # The first response comes at once, so that the session is known if the gateway goes away.
+            prefer = wait_preference(self._timeout, False) if call.is_accepted else "wait=0"
+            try:
+                answer = await self._retried(replace(request, headers={**request.headers, PREFER: prefer}), call.failed)
+            except DiminuendoError as error:
+                asked = error.retry_after if isinstance(error, RestError) else None
+                delay = max(next_at - time.monotonic(), asked or 0.0)
+                if not call.outlasts(error, delay):
+                    raise
+                if self._on_retry is not None:
+                    self._on_retry(Retry(request.name, error, delay))
+            else:
+                if answer.status != httpx.codes.ACCEPTED:
+                    return answer
+                delay = next_at - time.monotonic() if call.is_accepted else 0.0
+                call.accepted(answer.body.get("sessionId"))
+            await asyncio.sleep(delay)
+
+    async def _retried(self, request: Request, is_last: Callable[[Exception], bool] = lambda _: False) -> Answer:
         is_repeatable = request.method in REPEATABLE or IDEMPOTENCY_KEY in request.headers
         wait = preferred_wait(request.headers.get(PREFER, ""))
         is_upload = request.files is not None or request.data is not None
@@ -107,19 +157,23 @@ class RestRequester:
                 # An attempt that the time limit has cut short shows less than the one before.
                 raise RequestTimeoutError.after(late, failure) from (failure or error)
             except httpx.RequestError as error:
-                was_sent = not isinstance(error, httpx.ConnectError | httpx.ConnectTimeout | httpx.PoolTimeout)
-                is_uncertain = is_uncertain or was_sent
+                is_uncertain = is_uncertain or was_sent(error)
                 if isinstance(error, httpx.ReadTimeout):
                     for stream in self._streams:
                         stream.expect(sent_at, 0.0)
-                if was_sent and not is_repeatable:
+                if was_sent(error) and not is_repeatable:
                     message = f"The connection was lost before {request.name} was answered. Whether it took effect is unknown."
                     raise ConnectionLostError(message) from error
                 delay = backoff(attempt, self._limits, random.random())
                 failure = connection_error(error)
+                if is_last(error):
+                    raise RequestTimeoutError.after(f"{request.name} was not answered.", failure) from error
                 if time.monotonic() + delay >= deadline:
                     raise RequestTimeoutError.after(late, failure) from error
             except RestError as rejection:
+                # An error with a turn is its outcome, which a repetition gets again.
+                if rejection.turn is not None or is_last(rejection):
+                    raise
                 failure = rejection
                 # A proxy may have passed the request on before it failed.
                 is_foreign = isinstance(rejection, UnexpectedAnswerError)
@@ -133,6 +187,7 @@ class RestRequester:
                 if not (is_deferred or is_handled) or time.monotonic() + delay >= deadline:
                     raise
             else:
+                self._has_contact = True
                 self._expect_events(request, sent_at)
                 return answer
             attempt += 1

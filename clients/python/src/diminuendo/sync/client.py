@@ -36,6 +36,7 @@ class SyncRestClient(SyncGatewayOperations):
         http: Callable[[], httpx.AsyncClient] | None = None,
         on_retry: OnRetry | None = None,
         on_progress: OnProgress | None = None,
+        patience: float | None = None,
     ) -> None:
         """The arguments are those of `RestClient`, except for:
 
@@ -61,6 +62,7 @@ class SyncRestClient(SyncGatewayOperations):
                 http=client,
                 on_retry=on_retry,
                 on_progress=on_progress,
+                patience=patience,
             )
             return ProcessClient(rest, client)
 

@@ -46,7 +46,7 @@ public final class JobsService {
 
   /**
    * Cancels a job. If it is running, it is interrupted, and its result is discarded. Cancelling a cancelled job changes nothing. Fails with
-   * {@code CONFLICT} if the job has ended otherwise, or if it keeps a schedule going: change the automation instead.
+   * {@code CONFLICT} if the job has ended otherwise, or if a schedule, a turn, a comparison or a review depends on it: stop that instead.
    * <p><code>POST /api/v1/jobs/{jobId}/cancel</code>. Requires {@code automation:write}.
    */
   public Job cancel(String jobId, CallOption... options) {

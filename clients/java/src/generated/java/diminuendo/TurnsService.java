@@ -12,7 +12,8 @@ public final class TurnsService {
 
   /**
    * Runs a turn to its end and returns its result. Without {@code sessionId}, it first creates a session, which requires {@code session:create}.
-   * <p>The turn continues if the client disconnects. A request that is repeated with the same {@code Idempotency-Key} starts nothing: it waits for the
+   * <p>The turn keeps its policies, its time limit and its corrections if the client disconnects or the gateway restarts.
+   * A request that is repeated with the same {@code Idempotency-Key} starts nothing: it waits for the
    * same turn, also while the first request is waiting and after a restart of the gateway.
    * <p>If the turn fails, so does the request, with the code of {@code turn_error}, or with {@code TURN_STOPPED}, {@code TURN_TIMED_OUT} or {@code OUTPUT_INVALID}. The field
    * {@code turn} of the error then has the result so far.

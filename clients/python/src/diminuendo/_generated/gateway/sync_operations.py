@@ -1686,7 +1686,8 @@ class SyncTurnsOperations:
     ) -> TurnResult:
         """Runs a turn to its end and returns its result. Without `sessionId`, it first creates a session, which requires `session:create`.
 
-        The turn continues if the client disconnects. A request that is repeated with the same `Idempotency-Key` starts nothing: it waits for the
+        The turn keeps its policies, its time limit and its corrections if the client disconnects or the gateway restarts.
+        A request that is repeated with the same `Idempotency-Key` starts nothing: it waits for the
         same turn, also while the first request is waiting and after a restart of the gateway.
 
         If the turn fails, so does the request, with the code of `turn_error`, or with `TURN_STOPPED`, `TURN_TIMED_OUT` or `OUTPUT_INVALID`. The field
@@ -1811,7 +1812,8 @@ class SyncTurnsOperations:
         """Like `run`, but returns the output as an object of `output_type`: a Pydantic model, a `TypeAdapter`, or anything with
         their methods. Raises OutputRejectedError if the output matches the schema of that type, and the type still rejects it.
         """
-        parser = OutputParser(output_type)
+        parser = OutputParser(output_type, idempotency_key)
+        idempotency_key = parser.idempotency_key
         result = self.run(
             idempotency_key=idempotency_key,
             text=text,
@@ -9080,7 +9082,7 @@ class SyncJobsOperations:
         idempotency_key: Optional[str] = None,
     ) -> Job:
         """Cancels a job. If it is running, it is interrupted, and its result is discarded. Cancelling a cancelled job changes nothing. Fails with
-        `CONFLICT` if the job has ended otherwise, or if it keeps a schedule going: change the automation instead.
+        `CONFLICT` if the job has ended otherwise, or if a schedule, a turn, a comparison or a review depends on it: stop that instead.
 
         `POST /api/v1/jobs/{jobId}/cancel`. Requires `automation:write`.
 
