@@ -13,7 +13,7 @@ import { traceability } from "./runner/traceability.ts";
 import { readSpec, type Spec } from "./spec/spec.ts";
 import { agentsFile } from "./target/agents-file.ts";
 import { RemoteTarget } from "./target/remote-target.ts";
-import { describeOffer } from "./target/running/offer.ts";
+import { describeOffer, LACKS } from "./target/running/offer.ts";
 import { probeGateway, UnusableTarget } from "./target/running/probe.ts";
 import { StartedTarget } from "./target/started-target.ts";
 import type { Target } from "./target/target.ts";
@@ -54,7 +54,8 @@ async function main(args: readonly string[]): Promise<number> {
   const all = await loadChecks();
   const mistakes = mistakesIn(all, spec);
   if (mistakes.length > 0) throw new Error(mistakes.join("\n"));
-  const checks = selectChecks(all, options.profiles.length === 0 ? spec.profiles : spec.versionsOf(options.profiles), options.only);
+  const profiles = options.profiles.length === 0 ? spec.profiles : spec.versionsOf(options.profiles);
+  const checks = selectChecks(all, profiles, options.only);
   if (options.list) {
     process.stdout.write(checks.map(({ id, about, covers }) => `${id}\n    ${about}\n    ${covers.join(" ")}\n`).join(""));
     return 0;
@@ -90,7 +91,7 @@ async function main(args: readonly string[]): Promise<number> {
     if (options.traceability !== null) {
       await writeFile(options.traceability, `${JSON.stringify(traceability(spec, outcomes), null, 2)}\n`);
     }
-    if (isText) process.stdout.write(`${summaryText(spec, results)}\n`);
+    if (isText) process.stdout.write(`${summaryText(spec, results, profiles)}\n`);
     else process.stdout.write(options.report === "json" ? jsonReport(spec, results) : junitReport(spec, results));
     if (target instanceof RemoteTarget && target.leftBehind.length > 0) {
       process.stderr.write(`These sessions of the checks were not deleted: ${target.leftBehind.join(" ")}\n`);
@@ -126,5 +127,6 @@ async function targetOf(
   const { tenantId } = offer.identities[0];
   if (tenant !== null && tenant !== tenantId) throw new UnusableTarget(`The owner's token is of tenant ${tenantId}, not of ${tenant}.`);
   if (report === "text") process.stdout.write(`${describeOffer(offer)}\n`);
+  if (report === "text" && !isCoreOnly && !offer.hasRest) process.stdout.write(`Missing: ${LACKS.rest}\n\n`);
   return new RemoteTarget({ gateway: { url, protocol: spec.gateway, offer }, concordance, tokens, tenant });
 }

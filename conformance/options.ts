@@ -20,7 +20,7 @@ Server started by the suite, which also restarts it and signs its tokens:
   --start-concordance COMMAND   Concordance node. Checks the profiles concordance-v*
 
   --profile NAME          check only this profile: core, gateway, rest, acp or concordance. Repeat for more. core needs only /ws
-                          and an echo agent
+                          and an echo agent; gateway includes it
   --only GLOB             run only checks with a matching id, or that cover the requirement with this id. Repeat for more
   --report FORMAT         format of the report on standard output: text (the default), json or junit
   --expected FILE         known failures, as a JSON array of {check, rule, reason}. The run fails if one of them passes
@@ -79,7 +79,8 @@ export function readOptions(args: readonly string[]): SuiteOptions {
   const { help = false, list = false } = values;
   if (reachable.length === 0 && !help && !list)
     throw new UsageError("No target given. Use --url, --acp, --concordance, --start or --start-concordance.");
-  const profiles = values.profile ?? reachable;
+  // Some rules of the gateway have their only check in the core.
+  const profiles = values.profile?.flatMap((name) => (name === "gateway" ? [name, "core"] : name)) ?? reachable;
   const available = reachable.length === 0 ? PROFILES : reachable;
   const unknown = profiles.find((name) => !available.includes(name));
   if (unknown !== undefined) throw new UsageError(`Cannot check --profile ${unknown}. Choose from ${available.join(", ")}.`);

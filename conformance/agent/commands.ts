@@ -43,6 +43,13 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     }
     return undefined;
   },
+  /** Sends a recorded message of a real agent: an update, a request, or the result of the prompt. */
+  async acp({ client, sessionId, folder }, rest) {
+    const text = rest.replaceAll("{folder}", () => JSON.stringify(folder).slice(1, -1));
+    const { method, params, result } = JSON.parse(text) as { method?: string; params?: object; result?: PromptResponse };
+    if (method !== undefined) await client[method === "session/update" ? "notify" : "request"](method, { ...params, sessionId });
+    return result;
+  },
   async think({ update }, rest) {
     await update({ sessionUpdate: "agent_thought_chunk", content: { type: "text", text: rest } });
     return undefined;

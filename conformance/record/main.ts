@@ -3,6 +3,8 @@ import { dirname } from "node:path";
 import { parseArgs } from "node:util";
 import { baseUrlOf, namedToken, UsageError } from "../options.ts";
 import { readSpec } from "../spec/spec.ts";
+import { prefixOf, withoutPrefix } from "../wire/prefix.ts";
+import { portableObservations } from "./portable.ts";
 import { RecordingProxy } from "./relay/proxy.ts";
 import type { Observed } from "./relay/recording.ts";
 import { Recording } from "./relay/recording.ts";
@@ -19,6 +21,8 @@ its address; let the client connect there instead of to the server. Press Ctrl-C
   --connections N         stop after this number of connections has ended
   --trace SENTENCE        subject of the trace
   --covers ID,ID          requirements that hold if the trace passes
+  --with TEXT             names and versions of the recorded client and agent
+  --portable              keep only the core's messages on /ws, and what every server must answer
   --token [NAME=]TOKEN    identity of a token, if the server does not report it: owner (the default), viewer, full, …
   --help                  show this help
 `;
@@ -32,7 +36,7 @@ export async function record(args: readonly string[]): Promise<number> {
   }
   await mkdir(dirname(options.out), { recursive: true });
   const observed = await recorded(options);
-  if (observed.length === 0) {
+  if ((options.isPortable ? portableObservations(observed) : observed).length === 0) {
     process.stderr.write("Nothing was recorded, so no trace was written.\n");
     return 1;
   }
@@ -51,9 +55,10 @@ async function recorded({ to, port, connections }: RecordOptions): Promise<Obser
   process.stdout.write(`Recording ${to} on ${proxy.url}. Press Ctrl-C to write the trace.\n`);
   await over;
   // Copy first: `end()` cuts the open connections, which neither side did.
-  const observed = [...recording.observed];
+  const copy = JSON.stringify(recording.observed);
   await proxy.end();
-  return observed;
+  const prefix = prefixOf(to);
+  return JSON.parse(copy, (_name, value) => (typeof value === "string" ? withoutPrefix(value, prefix) : value));
 }
 
 /** Options of `record`. */
@@ -64,6 +69,8 @@ interface RecordOptions {
   connections: number | null;
   trace: string;
   covers: string[];
+  recordedWith: string | undefined;
+  isPortable: boolean;
   /** Names of identities by token. */
   identities: Map<string, string>;
 }
@@ -77,6 +84,8 @@ function readRecordOptions(args: readonly string[]): RecordOptions | null {
     connections,
     trace = "A recorded conversation.",
     covers = "",
+    with: recordedWith,
+    portable = false,
     token = [],
     help,
   } = parseRecordArguments(args);
@@ -90,6 +99,8 @@ function readRecordOptions(args: readonly string[]): RecordOptions | null {
     connections: connections === undefined ? null : parseWholeNumber("--connections", connections),
     trace,
     covers: covers.split(",").filter((id) => id !== ""),
+    recordedWith,
+    isPortable: portable,
     identities: new Map(token.map(namedToken).map(([name, value]) => [value, name])),
   };
 }
@@ -105,6 +116,8 @@ function parseRecordArguments(args: readonly string[]) {
         connections: { type: "string" },
         trace: { type: "string" },
         covers: { type: "string" },
+        with: { type: "string" },
+        portable: { type: "boolean" },
         token: { type: "string", multiple: true },
         help: { type: "boolean", short: "h" },
       },

@@ -49,7 +49,7 @@ export class MessageWriter {
     return piecesOf(clean, this.#known)
       .map((piece) => {
         if (piece.kind === "variable") return reference(piece.name);
-        if (piece.kind === "uuid") return reference(this.#ownUuid(piece.text));
+        if (piece.kind === "uuid") return reference(this.#known.get("", piece.text) ?? this.#ownUuid(piece.text));
         return piece.text.replaceAll("${", () => `${reference(this.#dollar())}{`);
       })
       .join("");

@@ -74,7 +74,7 @@ export class PatternWriter {
     if (this.#clientValues.isToken(value)) return { $is: "string" };
     const known = this.#known.get(type, value);
     if (known !== undefined) return reference(known);
-    if (isUuid(value)) return { $is: "uuid", as: this.#capture(type, value, name) };
+    if (isUuid(value)) return { $is: MADE_UP.includes(type) ? "text" : "uuid", as: this.#capture(type, value, name) };
     // Match a composed id or a log position as a whole: its parts have no meaning on their own.
     const isComposed = /Id$/.test(name) && piecesOf(value, this.#known).some(({ kind }) => kind === "uuid" || kind === "variable");
     if ((isComposed || MADE_UP.includes(type)) && !this.#clientValues.isWhole(value))

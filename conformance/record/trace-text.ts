@@ -3,6 +3,7 @@ import type { Spec } from "../spec/spec.ts";
 import type { Json, JsonObject } from "../trace/format.ts";
 import { Callers, tokensOf } from "./callers.ts";
 import { normalise } from "./normalise.ts";
+import { portableObservations, portableStep } from "./portable.ts";
 import type { Observed } from "./relay/recording.ts";
 
 /** Minimum length of a token that is searched for. Shorter ones could be ordinary words. */
@@ -14,6 +15,10 @@ export interface TraceTextOptions {
   trace: string;
   /** Ids of requirements. If empty, uses the requirements that hold for any conversation. */
   covers: readonly string[];
+  /** Names and versions of the programs. */
+  recordedWith?: string | undefined;
+  /** Keeps only what every server must repeat. */
+  isPortable?: boolean;
   /** Names of identities by token. */
   identities: ReadonlyMap<string, string>;
   /** Validators of the spec, if already compiled. */
@@ -25,11 +30,13 @@ export interface TraceTextOptions {
  *
  * @throws Error if the trace would contain a token
  */
-export function traceText(spec: Spec, observed: readonly Observed[], options: TraceTextOptions): string {
-  const { trace, covers, identities, schemas = schemasOf(spec) } = options;
-  const header = { trace, covers: covers.length > 0 ? [...covers] : coversOf(spec, observed) };
-  const lines = [header, ...normalise(spec, schemas, observed, identities)];
-  const tokens = tokensOf(observed);
+export function traceText(spec: Spec, whole: readonly Observed[], options: TraceTextOptions): string {
+  const { trace, covers, recordedWith, isPortable, identities, schemas = schemasOf(spec) } = options;
+  const observed = isPortable ? portableObservations(whole) : whole;
+  const header = { trace, covers: covers.length > 0 ? [...covers] : coversOf(spec, observed), ...(recordedWith ? { recordedWith } : {}) };
+  const steps = normalise(spec, schemas, observed, identities);
+  const lines = [header, ...(isPortable ? steps.map(portableStep) : steps)];
+  const tokens = tokensOf(whole);
   for (const line of lines)
     if (holdsToken(line, tokens)) throw new Error(`The trace would contain a token: ${Object.keys(line).join(", ")}.`);
   return lines.map((line) => `${JSON.stringify(line)}\n`).join("");

@@ -37,6 +37,8 @@ export class CheckContext {
   readonly spec: Spec;
   readonly servers: TargetServers;
   readonly limits: ReadonlyMap<string, number>;
+  /** Limit of what the check has shown, for the report. */
+  note: string | undefined;
   readonly #schemas: ProtocolSchemas;
   readonly #connections: Connection[] = [];
   #hasEnded = false;

@@ -25,6 +25,8 @@ export interface Outcome {
   /** Id of the violated requirement. */
   rule?: string;
   what?: string;
+  /** Limit of what a passed check has shown. */
+  note?: string;
   place?: string;
   expected?: unknown;
   received?: unknown;

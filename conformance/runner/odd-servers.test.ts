@@ -18,6 +18,7 @@ const spec = await readSpec();
 const TOKEN = "a-token-that-nobody-may-see";
 const OFFER: Offer = {
   requiresAuth: true,
+  hasRest: true,
   identities: [{ name: "owner", token: TOKEN, userId: "u", tenantId: "t", email: "", role: "owner", permissions: [], withheld: [] }],
   agents: [],
   ratePolicy: null,

@@ -19,13 +19,13 @@ export function outcomeText(spec: Spec, result: ReportedOutcome): string {
 }
 
 /** Formats the summary at the end of a run. */
-export function summaryText(spec: Spec, results: readonly ReportedOutcome[]): string {
+export function summaryText(spec: Spec, results: readonly ReportedOutcome[], profiles = spec.profiles): string {
   const missing = results.filter(({ status }) => status === "missing");
   const { passed, failed, skipped } = countsOf(results);
   return [
     ...missingPrerequisiteLines(missing),
     "",
-    ...spec.profiles.map((profile) => `${profile}: ${profileSummary(spec, profile, results)}`),
+    ...profiles.toSorted().map((profile) => `${profile}: ${profileSummary(spec, profile, results)}`),
     "",
     `${passed} passed, ${failed} failed${skipped === 0 ? "" : `, ${skipped} skipped`}`,
   ].join("\n");
@@ -126,7 +126,7 @@ export function junitReport(spec: Spec, results: readonly ReportedOutcome[]): st
 function junitTestCase(spec: Spec, { check, status, ms, isFailure, rule, what, place, expected, received, note }: ReportedOutcome): string {
   const head = `    <testcase classname="${escapeXml(check.id.split("/").slice(0, -1).join("."))}" name="${escapeXml(check.id)}" time="${(ms / 1000).toFixed(3)}"`;
   if (status === "missing") return `${head}>\n      <skipped message="${escapeXml(what ?? "")}"/>\n    </testcase>`;
-  if (!isFailure) return `${head}/>`;
+  if (!isFailure) return note === undefined ? `${head}/>` : `${head}>\n      <system-out>${escapeXml(note)}</system-out>\n    </testcase>`;
   const requirement = rule === undefined ? undefined : spec.requirements.get(rule);
   const text = [
     ...(rule === undefined ? [] : [`${rule}: ${requirement?.sentence ?? ""}`, `spec: ${requirement?.source ?? ""}`]),

@@ -50,7 +50,7 @@ async function runCheck(check: Check, contextFor: (servers: TargetServers) => Ch
       await context.end();
       await servers.end();
     }
-    return ended({ status: "passed" });
+    return ended({ status: "passed", ...(context.note === undefined ? {} : { note: context.note }) });
   } catch (error) {
     if (error instanceof RuleBroken) {
       const { violation, place } = error;

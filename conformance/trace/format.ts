@@ -11,6 +11,8 @@ export interface TraceHeader {
   trace: string;
   /** Requirements that hold if the trace passes. A failing step without `rule` violates the first. */
   covers: string[];
+  /** Programs whose conversation it is, with their versions. Absent if it was not recorded. */
+  recordedWith?: string;
   /** Limits of the spec that the trace exercises. */
   limits?: string[];
   /** Requires its own server with this environment. */

@@ -20,7 +20,7 @@ const ACTIONS = [
 /** Fields allowed in addition to the action of a step. */
 const BESIDE = ["on", "rule", "within", "refused", "size", "times", "joined", "from", "answer", "eventually", "service", "node"];
 const WITHOUT_CONNECTION = ["request", "server", "set"];
-const HEADER = ["trace", "covers", "limits", "env", "restarts", "nodes", "ignore", "waits"];
+const HEADER = ["trace", "covers", "recordedWith", "limits", "env", "restarts", "nodes", "ignore", "waits"];
 
 /** A trace is invalid. The message names the file and line. */
 export class TraceError extends Error {

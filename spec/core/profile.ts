@@ -41,7 +41,7 @@ const SHARED: Readonly<Record<string, readonly number[]>> = {
   "WS-REF": [1, 2],
   "WS-REPLY": [1],
   "WS-PING": [1],
-  "WS-SESSION": [1, 2, 3, 4, 5, 6, 7, 8, 9, 10],
+  "WS-SESSION": [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11],
   "WS-JOIN": [1, 2, 3, 4, 5, 6, 8],
   "WS-LOG": [1, 3, 4],
   "WS-EVENTS": [1],

@@ -183,8 +183,8 @@ model DeleteSession {
 
 /**
  * Subscribes the connection to the events of a session. After the reply, the events after `afterSeq` follow in order
- * and each exactly once, then `session_synced`, then live events. Without `afterSeq` only live events follow. Joining a
- * session again restarts from the given cursor.
+ * and each exactly once, then `session_synced`, then live events. Without `afterSeq` nothing is replayed, so
+ * `session_synced` follows at once. Joining a session again restarts from the given cursor.
  *
  * If the log cannot be read, an `error` with this `messageType` and without `ref` takes the place of `session_synced`,
  * and the connection is no longer subscribed. Fails with `INVALID_STATE` if the connection has already joined

@@ -7,6 +7,8 @@ import type { JsonObject } from "../../trace/format.ts";
 import { match } from "../../trace/match.ts";
 import { durableEvents, ENDS } from "../gateway/session-steps.ts";
 
+const ATTEMPTS = 3;
+
 /** A prompt that most agents split into several chunks. */
 export const PROMPT = 'Grüße,  "world" 😀\nThe quick brown fox jumps over the lazy dog, and then it runs back to the old forest.';
 
@@ -24,6 +26,24 @@ export function coreCheck(
     needs: { core: true },
     run: async (context) => run(await CoreClient.connect(context), context),
   };
+}
+
+/**
+ * Creates a check that needs a running turn. `attempt` returns false if the echo ended too early. It is then repeated, and the report
+ * says so if it always does.
+ */
+export function runningTurnCheck(
+  name: string,
+  about: string,
+  covers: readonly string[],
+  attempt: (client: CoreClient, context: CheckContext) => Promise<boolean>,
+): Check {
+  return coreCheck(name, about, covers, async (client, context) => {
+    for (let count = 0; count < ATTEMPTS; count++) {
+      if (await attempt(count === 0 ? client : await CoreClient.connect(context), context)) return;
+    }
+    context.note = "The echo always ended first, so only an idle session was checked. Let its turns take 200 ms.";
+  });
 }
 
 /**
@@ -50,35 +70,30 @@ export class CoreClient {
     return found ?? this.connection.until(pattern, rule);
   }
 
-  /** Sends a message. Returns a function that waits for its reply, which must match a pattern. */
-  send(message: JsonObject): (expected: JsonObject, rule: string) => Promise<JsonObject> {
+  /** Sends a message, and returns its reply, which must match a pattern. */
+  async ask(message: JsonObject, expected: JsonObject, rule: string): Promise<JsonObject> {
     const ref = `r${++this.#refs}`;
     const from = this.connection.frames.length;
     const model = this.#context.spec.gateway.messages.find(({ type }) => type === message["type"]);
     // Recognize a reply that lacks its `ref`, unless it looks like an announcement.
     const replies = model === undefined || model.announces.some(({ event }) => event === model.reply) ? [] : [model.reply];
     const withoutRef = { type: { $oneOf: ["error", ...replies] }, ref: { $absent: true } };
+    const anyReply = { $oneOf: [{ ref }, withoutRef] };
     this.connection.send({ ...message, ref });
-    return async (expected, rule) => {
-      try {
-        const reply = await this.find({ $oneOf: [{ ref }, withoutRef] }, "WS-REPLY-1", from);
-        const isError = reply["type"] === "error";
-        verifyMatch({ ref }, reply, isError ? "WS-REF-2" : "WS-REF-1");
-        verifyMatch(expected, reply, rule);
-        if (model !== undefined && (isError || reply["type"] === "ack")) {
-          verifyMatch({ messageType: model.type }, reply, isError ? "WS-ERROR-1" : "WS-REPLY-1");
-        }
-        return reply;
-      } catch (error) {
-        if (!(error instanceof RuleBroken)) throw error;
-        throw new RuleBroken({ ...error.violation, what: `After ${short(message)}: ${error.violation.what}` });
+    try {
+      const reply = await this.find(anyReply, "WS-REPLY-1", from);
+      const isError = reply["type"] === "error";
+      verifyMatch({ ref }, reply, isError ? "WS-REF-2" : "WS-REF-1");
+      verifyMatch(expected, reply, rule);
+      if (model !== undefined && (isError || reply["type"] === "ack")) {
+        verifyMatch({ messageType: model.type }, reply, isError ? "WS-ERROR-1" : "WS-REPLY-1");
       }
-    };
-  }
-
-  /** Sends a message, and returns its reply, which must match a pattern. */
-  ask(message: JsonObject, expected: JsonObject, rule: string): Promise<JsonObject> {
-    return this.send(message)(expected, rule);
+      return reply;
+    } catch (error) {
+      if (!(error instanceof RuleBroken)) throw error;
+      const shown = error.violation.expected === anyReply ? { expected: { ref, ...expected } } : {};
+      throw new RuleBroken({ ...error.violation, ...shown, what: `After ${short(message)}: ${error.violation.what}` });
+    }
   }
 
   /** Sends a message that must fail with an error code. */

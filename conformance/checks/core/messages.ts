@@ -29,7 +29,7 @@ export const MESSAGE_CHECKS: readonly Check[] = [
     ["WS-AUTH-3", "WS-AUTH-4", "WS-DEV-1"],
     async (client, context) => {
       const { userId = null, tenantId = null, role = null } = await client.identity();
-      const expected = { type: "authenticated", identity: { userId, tenantId, role } };
+      const expected = { type: "authenticated", identity: { userId, tenantId, role, permissions: { $has: ["session:read"] } } };
       const other = new CoreClient(context, await context.open({ path: "/ws", as: null }, "WS-AUTH-3"));
       const { requiresAuth } = await other.find({ type: "welcome" }, "WS-HELLO-1");
       if (requiresAuth) await other.fails({ type: "get_events", sessionId: randomUUID() }, "UNAUTHENTICATED", "WS-AUTH-4");

@@ -1,7 +1,8 @@
 import type { Check } from "../../runner/check.ts";
 import { verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import type { JsonObject } from "../../trace/format.ts";
-import { CoreClient, coreCheck, PROMPT } from "./core-client.ts";
+import { ENDS } from "../gateway/session-steps.ts";
+import { CoreClient, coreCheck, PROMPT, runningTurnCheck } from "./core-client.ts";
 
 /** Checks of the log. They compare it with the live events of the same server, and allow for further events at any time. */
 export const REPLAY_CHECKS: readonly Check[] = [
@@ -52,7 +53,7 @@ export const REPLAY_CHECKS: readonly Check[] = [
       await other.ask({ type: "ping" }, { type: "pong" }, "WS-PING-1");
     },
   ),
-  coreCheck(
+  runningTurnCheck(
     "replay/lost-connection",
     "A turn continues without its connection, and a client that joins during it misses nothing.",
     ["WS-JOIN-8", "WS-JOIN-5", "WS-JOIN-2"],
@@ -63,11 +64,12 @@ export const REPLAY_CHECKS: readonly Check[] = [
       await client.find({ type: "text_delta", turnId }, "CORE-ECHO-1");
       await client.connection.end();
       const snapshot = await other.join(sessionId);
-      const end = await other.end(turnId, "WS-JOIN-8");
-      verifyMatch({ type: "turn_complete", finalText: PROMPT }, end, "WS-JOIN-8");
       const before = other.events(sessionId).slice(0, Number(snapshot["lastSeq"]));
       const text = before.map((event) => (event["type"] === "text_delta" ? event["text"] : "")).join("");
-      verifyMatch({ activeTurn: before.includes(end) ? null : { turnId, text } }, snapshot, "WS-JOIN-5");
+      verifyMatch({ activeTurn: before.some(({ type }) => ENDS.includes(String(type))) ? null : { turnId, text } }, snapshot, "WS-JOIN-5");
+      const end = await other.end(turnId, "WS-JOIN-8");
+      verifyMatch({ type: "turn_complete", finalText: PROMPT }, end, "WS-JOIN-8");
+      return snapshot["activeTurn"] !== null;
     },
   ),
   coreCheck("replay/events", "Pages of the log contain the events that were sent live.", ["WS-EVENTS-1", "WS-LOG-4"], async (client) => {

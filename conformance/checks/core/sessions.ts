@@ -1,8 +1,11 @@
 import { randomBytes } from "node:crypto";
 import type { Check } from "../../runner/check.ts";
-import { verifyEqual } from "../../runner/connection.ts";
+import { verify, verifyEqual } from "../../runner/connection.ts";
 import type { JsonObject } from "../../trace/format.ts";
 import { CoreClient, coreCheck } from "./core-client.ts";
+
+/** The size that WS-SESSION-11 names. */
+const METADATA_BYTES = 16 * 1024;
 
 /** Checks of the messages that manage sessions. */
 export const SESSION_CHECKS: readonly Check[] = [
@@ -13,10 +16,11 @@ export const SESSION_CHECKS: readonly Check[] = [
     async (client, context) => {
       const other = await CoreClient.connect(context);
       await client.fails({ type: "create_session", agentType: "no-such-agent" }, "AGENT_NOT_FOUND", "WS-SESSION-2");
-      const sessionId = await client.create({ name: "First", metadata: { tags: ["a", 1], nested: { empty: null } } });
+      const metadata = { tags: ["a", 1], nested: { empty: null } };
+      const sessionId = await client.create({ name: "First", metadata });
       await other.find({ type: "session_created", session: { id: sessionId } }, "WS-SESSION-9");
       const change = async (message: JsonObject, type: string, fields: JsonObject, rule: string) => {
-        const session = { id: sessionId, ...fields };
+        const session = { id: sessionId, metadata, ...fields };
         await client.ask({ ...message, sessionId }, { type, session }, rule);
         await other.find({ type, session }, "WS-SESSION-9");
         await client.join(sessionId, { afterSeq: 0 }, { session }, rule);
@@ -60,8 +64,13 @@ export const SESSION_CHECKS: readonly Check[] = [
         const times = sessions.map(({ updatedAt }) => Date.parse(String(updatedAt)));
         const newestFirst = times.toSorted((a, b) => b - a);
         verifyEqual(times, newestFirst, "WS-SESSION-3", "The sessions are not in descending order of `updatedAt`.");
+        return times;
       };
-      await list({}, ids, "WS-SESSION-3");
+      await client.join(ids[0]);
+      const began = Number((await client.turn(ids[0], "Hello")).started["ts"]);
+      const [newest = 0] = await list({}, ids, "WS-SESSION-3");
+      // A server may round times down to seconds.
+      verify(newest >= began || newest === began - (began % 1000), "WS-SESSION-3", "A turn has not changed `updatedAt` of its session.");
       await client.ask({ type: "archive_session", sessionId: ids[1] }, { type: "session_archived" }, "WS-SESSION-6");
       await list({}, [ids[0], ids[2]], "WS-SESSION-4");
       await list({ includeArchived: true }, ids, "WS-SESSION-4");
@@ -69,4 +78,9 @@ export const SESSION_CHECKS: readonly Check[] = [
       await list({}, [ids[2]], "WS-SESSION-7");
     },
   ),
+  coreCheck("sessions/metadata", "Metadata has a maximum size.", ["WS-SESSION-11"], async (client) => {
+    const text = "x".repeat(METADATA_BYTES - JSON.stringify({ text: "" }).length);
+    await client.create({ metadata: { text } }, "WS-SESSION-11");
+    await client.fails({ type: "create_session", agentType: "echo", metadata: { text: `${text}x` } }, "INVALID_MESSAGE", "WS-SESSION-11");
+  }),
 ];

@@ -2,7 +2,7 @@ import type { Check } from "../../runner/check.ts";
 import { verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import type { JsonObject } from "../../trace/format.ts";
 import { ENDS } from "../gateway/session-steps.ts";
-import { type CoreClient, coreCheck, PROMPT } from "./core-client.ts";
+import { type CoreClient, coreCheck, PROMPT, runningTurnCheck } from "./core-client.ts";
 
 const ACCEPTED = { type: "ack", turnId: { $is: "uuid" } };
 
@@ -32,7 +32,8 @@ export const TURN_CHECKS: readonly Check[] = [
     await repeat();
     await client.turn(await client.enter(), "Elsewhere", key);
     const starts = (await client.log(sessionId)).filter(({ type }) => type === "turn_started");
-    verifyMatch([key], starts, "WS-TURN-3");
+    verify(starts.length === 1, "WS-TURN-3", "A repeated turn has started again.", starts);
+    verifyMatch(key, starts[0], "WS-FRAME-7");
   }),
   coreCheck(
     "turns/idle",
@@ -48,20 +49,26 @@ export const TURN_CHECKS: readonly Check[] = [
       }
     },
   ),
-  coreCheck("turns/stop", "A stopped turn ends with its text so far, and the next one runs.", ["WS-STOP-TURN-1"], async (client) => {
-    const sessionId = await client.enter();
-    const { isAccepted, end } = await duringTurn(client, sessionId, { type: "stop_turn" }, "WS-STOP-TURN-1");
-    verifyMatch({ type: isAccepted ? "turn_stopped" : "turn_complete" }, end, "WS-STOP-TURN-1");
-    await client.turn(sessionId);
+  runningTurnCheck("turns/stop", "A stopped turn ends with its text so far, and the next one runs.", ["WS-STOP-TURN-1"], async (client) => {
+    let hasStopped = false;
+    for (const after of ["turn_started", "text_delta"]) {
+      const sessionId = await client.enter();
+      const { isAccepted, end } = await duringTurn(client, sessionId, { type: "stop_turn" }, "WS-STOP-TURN-1", after);
+      verifyMatch({ type: isAccepted ? "turn_stopped" : "turn_complete" }, end, "WS-STOP-TURN-1");
+      await client.turn(sessionId);
+      hasStopped ||= isAccepted;
+    }
+    return hasStopped;
   }),
-  coreCheck("turns/steer", "Guidance is recorded in the running turn.", ["WS-STEER-1"], async (client) => {
+  runningTurnCheck("turns/steer", "Guidance is recorded in the running turn.", ["WS-STEER-1"], async (client) => {
     const sessionId = await client.enter();
     const content = "Be brief";
     const { isAccepted, end } = await duringTurn(client, sessionId, { type: "steer", content }, "WS-STEER-1");
     const steered = client.events(sessionId).filter(({ type }) => type === "steered");
     verifyMatch({ steered: isAccepted ? [{ content, turnId: String(end["turnId"]) }] : [] }, { steered }, "WS-STEER-1");
+    return isAccepted;
   }),
-  coreCheck("turns/busy", "A turn is rejected while another one runs.", ["WS-TURN-4", "CORE-TURN-1"], async (client) => {
+  runningTurnCheck("turns/busy", "A turn is rejected while another one runs.", ["WS-TURN-4", "CORE-TURN-1"], async (client) => {
     const sessionId = await client.enter();
     const turns = [await client.start(sessionId)];
     const either = { $oneOf: [{ type: "error", code: "TURN_IN_PROGRESS" }, ACCEPTED] };
@@ -71,8 +78,9 @@ export const TURN_CHECKS: readonly Check[] = [
       turns.push(turnId);
     }
     await verifySequence(client, sessionId, turns, "WS-TURN-4");
+    return turnId === undefined;
   }),
-  coreCheck("turns/queue", "Queued turns run in the order of their acceptance.", ["WS-TURN-5", "CORE-TURN-1"], async (client) => {
+  runningTurnCheck("turns/queue", "Queued turns run in the order of their acceptance.", ["WS-TURN-5", "CORE-TURN-1"], async (client) => {
     const sessionId = await client.enter();
     const turns: string[] = [];
     for (const text of [PROMPT, "Second", "Third"]) {
@@ -83,8 +91,9 @@ export const TURN_CHECKS: readonly Check[] = [
       turns.push(String(ack["turnId"]));
     }
     await verifySequence(client, sessionId, turns, "WS-TURN-5");
+    return client.connection.frames.some(({ queued }) => queued === true);
   }),
-  coreCheck("turns/interrupt", "A turn that interrupts stops the running one.", ["WS-TURN-7"], async (client) => {
+  runningTurnCheck("turns/interrupt", "A turn that interrupts stops the running one.", ["WS-TURN-7"], async (client) => {
     const sessionId = await client.enter();
     const first = await client.start(sessionId);
     await client.find({ type: "turn_started", turnId: first }, "WS-TURN-2");
@@ -94,18 +103,20 @@ export const TURN_CHECKS: readonly Check[] = [
     const hasContinued = client.events(sessionId).some(({ type, turnId }, at) => at >= known && type === "text_delta" && turnId === first);
     verify(end["type"] === "turn_stopped" || !hasContinued, "WS-TURN-7", "The interrupted turn continued to its end.", end);
     verifyMatch({ type: "turn_complete", finalText: "Second" }, await client.end(String(ack["turnId"]), "WS-TURN-7"), "WS-TURN-7");
+    return end["type"] === "turn_stopped";
   }),
 ];
 
-/** Runs the first turn of a session, and sends a message that needs a running turn. Returns the end of the turn. */
+/** Runs the first turn of a session, and sends a message after an event of it. Returns the end of the turn. */
 async function duringTurn(
   client: CoreClient,
   sessionId: string,
   message: JsonObject,
   rule: string,
+  after = "turn_started",
 ): Promise<{ isAccepted: boolean; end: JsonObject }> {
   const turnId = await client.start(sessionId);
-  await client.find({ type: "turn_started", turnId }, "WS-TURN-2");
+  await client.find({ type: after, turnId }, "WS-TURN-2");
   const reply = await client.ask({ ...message, sessionId }, { $oneOf: [{ type: "ack" }, { type: "error", code: "NO_ACTIVE_TURN" }] }, rule);
   const isAccepted = reply["type"] === "ack";
   if (!isAccepted) await verifyEnded(client, sessionId, 1, rule, `\`${message["type"]}\` failed with NO_ACTIVE_TURN`);

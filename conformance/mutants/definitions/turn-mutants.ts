@@ -7,6 +7,20 @@ import { changed, confusingIdentities, onClientFrame, onHttp, onServerFrame, onS
 
 /** Servers that violate the requirements for turns, files and members. */
 export const TURN_MUTANTS: readonly Mutant[] = [
+  onServerFrame({ name: "echo-refuses", rule: "CORE-ECHO-1", about: "An echo ends with a refusal." }, (frame) =>
+    frame["type"] === "turn_complete" ? changed(frame, { stopReason: "refusal" }) : frame,
+  ),
+  onServerFrame({ name: "caller-unlisted", rule: "CORE-MEMBER-1", about: "Lists no members." }, (frame) =>
+    frame["type"] === "member_list" ? changed(frame, { members: [] }) : frame,
+  ),
+  onServerFrame(
+    { name: "turns-overlap", rule: "CORE-TURN-1", about: "In the log, all turns start before the first one ends." },
+    (frame) => {
+      if (frame["type"] !== "events") return frame;
+      const rank = ({ type }: JsonObject) => Number(type !== "turn_started");
+      return changed(frame, { events: (frame["events"] as JsonObject[]).toSorted((a, b) => rank(a) - rank(b)) });
+    },
+  ),
   onSocket({ name: "ack-after-start", rule: "WS-TURN-1", about: "A turn starts before it is acknowledged." }, () => {
     let ack: JsonObject | null = null;
     return {

@@ -1,5 +1,6 @@
 import { once } from "node:events";
-import { request as begin, type IncomingMessage, type ServerResponse } from "node:http";
+import { type IncomingMessage, request as plainRequest, type ServerResponse } from "node:http";
+import { request as secureRequest } from "node:https";
 import { headersOf, jsonOrText, readBody } from "../../wire/body.ts";
 import { EventStreamParser } from "../../wire/http.ts";
 import type { Recording } from "./recording.ts";
@@ -23,6 +24,7 @@ export class HttpRelay {
       const body = await readBody(request);
       const headers = Object.fromEntries(Object.entries(request.headers).filter(([name]) => !OWN_TO_A_CONNECTION.test(name)));
       const length = body.byteLength === 0 ? {} : { "content-length": String(body.byteLength) };
+      const begin = this.#to.startsWith("https:") ? secureRequest : plainRequest;
       const outgoing = begin(`${this.#to}${request.url}`, { method: request.method, headers: { ...headers, ...length }, agent: false });
       const answered = once(outgoing, "response");
       const place = this.#recording.place();

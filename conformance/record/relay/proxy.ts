@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
+import { prefixOf } from "../../wire/prefix.ts";
 import { HttpRelay } from "./http-relay.ts";
 import type { Recording } from "./recording.ts";
 import { SocketRelay } from "./socket-relay.ts";
@@ -19,20 +20,26 @@ export class RecordingProxy {
   readonly #server: Server;
   readonly #sockets: SocketRelay;
 
-  private constructor(server: Server, sockets: SocketRelay) {
+  private constructor(server: Server, sockets: SocketRelay, prefix: string) {
     this.#server = server;
     this.#sockets = sockets;
-    this.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    this.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${prefix}`;
   }
 
   static async start({ to, port, recording }: ProxyOptions): Promise<RecordingProxy> {
     const http = new HttpRelay(to, recording);
     const sockets = new SocketRelay(to, recording);
-    const server = createServer((request, response) => void http.pass(request, response));
-    server.on("upgrade", (request: IncomingMessage, socket, head) => sockets.pass(request, socket, head));
+    // The links of the server have its prefix, so the proxy has the same one. Traces have none.
+    const prefix = prefixOf(to);
+    const unprefixed = (request: IncomingMessage) => {
+      if (`${request.url}/`.startsWith(`${prefix}/`)) request.url = request.url?.slice(prefix.length) || "/";
+      return request;
+    };
+    const server = createServer((request, response) => void http.pass(unprefixed(request), response));
+    server.on("upgrade", (request: IncomingMessage, socket, head) => sockets.pass(unprefixed(request), socket, head));
     server.listen(port, "127.0.0.1");
     await once(server, "listening");
-    return new RecordingProxy(server, sockets);
+    return new RecordingProxy(server, sockets, prefix);
   }
 
   /** Destroys open connections and stops listening. */

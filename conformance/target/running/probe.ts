@@ -78,7 +78,7 @@ async function readUser(url: string, name: string, token: string, known: HttpRes
 
 function noGateway(url: string, { status }: HttpResponse): UnusableTarget {
   return new UnusableTarget(
-    `${url} is no gateway: /ws does not send \`welcome\`, \`connected\` and \`authenticated\` with an identity (WS-HELLO-1, WS-AUTH-1), and GET ${ME} answers ${status} without a user.`,
+    `${url} is no gateway: /ws cannot be opened or does not send \`welcome\`, \`connected\` and \`authenticated\` with an identity (WS-HELLO-1, WS-AUTH-1), and GET ${ME} answers ${status} without a user. Check the address and its path prefix.`,
   );
 }
 

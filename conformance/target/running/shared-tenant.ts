@@ -5,6 +5,7 @@ import type { Json, JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
 import { jsonOrText } from "../../wire/body.ts";
 import type { HttpResponse } from "../../wire/peer.ts";
+import { prefixOf, withoutPrefix } from "../../wire/prefix.ts";
 import { agentsFile } from "../agents-file.ts";
 import { type FrameFilter, MissingPrerequisite, type Outgoing, type TrafficFilter } from "../target.ts";
 import { type Action, actionOfCall, actionOfMessage, actionOfRequest, objectMembers } from "./actions.ts";
@@ -28,6 +29,7 @@ const USER_FIELD = /^userId$|By$/;
 const MAX_FIELD_DEPTH = 16;
 
 export interface SharedTenantOptions {
+  url: string;
   protocol: ProtocolModel;
   offer: Offer;
   /** Name by which the check knows the tenant. */
@@ -104,7 +106,7 @@ export class SharedTenant implements TrafficFilter {
     const answer = await send({ ...outgoing, headers: this.#withOwnKey(headers) });
     if (answer.status === TOO_MANY_REQUESTS && "ratelimit-policy" in answer.headers) throw new MissingPrerequisite(LACKS.noRateLimit);
     if (action.creates && answer.status === CREATED) this.#created(objectMembers(answer.body)["id"], caller);
-    return { ...answer, body: this.#aliased(answer.body) };
+    return { ...answer, headers: this.#aliased(answer.headers) as Record<string, string>, body: this.#aliased(answer.body) };
   }
 
   /** Returns the identity of a token; undefined if the gateway must not accept it. @throws MissingPrerequisite */
@@ -161,8 +163,8 @@ export class SharedTenant implements TrafficFilter {
   }
 
   #aliased(value: Json): Json {
-    const { offer, tenant } = this.#options;
-    return isObject(value) ? withAliases(value, offer.identities, tenant) : value;
+    const { url, offer, tenant } = this.#options;
+    return isObject(value) ? withAliases(value, offer.identities, tenant, prefixOf(url)) : value;
   }
 }
 
@@ -174,10 +176,11 @@ function bearerIn(headers: Record<string, string>): string | undefined {
   return headers["authorization"]?.replace(/^Bearer +/i, "");
 }
 
-/** Renames the users and tenants of a running gateway to those that checks expect, which a gateway started by the suite has. */
-function withAliases(value: Json, identities: readonly Identity[], tenant: string, depth = 0): Json {
+/** Renames the users, tenants and links of a running gateway to those that checks expect, which a gateway started by the suite has. */
+function withAliases(value: Json, identities: readonly Identity[], tenant: string, prefix: string, depth = 0): Json {
+  if (typeof value === "string") return withoutPrefix(value, prefix);
   if (depth > MAX_FIELD_DEPTH) return value;
-  const inner = (one: Json) => withAliases(one, identities, tenant, depth + 1);
+  const inner = (one: Json) => withAliases(one, identities, tenant, prefix, depth + 1);
   if (Array.isArray(value)) return value.map(inner);
   if (!isObject(value)) return value;
   const renamed = (field: string, one: Json) => aliasOf(field, one, value, identities, tenant) ?? inner(one);

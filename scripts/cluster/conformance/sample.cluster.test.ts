@@ -7,8 +7,8 @@ import { runOnCluster } from "./run-on-cluster.ts";
 const SAMPLE = [
   "gateway-v1/connection/authentication-attempts",
   "gateway-v1/sessions/announced",
-  "gateway-v1/sessions/archive",
-  "gateway-v1/sessions/rename",
+  "core-v1/recorded/python",
+  "core-v1/recorded/typescript",
   "gateway-v2/activity/current-state",
   "gateway-v2/activity/other-tenant",
   "gateway-v2/activity/watched",

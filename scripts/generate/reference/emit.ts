@@ -91,7 +91,11 @@ function protocolPages(
   return [
     ...(messageSocket === undefined
       ? []
-      : [messagesPage(protocol, socket(messageSocket), full), eventsPage(protocol, socket(messageSocket), full), corePage(protocol)]),
+      : [
+          messagesPage(protocol, socket(messageSocket), full),
+          eventsPage(protocol, socket(messageSocket), full),
+          corePage(protocol, minimal),
+        ]),
     ...(introduction === undefined ? [] : [introductionPage(protocol, introduction)]),
     ...operationPages(protocol, surfaces, full),
     methodsPage(protocol, socket(rpcSocket), protocol.accessTables, protocol.published.filter(rpcTypes), full),
