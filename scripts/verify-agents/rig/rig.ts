@@ -102,8 +102,8 @@ export class Rig {
   }
 
   /** Creates a session in which the agent asks for permission. */
-  async createSession(agentType: string = this.#agent): Promise<ScriptedSession> {
-    const { id } = (await this.client.createSession({ agentType })).session;
+  async createSession(agentType: string = this.#agent, mcpServerNames: string[] = []): Promise<ScriptedSession> {
+    const { id } = (await this.client.createSession({ agentType, mcpServerNames })).session;
     const session = await this.#join(id);
     // Checks write files before the first turn, which would create the folder.
     await mkdir(session.workspace, { recursive: true });

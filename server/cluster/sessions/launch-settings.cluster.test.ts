@@ -1,4 +1,6 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
+import type { McpAuthorization } from "../../../generated/gateway/types.ts";
+import { HostedServer } from "../../agents/mcp/testing/hosted-server.ts";
 import { ScriptedAgents, scriptedSettings } from "../../agents/testing/scripted-agents.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 
@@ -28,4 +30,26 @@ test("the next owner of a session starts its agent with its MCP servers and its 
   expect(client.eventsOf(sessionId).findLast(({ type }) => type === "settings.updated")).toMatchObject({
     modes: { currentModeId: "plan" },
   });
+});
+
+test("two gateways renew the token of an MCP server once", async () => {
+  const [cluster, hosted, agents] = [await startTestCluster(), await HostedServer.start(), new ScriptedAgents()];
+  onTestFinished(() => hosted.close());
+  const [first, second] = [await cluster.start({ catalogue: agents.catalogue }), await cluster.start({ catalogue: agents.catalogue })];
+  const server = { name: "hosted", url: hosted.url };
+  await first.request("PUT", "/api/v1/mcp-servers/hosted", { body: { url: hosted.url, oauth: {} } });
+  const { url } = (await (await first.request("POST", "/api/v1/me/mcp-connections/hosted/authorize")).json()) as McpAuthorization;
+  await second.request("POST", "/api/v1/me/mcp-connections/hosted/complete", { body: await hosted.signIn(url) });
+  const contexts = [];
+  for (const gateway of [first, second]) {
+    const client = await gateway.connect();
+    const sessionId = await client.createSession("scripted", { mcpServerNames: ["hosted"] });
+    await client.join(sessionId);
+    await Promise.all([client.runTurn(sessionId, "Go"), agents.next().then((turn) => turn.complete())]);
+    contexts.push(agents.context);
+  }
+  const former = await contexts[0]?.mcpToken?.(server);
+  const rejected = former && "token" in former ? former.token : expect.unreachable();
+  const [one, other] = await Promise.all(contexts.map((context) => context?.mcpToken?.({ ...server, rejected })));
+  expect([one, other, hosted.refreshes, hosted.revocations]).toEqual([{ token: expect.not.stringContaining(rejected) }, one, 1, 0]);
 });
