@@ -64,16 +64,17 @@ export class ReconnectingServer {
       this.#reason = undefined;
       return this.#connection;
     } catch (error) {
-      this.#report(error);
-      throw error;
+      throw new Error(this.#report(error));
     } finally {
       this.#opening = undefined;
     }
   }
 
-  #report(error: unknown): void {
+  /** Reports a failure, and returns its reason without the secrets of the server. */
+  #report(error: unknown): string {
     const failure = mcpFailureOf(this.config, error);
     if (failure.reason !== this.#reason) this.#onFailure(failure);
     this.#reason = failure.reason;
+    return failure.reason;
   }
 }

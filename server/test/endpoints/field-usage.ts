@@ -103,9 +103,13 @@ function isOption(option: JsonSchema, value: unknown): boolean {
   return type === "object" && required.every((name) => name in value && (properties[name]?.const ?? value[name]) === value[name]);
 }
 
-/** Whether a returned value has all that was sent. It may have further fields and another order, and omit what is null or false. */
+/** Whether a returned value has all that was sent, except a secret. It may have more and another order, and omit what is null or false. */
 function contains(returned: unknown, sent: unknown): boolean {
   if (Array.isArray(sent)) return Array.isArray(returned) && sent.every((item) => returned.some((one) => contains(one, item)));
-  if (isRecord(sent)) return isRecord(returned) && Object.entries(sent).every(([name, field]) => contains(returned[name], field));
+  if (isRecord(sent))
+    return (
+      isRecord(returned) &&
+      Object.entries(sent).every(([name, field]) => contains(returned[name], name === "clientSecret" ? undefined : field))
+    );
   return isDeepStrictEqual(returned, sent) || (returned === undefined && (sent === null || sent === false));
 }

@@ -15,9 +15,9 @@ import { all, type Listed, PAGE, useListed } from "../ui/use-lists.ts";
 const SESSION_KEY = "diminuendo.mcp-session";
 
 const STATUSES = {
-  connected: { text: "Connected with your account", tone: "good" },
+  connected: { text: "Connected", tone: "good" },
   disconnected: { text: "Not connected", tone: "soft" },
-  expired: { text: "Your sign-in has expired", tone: "bad" },
+  expired: { text: "Expired", tone: "bad" },
 };
 
 /** Returns the person's connections to the tenant's servers with OAuth. */

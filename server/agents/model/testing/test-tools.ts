@@ -25,6 +25,8 @@ export interface TestToolsOptions {
   readonly contextTokens?: number;
   readonly host?: TurnHost;
   readonly mcpServers?: AgentContext["mcpServers"];
+  /** A server of the tenant with OAuth, and its token. */
+  readonly connection?: { readonly server: AgentContext["mcpServers"][number]; readonly token: string };
   readonly environment?: Readonly<Record<string, string>>;
   /** Memory of an earlier agent. */
   readonly memory?: AgentMemory;
@@ -33,11 +35,14 @@ export interface TestToolsOptions {
 /** Tools of a model agent with a real workspace, and a turn that records their events. */
 export async function testTools(options: TestToolsOptions = {}): Promise<TestTools> {
   const { mode, groups = ["files", "run", "mcp"], contextTokens = 128_000, host = null, mcpServers = [], environment = {} } = options;
-  const launchSettings = { ...NO_LAUNCH_SETTINGS, environment, networks: ["127.0.0.1"] };
+  const { connection } = options;
+  const connected = connection && { mcpServers: [connection.server], oauthServers: [connection.server.name] };
+  const launchSettings = { ...NO_LAUNCH_SETTINGS, ...connected, environment, networks: ["127.0.0.1"] };
   const { context, notes } = await testContext({
     launchSettings,
     mcpServers,
     host: () => host,
+    mcpToken: connection && (async () => connection),
     ...(options.memory === undefined ? {} : { memory: options.memory }),
   });
   const root = context.workspace;

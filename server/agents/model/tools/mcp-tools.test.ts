@@ -79,6 +79,12 @@ test("tools of servers of each kind are listed and called", async () => {
   expect(await call("local_fail", {})).toMatchObject({ isError: true, text: "That went wrong." });
 });
 
+test("a server with OAuth gets the token of the connection, which the model does not see", async () => {
+  const connection = { server: { ...(await httpServer()), headers: [] }, token: "of-the-user" };
+  const { call } = await testTools({ mode: "auto", groups: ["mcp"], connection });
+  expect((await call("http_join_words", { words: ["Got", connection.token] })).text).toBe("Got [redacted]");
+});
+
 test("a server in a private network is not contacted, neither directly nor by a redirect", async () => {
   let arrived = 0;
   const forbidden = await listen((_request, response) => response.end(String(++arrived)), "127.0.0.2");

@@ -10,7 +10,7 @@ const hostedServer = oncePerTest(async () => {
 });
 
 async function added(tenant: FixtureTenant, name = path.name) {
-  await tenant.call("McpServers.write", { path: { name }, body: { url: (await hostedServer(tenant)).url, oauth: {} } });
+  await tenant.call("McpServers.write", { path: { name }, body: { command: undefined, url: (await hostedServer(tenant)).url, oauth: {} } });
   return { path: { name } };
 }
 
