@@ -114,7 +114,7 @@ test("a server that fails takes only its own tools with it, and one that exits i
   ]);
   expect(await call("local_exit", {})).toMatchObject({
     isError: true,
-    text: expect.stringContaining("The MCP server local did not run the tool"),
+    text: expect.stringContaining("The MCP server local returned no result"),
   });
   expect((await call("local_picture", {})).isError).toBe(false);
   expect((await call("list_files", {})).isError).toBe(false);

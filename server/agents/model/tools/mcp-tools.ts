@@ -80,7 +80,7 @@ export class McpTools implements ToolSource {
 
   async #call(server: ReconnectingServer, name: string, input: Record<string, unknown>, run: ToolRun): Promise<ToolOutcome> {
     const result = await server.call(name, input, run.signal).catch((error: unknown) => {
-      throw new ToolFailure(`The MCP server ${server.config.name} did not run the tool: ${errorReason(error)}`);
+      throw new ToolFailure(`The MCP server ${server.config.name} returned no result: ${errorReason(error)}`);
     });
     const { text, content, images } = await this.#outcomeOf(result, run);
     if (result.isError === true) throw new ToolFailure(text === "" ? "The tool failed." : text, content);
