@@ -46,6 +46,7 @@ import "./gateway/journal/file-entries.tsp";
 import "./gateway/journal/journal.tsp";
 import "./gateway/journal/notification-entries.tsp";
 import "./rest/conventions.tsp";
+import "./rest/tasks.tsp";
 import "./rest/sessions.tsp";
 import "./rest/prepared-session.tsp";
 import "./rest/turns.tsp";

@@ -1,6 +1,5 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { ROUTES } from "../../generated/gateway/routes.ts";
 import { useBrowser } from "../testing/browser.ts";
 import { shareGateway } from "../testing/gateway-process.ts";
 
@@ -103,30 +102,41 @@ test("the search finds messages, fields and close codes, and keeps the query for
   expect(complaints).toEqual([]);
 });
 
-test("/docs/rest shows every endpoint, loads nothing from elsewhere, and complains of nothing", async () => {
+test("links into /docs/rest lead to the same endpoint, type or chapter", async () => {
   const gateway = await sharedGateway();
-  const page = await (await useBrowser()).newPage({ reducedMotion: "reduce" });
-  // The page is one large script, which a busy machine runs slowly.
-  page.setDefaultTimeout(300_000);
-  const { requested, complaints } = watched(page);
-  await page.goto(`${gateway.url}/docs`);
-  await page.getByRole("link", { name: "Try REST" }).click();
-  await page.getByRole("heading", { name: "Diminuendo gateway" }).waitFor();
-  // The page renders only what is in view. The start of each group lists its endpoints, so jump from one to the next.
-  const missing = new Set(ROUTES.map(({ path }) => path.replaceAll(/:(\w+)/g, "{$1}")));
-  for (let step = 0; missing.size > 0; step++) {
-    expect(step, `not shown: ${[...missing].join(", ")}`).toBeLessThan(200);
-    await page.waitForFunction((index) => {
-      const groups = [...document.querySelectorAll("[id*='/tag/']")].filter(({ id }) => /\/tag\/[^/]+$/.test(id));
-      const group = groups[index % groups.length];
-      group?.scrollIntoView();
-      return Boolean(group?.textContent?.trim());
-    }, step);
-    const text = (await page.locator("body").innerText()).replaceAll("\u200b", "");
-    for (const path of missing) if (text.includes(path)) missing.delete(path);
+  const page = await (await useBrowser()).newPage();
+  for (const [from, to] of [
+    ["/#tag/api-keys/GET/api/v1/api-keys/{apiKeyId}", "rest-api-keys#get-apiv1api-keysapikeyid"],
+    ["#api-1/tag/projects/POST/api/v1/projects.body.name", "rest-projects#post-apiv1projects"],
+    ["/#tag/webhooks/webhook/POST/journalentry", "rest-webhooks#webhook-journalentry"],
+    ["/#tag/ag-ui", "rest-ag-ui"],
+    ["/#description/paging", "rest#paging"],
+    ["/#models/NewSession", "types#newsession"],
+  ]) {
+    await page.goto(`${gateway.url}/docs/rest${from}`, { waitUntil: "commit" });
+    await page.waitForURL(`${gateway.url}/docs/reference/gateway/${to}`, { waitUntil: "commit" });
   }
-  expect(requested.filter((url) => !url.startsWith(gateway.url) && !url.startsWith("data:") && !url.startsWith("blob:"))).toEqual([]);
+});
+
+test("examples keep the chosen language, and can be sent: a form, JSON and a stream", async () => {
+  const gateway = await sharedGateway();
+  const page = await (await useBrowser()).newPage();
+  const { complaints } = watched(page);
+  await page.goto(`${gateway.url}/docs`);
+  await page.getByRole("button", { name: "Python" }).click();
+  await page.goto(`${gateway.url}/docs/reference/gateway/rest-files`);
+  expect(await page.locator("#post-apiv1files ~ div pre:visible").first().textContent()).toContain(`SyncRestClient("${gateway.url}"`);
+  await page.locator("#post-apiv1files ~ .languages").first().getByText("Try it").click();
+  const form = page.locator("form:visible");
+  for (const [request, response] of [
+    [await form.locator("textarea").inputValue(), /^201 .*"notes\.txt"/s],
+    ["GET /api/v1/activity\naccept: text/event-stream", /event: activity_synced/],
+    ['POST /api/v1/turns\ncontent-type: application/json\n\n{"agentType":"echo","text":"Hi"}', /"text": "Hi"/],
+    ["GET health", /must have a method and a path/],
+  ] as const) {
+    await form.locator("textarea").fill(request);
+    await form.getByRole("button", { name: "Send" }).click();
+    await form.locator("pre", { hasText: response }).waitFor();
+  }
   expect(complaints).toEqual([]);
-  await page.getByRole("link", { name: "Diminuendo: all documentation" }).click();
-  await page.waitForURL(`${gateway.url}/docs`);
 });

@@ -38,7 +38,7 @@ export function pageHtml({ title, address, main, navigation }: DocsPage): string
 <link rel="stylesheet" href="${DOCS}/reference/style.css">
 </head>
 <body>
-<header><a href="${DOCS}">Diminuendo</a> <a href="${DOCS}/manual">Manual</a> <a href="${DOCS}#search">Search</a> <a href="${DOCS}/rest">Try REST</a> <a href="#site-navigation">All pages</a></header>
+<header><a href="${DOCS}">Diminuendo</a> <a href="${DOCS}/manual">Manual</a> <a href="${DOCS}#search">Search</a> <a href="#site-navigation">All pages</a></header>
 <main>
 ${main}</main>
 <nav id="site-navigation" aria-label="All pages" tabindex="-1">

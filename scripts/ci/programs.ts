@@ -18,6 +18,7 @@ const DEBIAN: Readonly<Record<string, string>> = {
   fish: "command -v fish",
   "git-lfs": "command -v git-lfs",
   iproute2: "command -v ip",
+  jq: "command -v jq",
   pgbouncer: "command -v pgbouncer",
   postgresql: "ls /usr/lib/postgresql/*/bin/initdb || command -v initdb",
   procps: "command -v ps",

@@ -10,13 +10,6 @@ const PROTOCOL = "@diminuendo/typespec-protocol";
 const OUTPUT = "/output";
 const WITHOUT_CONTENT = "without-content.json";
 
-/** A chapter of the API reference. */
-interface Tag {
-  name: string;
-  /** Orders the chapters, and is not published. Chapters without it come last. */
-  "x-position"?: number;
-}
-
 /** Output of the TypeSpec compiler and its emitters. Paths are relative to the folder of the emitter. */
 export interface CompiledSpec {
   document: ProtocolDocument;
@@ -36,7 +29,7 @@ export async function compileSpec(main: string, runStep: StepRunner): Promise<Co
   const files = await compiled(main, [PROTOCOL, "@typespec/openapi3", "@typespec/json-schema"], runStep);
   return {
     document: documentIn(files),
-    openapi: openapi(files),
+    openapi: JSON.parse(read(files, "@typespec/openapi3/openapi.json")) as OpenApi,
     jsonSchemas: below(files, "@typespec/json-schema/"),
     withoutContent: JSON.parse(read(files, WITHOUT_CONTENT)) as string[],
   };
@@ -96,13 +89,6 @@ async function capturingHost(files: Map<string, string>, dependOn: (path: string
     mkdirp: async () => undefined,
     rm: async () => undefined,
   };
-}
-
-function openapi(files: Map<string, string>): OpenApi {
-  const document = JSON.parse(read(files, "@typespec/openapi3/openapi.json")) as OpenApi & { tags: Tag[] };
-  const positionOf = (tag: Tag): number => tag["x-position"] ?? Number.MAX_SAFE_INTEGER;
-  document.tags = document.tags.toSorted((a, b) => positionOf(a) - positionOf(b)).map(({ "x-position": _, ...tag }) => tag);
-  return document;
 }
 
 function read(files: Map<string, string>, name: string): string {

@@ -24,6 +24,11 @@ export function readExamples(folder: string, name: string): Examples {
   return examples;
 }
 
+/** Returns the name of the type that a schema references; empty if there is none. */
+export function typeName(schema: JsonSchema | null): string {
+  return schema?.$ref?.split("/").at(-1) ?? "";
+}
+
 function readJson(path: string): unknown {
   try {
     return JSON.parse(readFileSync(path, "utf8"));

@@ -12,7 +12,7 @@ export const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const SKIPPED = new Set(["node_modules", "__pycache__"]);
 
 /** Files that do not affect the output: tests, documentation and build output. */
-const IRRELEVANT = /\.test\.|\/(test|e2e)\/|(?<!introduction)\.md$|^spec\/protocol\/dist\//;
+const IRRELEVANT = /\.test\.|\/(test|e2e)\/|(?<!^spec\/(?:rest|core)\/.*)\.md$|^spec\/protocol\/dist\//;
 
 /** Lists the files in a folder and its subfolders, by path in the repository. */
 export function filesBelow(root: string, folder: string): string[] {

@@ -57,7 +57,7 @@ test("a spec that is ahead of its generated files is reported, and so are the ex
   const restore = [
     await change("spec/gateway/session.tsp", (text) => text.replace(phrase, "A talk with one agent")),
     await change("spec/examples/concordance/Entry/valid-full.json", (text) => text.replace("midnight", "dawn")),
-    await change("spec/examples/ConfigSetParams/valid-full.json", (text) => text.replace("large", "dawn")),
+    await change("spec/examples/ConfigSetParams/valid-minimal.json", (text) => text.replace("dark", "dawn")),
   ];
   const changed = ["generated/protocol.json", "generated/gateway/types.ts", "generated/manifest.json", ...documents];
   expect(await reportedDifferences()).toEqual(expect.arrayContaining(changed.map((path) => `differs: ${path}`)));

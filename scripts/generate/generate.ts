@@ -12,18 +12,19 @@ import { emitConcordance } from "./concordance.ts";
 import { emitConcordanceClient } from "./concordance-client.ts";
 import { emitGo } from "./emit/go/sdk.ts";
 import { emitJava } from "./emit/java/sdk.ts";
-import { readExamples } from "./examples.ts";
+import { publishedExamples } from "./example-requests.ts";
 import { ROOT } from "./files.ts";
 import { emitGateway } from "./gateway.ts";
 import { buildManifest } from "./manifest.ts";
 import { withDiscriminators, withErrorResponses, withIntroduction, withSharedErrors, withWebhooks } from "./openapi.ts";
-import { type ExampleSource, withDetails } from "./openapi-details.ts";
+import { withDetails } from "./openapi-details.ts";
 import { emitPython } from "./python.ts";
-import { emitReference } from "./reference/emit.ts";
+import { emitReference, type ReferenceSource } from "./reference/emit.ts";
 import { socketIoPage } from "./reference/socket-io-page.ts";
 import { emitSdk } from "./sdk.ts";
 import { withSdkSamples } from "./sdk-samples.ts";
 import { emitSocketIoTypes, socketIoDocument } from "./socket-io.ts";
+import { withTaskOrder } from "./tasks.ts";
 
 /**
  * Programs of the spec, with the folders for their schemas and examples. They are separate because both use some of the same type
@@ -42,7 +43,7 @@ export async function generate(runStep: StepRunner): Promise<Map<string, string>
   const document: ProtocolDocument = { protocols: [] };
   const generated = new Map<string, string>();
   const withoutContent: string[] = [];
-  const examplesOf = new Map<string, ExampleSource>();
+  const references: ReferenceSource[] = [];
   const introductions = new Map([["gateway", await readFile(join(ROOT, "spec/rest/introduction.md"), "utf8")]]);
   const socketIo = await compileProtocol("spec/socket-io/main.tsp", runStep);
   generated.set("packages/rooms/src/generated/types.ts", emitSocketIoTypes(socketIo));
@@ -53,15 +54,16 @@ export async function generate(runStep: StepRunner): Promise<Map<string, string>
     document.protocols.push(...spec.document.protocols);
     for (const protocol of spec.document.protocols) {
       const { name, $defs } = protocol;
-      const folderOfExamples = join(ROOT, "spec/examples", folder);
-      const full = readExamples(folderOfExamples, "valid-full");
-      const minimal = readExamples(folderOfExamples, "valid-minimal");
-      examplesOf.set(name, { full, minimal });
-      const detailed = withDetails(withErrorResponses(spec.openapi, documented(protocol)), documented(protocol), { full, minimal });
+      const { full, minimal } = publishedExamples(protocol, folder);
+      const described = documented(protocol);
+      const detailed = withDetails(withErrorResponses(withTaskOrder(spec.openapi), described), described, { full, minimal });
       const openapi = withSharedErrors(withDiscriminators(detailed, protocol));
       const introduction = introductions.get(name);
-      const published = name === "gateway" ? withSdkSamples(openapi, protocol, { full, minimal }) : openapi;
-      generated.set(`generated/openapi/${name}.json`, json(withIntroduction(withWebhooks(published, protocol, full), introduction)));
+      const published = name === "gateway" ? withSdkSamples(openapi, protocol, full) : openapi;
+      const complete = withWebhooks(published, protocol, full);
+      const furtherSockets = name === "gateway" ? [socketIoPage(socketIo)] : [];
+      references.push({ protocol: described, openapi: complete, full, minimal, introduction, furtherSockets });
+      generated.set(`generated/openapi/${name}.json`, json(withIntroduction(complete, introduction)));
       for (const [file, content] of spec.jsonSchemas) {
         if (file.replace(/\.json$/, "") in $defs) generated.set(`generated/json-schema/${folder}${file}`, json(JSON.parse(content)));
       }
@@ -89,10 +91,8 @@ export async function generate(runStep: StepRunner): Promise<Map<string, string>
   }
   generated.set("generated/protocol.json", json({ protocols: [...document.protocols, socketIo] }));
   const documents = [...generated.keys()].filter((path) => DOCUMENTS.test(path));
-  const reference = emitReference({ protocols: document.protocols.map(documented) }, examplesOf, introductions, documents, [
-    socketIoPage(socketIo),
-  ]);
-  for (const [path, content] of reference) generated.set(path, content);
+  const firstCalls = await readFile(join(ROOT, "spec/rest/first-calls.md"), "utf8");
+  for (const [path, content] of emitReference(references, firstCalls, documents)) generated.set(path, content);
   for (const [path, content] of await emitGateway(document, withoutContent, runStep)) generated.set(path, content);
   for (const [path, content] of await emitAcp(document)) generated.set(path, content);
   for (const [path, content] of await emitConcordance(document, runStep)) generated.set(path, content);

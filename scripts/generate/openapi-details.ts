@@ -1,15 +1,15 @@
 import { STATUS_CODES } from "node:http";
 import type { ErrorCodeModel, JsonSchema, OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { permissionsSentence } from "./emit/needed-permissions.ts";
-import type { Examples } from "./examples.ts";
-import { sampleParameter } from "./examples.ts";
+import { exampleRequestOf } from "./example-requests.ts";
+import { type Examples, typeName } from "./examples.ts";
 import type { OpenApi, OpenApiContent, OpenApiOperation, OpenApiResponse } from "./openapi.ts";
 import { firstSentence } from "./reference/markdown.ts";
 import { operationError } from "./spec-error.ts";
 
 /** Examples of types for an OpenAPI document. */
 export interface ExampleSource {
-  /** Example with all fields, by type. */
+  /** Example to show, by type. It has all fields, unless it is a request. */
   full: Examples;
   /** Example with the required fields only, by type. */
   minimal: Examples;
@@ -44,7 +44,7 @@ export function withDetails(openapi: OpenApi, protocol: ProtocolModel, examples:
 /** Returns an example of each error that operations can fail with, by code. */
 function errorExamples({ operations, errorCodes }: ProtocolModel, minimal: Examples): Record<string, { value: object }> {
   const codes = new Set(operations.flatMap(({ errors }) => errors));
-  const example = operations.map(({ error }) => minimal.get(referencedTypeName(error))).find((found) => found !== undefined) as object;
+  const example = operations.map(({ error }) => minimal.get(typeName(error))).find((found) => found !== undefined) as object;
   return Object.fromEntries(
     errorCodes.filter(({ name }) => codes.has(name)).map((code) => [code.name, { value: errorExample(example, code) }]),
   );
@@ -72,14 +72,14 @@ function exemplifyParameters(
   protocol: ProtocolModel,
   full: Examples,
 ): void {
-  for (const parameter of parameters) {
-    const model = operation.parameters.find(({ wireName }) => wireName.toLowerCase() === parameter.name?.toLowerCase());
-    if (model?.required) parameter.example = sampleParameter(model, protocol, full);
+  for (const { wireName, value } of exampleRequestOf(operation, protocol, full).parameters) {
+    const parameter = parameters.find(({ name }) => name?.toLowerCase() === wireName.toLowerCase());
+    if (parameter !== undefined) parameter.example = value;
   }
 }
 
 function exemplifyBody({ requestBody }: OpenApiOperation, { body }: OperationModel, full: Examples): void {
-  const value = full.get(referencedTypeName(body));
+  const value = full.get(typeName(body));
   for (const content of Object.values(requestBody?.content ?? {})) if (value !== undefined) content.example = value;
 }
 
@@ -94,7 +94,7 @@ function describe(status: string, response: OpenApiResponse, operation: Operatio
     }
     const schema = answer.content[mediaType] ?? null;
     if (schema === null) describeStream(mediaType, content);
-    else if (full.has(referencedTypeName(schema))) content.example = full.get(referencedTypeName(schema));
+    else if (full.has(typeName(schema))) content.example = full.get(typeName(schema));
   }
 }
 
@@ -109,9 +109,4 @@ function describeStream(mediaType: string, content: OpenApiContent): void {
   }
   if (mediaType.startsWith("text/") || mediaType === "application/x-ndjson") content.schema = { type: "string" };
   else delete content.schema;
-}
-
-/** Returns the name of the type that a schema references; empty if there is none. */
-function referencedTypeName(schema: JsonSchema | null): string {
-  return schema?.$ref?.slice("#/$defs/".length) ?? "";
 }

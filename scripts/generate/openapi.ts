@@ -18,16 +18,20 @@ export interface OpenApi extends DocumentHead {
     responses?: Record<string, OpenApiResponse>;
   };
   paths: Record<string, Record<string, OpenApiOperation>>;
+  tags?: { name: string; description?: string }[];
+  "x-tagGroups"?: { name: string; tags: string[] }[];
   webhooks?: OpenApi["paths"];
   "x-webhooks"?: OpenApi["paths"];
 }
 
 export interface OpenApiOperation {
+  operationId?: string;
+  tags?: string[];
   summary?: string;
   description?: string;
   "x-codeSamples"?: readonly { lang: string; label: string; source: string }[];
   security?: Record<string, string[]>[];
-  parameters?: { name?: string; example?: unknown }[];
+  parameters?: { name?: string; description?: string; example?: unknown }[];
   requestBody?: { content: Record<string, OpenApiContent> };
   responses: Record<string, OpenApiResponse>;
 }

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
+import { GATEWAY } from "../../spec/test/gateway-model.ts";
 import type { OpenApi } from "./openapi.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
@@ -12,12 +13,10 @@ const { paths } = JSON.parse(readFileSync(join(ROOT, "generated/openapi/gateway.
 // The tests of the Python SDK check the other samples.
 test("every endpoint has a sample in TypeScript that compiles", async () => {
   const folder = await temporaryFolder();
-  const samples = Object.entries(paths).flatMap(([path, item]) =>
-    Object.entries(item).map(([method, operation]) => [
-      `${method}${path.replaceAll(/\W+/g, "-")}`,
-      operation["x-codeSamples"]?.find(({ lang }) => lang === "TypeScript")?.source ?? "sampleIsMissing;",
-    ]),
-  );
+  const samples = GATEWAY.operations.map(({ resource, name, method, path }) => [
+    `${resource}-${name}`,
+    paths[path]?.[method.toLowerCase()]?.["x-codeSamples"]?.find(({ lang }) => lang === "TypeScript")?.source ?? "sampleIsMissing;",
+  ]);
   const wrong = 'import { RestClient } from "@diminuendo/sdk";\nnew RestClient({ url: "" }).sessions.read({});';
   for (const [name, source = ""] of [...samples, ["wrong", wrong]]) writeFileSync(join(folder, `${name}.mts`), source);
   const compilerOptions = {

@@ -1,10 +1,12 @@
 import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { lowerFirst, propertyName } from "../../spec/protocol/src/emit/source-code.ts";
+import { goProgram, goSample } from "./emit/go/sample.ts";
+import { javaProgram, javaSample } from "./emit/java/sample.ts";
 import { pythonLiteral, snakeCase } from "./emit/python/source.ts";
 import { isPage, responseBodyOf } from "./emit/rest-client.ts";
-import { sampleParameter } from "./examples.ts";
+import { type ExampleRequest, exampleRequestOf } from "./example-requests.ts";
+import type { Examples } from "./examples.ts";
 import type { OpenApi } from "./openapi.ts";
-import type { ExampleSource } from "./openapi-details.ts";
 
 /** Syntax of values in a language. */
 interface Notation {
@@ -14,8 +16,6 @@ interface Notation {
   readonly key: (name: string) => string;
   readonly primitive: (value: unknown) => string;
 }
-
-type Fields = Readonly<Record<string, unknown>>;
 
 const URL = "http://127.0.0.1:8080";
 /** Longer objects and lists get a line for each member. */
@@ -29,35 +29,28 @@ const PYTHON: Notation = {
 };
 
 /** Adds a sample for each SDK to every operation. */
-export function withSdkSamples(openapi: OpenApi, protocol: ProtocolModel, examples: ExampleSource): OpenApi {
+export function withSdkSamples(openapi: OpenApi, protocol: ProtocolModel, examples: Examples): OpenApi {
   for (const operation of protocol.operations) {
     const found = openapi.paths[operation.path]?.[operation.method.toLowerCase()];
-    const required = operation.parameters.filter(({ required }) => required);
-    const values = required.map((parameter) => [parameter, sampleParameter(parameter, protocol, examples.full)] as const);
-    const body = sampleBody(operation, examples);
-    const byName = Object.fromEntries(values.map(([{ name }, value]) => [name, value]));
-    const byWireName = Object.fromEntries(values.map(([{ wireName }, value]) => [wireName, value]));
     if (found === undefined) continue;
+    const request = exampleRequestOf(operation, protocol, examples);
+    const input = { ...request, parameters: Object.fromEntries(request.parameters.map(({ name, value }) => [name, value])) };
     found["x-codeSamples"] = [
-      { lang: "TypeScript", label: "TypeScript SDK", source: inTypeScript(operation, body === null ? byName : { ...byName, body }) },
-      { lang: "Python", label: "Python SDK", source: inPython(operation, { ...byWireName, ...body }) },
+      { lang: "TypeScript", label: "TypeScript SDK", source: inTypeScript(operation, request) },
+      { lang: "Python", label: "Python SDK", source: inPython(operation, request) },
+      { lang: "Go", label: "Go SDK", source: goProgram(goSample(protocol, operation, input), URL) },
+      { lang: "Java", label: "Java SDK", source: javaProgram(javaSample(protocol, operation, input), URL) },
     ];
   }
   return openapi;
 }
 
-/** Returns the required fields of a body, or its first field if it requires none. */
-function sampleBody({ body }: OperationModel, { full, minimal }: ExampleSource): Fields | null {
-  if (body === null) return null;
-  const type = body.$ref?.slice("#/$defs/".length) ?? "";
-  const required = Object.entries(minimal.get(type) ?? {});
-  return Object.fromEntries(required.length > 0 ? required : Object.entries(full.get(type) ?? {}).slice(0, 1));
-}
-
-function inTypeScript(operation: OperationModel, input: Fields): string {
-  const members = Object.entries(input).map(([name, value]) => `${propertyName(name)}: ${literal(value, TYPESCRIPT)}`);
-  if (operation.takesFiles) members.push('body: [new File(["Hello"], "notes.txt")]');
-  if (operation.takesBytes) members.push('body: new Blob(["Hello"])');
+function inTypeScript(operation: OperationModel, { parameters, body, file }: ExampleRequest): string {
+  const members = parameters.map(({ name, value }) => `${propertyName(name)}: ${literal(value, TYPESCRIPT)}`);
+  const content = JSON.stringify(file.content);
+  if (body !== null) members.push(`body: ${literal(body, TYPESCRIPT)}`);
+  if (operation.takesFiles) members.push(`body: [new File([${content}], "${file.name}")]`);
+  if (operation.takesBytes) members.push(`body: new Blob([${content}])`);
   const argument = members.length === 0 ? "" : enclosed("{", members, "}", TYPESCRIPT);
   const call = `rest.${lowerFirst(operation.resource)}.${operation.name}(${argument})`;
   const uses = {
@@ -69,10 +62,12 @@ function inTypeScript(operation: OperationModel, input: Fields): string {
   return `import { RestClient } from "@diminuendo/sdk";\n\nconst rest = new RestClient({ url: "${URL}", token: "API_KEY" });\n${uses[resultKind(operation)]}\n`;
 }
 
-function inPython(operation: OperationModel, input: Fields): string {
+function inPython(operation: OperationModel, { parameters, body, file }: ExampleRequest): string {
+  const input = { ...Object.fromEntries(parameters.map(({ wireName, value }) => [wireName, value])), ...body };
+  const content = `b${JSON.stringify(file.content)}`;
   const members = Object.entries(input).map(([name, value]) => `${snakeCase(name)}=${literal(value, PYTHON)}`);
-  if (operation.takesFiles) members.push('files=[FileUpload("notes.txt", b"Hello")]');
-  if (operation.takesBytes) members.push('data=b"Hello"');
+  if (operation.takesFiles) members.push(`files=[FileUpload("${file.name}", ${content})]`);
+  if (operation.takesBytes) members.push(`data=${content}`);
   const result = resultKind(operation);
   const method = `${snakeCase(operation.name)}${result === "page" ? "_all" : ""}`;
   const call = `rest.${snakeCase(operation.resource)}.${method}${enclosed("(", members, ")", PYTHON)}`;

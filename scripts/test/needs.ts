@@ -6,7 +6,20 @@ import { onPath } from "./find-programs.ts";
 /* A test that needs more than Node.js, npm and git declares it here, and is skipped with that reason where it is missing. */
 
 /** Programs that have to be on the `PATH`. */
-type Program = "bash" | "bwrap" | "cc" | "etcd" | "fish" | "prlimit" | "ps" | "python3" | "script" | "setsid" | "systemd-analyze" | "zsh";
+type Program =
+  | "bash"
+  | "bwrap"
+  | "cc"
+  | "etcd"
+  | "fish"
+  | "jq"
+  | "prlimit"
+  | "ps"
+  | "python3"
+  | "script"
+  | "setsid"
+  | "systemd-analyze"
+  | "zsh";
 
 const succeeds = (command: string, ...args: string[]): boolean => spawnSync(command, args, { stdio: "ignore" }).status === 0;
 const isSet = (variable: string): boolean => Boolean(process.env[variable]);

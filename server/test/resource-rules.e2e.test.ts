@@ -16,6 +16,7 @@ import {
 } from "./endpoints/concurrent-writes.ts";
 import { ENDPOINTS, type Endpoint, type EndpointRequest, exampleRequest, FULL_EXAMPLES } from "./endpoints/endpoints.ts";
 import { uniqueName } from "./endpoints/fixture.ts";
+import { printedRequest } from "./endpoints/printed-request.ts";
 import { shareTenants } from "./endpoints/share-tenants.ts";
 import type { TestTenant } from "./endpoints/test-tenant.ts";
 import { readRows } from "./fixtures/disk-state.ts";
@@ -107,10 +108,10 @@ test.each(ENDPOINTS.filter((endpoint) => endpoint.path.includes("{") && endpoint
 );
 
 test.each(ENDPOINTS.filter((endpoint) => !WRITES.includes(endpoint)))(
-  "$key answers with its status, its headers and a body of its type, also for IDs in upper case, and with 304 for its ETag",
+  "$key answers its printed example with its status, its headers and a body of its type, also for IDs in upper case, and with 304 for its ETag",
   async (endpoint) => {
     const tenant = await tenantFor(endpoint);
-    const request = withHeaders(await tenant.prepare(endpoint), { "x-request-id": "mine-1" });
+    const request = withHeaders(await printedRequest(tenant, endpoint), { "x-request-id": "mine-1" });
     const answer = await tenant.send(withUpperIds(request));
     expectSuccess(request, answer, "mine-1");
     if (endpoint.method !== "GET") return;
@@ -255,11 +256,11 @@ async function sendRepeatedly(tenant: TestTenant, request: EndpointRequest, key:
 
 // One test has all rules of a successful write, because the write uses up its fixture.
 test.each(WRITES)(
-  "$key takes effect and is recorded once, with IDs in upper case, beside rejected and repeated requests",
+  "$key, as in its printed example, takes effect and is recorded once, with IDs in upper case, beside rejected and repeated requests",
   async (endpoint) => {
     const tenant = await tenantFor(endpoint);
     const requestId = uniqueName();
-    const prepared = withHeaders(await tenant.prepare(endpoint), { "x-request-id": requestId });
+    const prepared = withHeaders(await printedRequest(tenant, endpoint), { "x-request-id": requestId });
     const request = withUpperIds(prepared);
     if (has(endpoint, "ifMatch")) await tenant.send(withHeaders(request, { "if-match": '"999999"' }));
     const answer = await (has(endpoint, "idempotencyKey") ? sendRepeatedly(tenant, request, requestId) : tenant.send(request));

@@ -3,7 +3,7 @@ using Protocol;
 
 @OpenAPI.tagMetadata(
   "AG-UI",
-  #{ description: "Sessions as threads of the Agent-User Interaction Protocol, version 1.0.", `x-position`: 27 }
+  #{ description: "Sessions as threads of the Agent-User Interaction Protocol, version 1.0." }
 )
 namespace Diminuendo;
 

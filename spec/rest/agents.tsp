@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Agents", #{ description: "The agent catalogue: agents that sessions can be created with.", `x-position`: 40 })
+@OpenAPI.tagMetadata("Agents", #{ description: "The agent catalogue: agents that sessions can be created with." })
 namespace Diminuendo;
 
 /** A page of the agent catalogue, sorted by agent type. */

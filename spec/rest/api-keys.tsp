@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("API keys", #{ description: "Keys by which programs act for a member.", `x-position`: 140 })
+@OpenAPI.tagMetadata("API keys", #{ description: "Keys by which programs act for a member." })
 namespace Diminuendo;
 
 /** ID of an API key, assigned by the gateway. It is also the part of the key after `dim_`, by which people recognize it. */

@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Automations", #{ description: "Work that agents do by a schedule, at an event, or on request.", `x-position`: 80 })
+@OpenAPI.tagMetadata("Automations", #{ description: "Work that agents do by a schedule, at an event, or on request." })
 namespace Diminuendo;
 
 /** ID of an automation, assigned by the gateway. */

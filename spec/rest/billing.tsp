@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Billing", #{ description: "Credits, budgets, and the usage of turns.", `x-position`: 210 })
+@OpenAPI.tagMetadata("Billing", #{ description: "Credits, budgets, and the usage of turns." })
 namespace Diminuendo;
 
 /** Positive amount of credits, exact to a millionth. */

@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Comparisons", #{ description: "Attempts of several agents at one task, which test each other.", `x-position`: 29 })
+@OpenAPI.tagMetadata("Comparisons", #{ description: "Attempts of several agents at one task, which test each other." })
 namespace Diminuendo;
 
 /** ID of a comparison, assigned by the gateway. */

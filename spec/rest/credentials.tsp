@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Credentials", #{ description: "Keys, tokens and passwords for agents and integrations.", `x-position`: 200 })
+@OpenAPI.tagMetadata("Credentials", #{ description: "Keys, tokens and passwords for agents and integrations." })
 namespace Diminuendo;
 
 /** Name of a credential, and of the environment variable by which agents receive it. */

@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Files", #{ description: "Uploaded files, which can be sent with prompts.", `x-position`: 30 })
+@OpenAPI.tagMetadata("Files", #{ description: "Uploaded files, which can be sent with prompts." })
 namespace Diminuendo;
 
 /** An uploaded file. It belongs to the tenant, and its content never changes. */

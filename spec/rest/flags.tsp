@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Flags", #{ description: "Switches that operators turn on for a share of the tenants.", `x-position`: 250 })
+@OpenAPI.tagMetadata("Flags", #{ description: "Switches that operators turn on for a share of the tenants." })
 namespace Diminuendo;
 
 /** Name of a flag, for example `new-editor`. */

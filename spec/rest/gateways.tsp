@@ -4,7 +4,7 @@ using Protocol;
 
 @OpenAPI.tagMetadata(
   "Gateways",
-  #{ description: "The gateways that serve the same data, what they own, and their takeovers.", `x-position`: 260 }
+  #{ description: "The gateways that serve the same data, what they own, and their takeovers." }
 )
 namespace Diminuendo;
 

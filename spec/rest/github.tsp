@@ -4,7 +4,7 @@ using Protocol;
 
 @OpenAPI.tagMetadata(
   "GitHub",
-  #{ description: "Repositories, issues and pull requests of GitHub, with the token or the GitHub App of the tenant.", `x-position`: 180 }
+  #{ description: "Repositories, issues and pull requests of GitHub, with the token or the GitHub App of the tenant." }
 )
 namespace Diminuendo;
 

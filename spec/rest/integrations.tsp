@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Integrations", #{ description: "Connections to other services, such as GitHub.", `x-position`: 160 })
+@OpenAPI.tagMetadata("Integrations", #{ description: "Connections to other services, such as GitHub." })
 namespace Diminuendo;
 
 /** Name of a service that tenants can connect, for example `github`. */

@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Invitations", #{ description: "Invitations to become a member of the tenant.", `x-position`: 270 })
+@OpenAPI.tagMetadata("Invitations", #{ description: "Invitations to become a member of the tenant." })
 namespace Diminuendo;
 
 /** ID of an invitation, assigned by the gateway. */

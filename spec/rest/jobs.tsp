@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Jobs", #{ description: "Work that the gateway does in the background.", `x-position`: 230 })
+@OpenAPI.tagMetadata("Jobs", #{ description: "Work that the gateway does in the background." })
 namespace Diminuendo;
 
 /** Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types. */

@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("MCP servers", #{ description: "Servers of the Model Context Protocol, whose tools agents can use.", `x-position`: 45 })
+@OpenAPI.tagMetadata("MCP servers", #{ description: "Servers of the Model Context Protocol, whose tools agents can use." })
 namespace Diminuendo;
 
 /** An MCP server, without the parts of its configuration that may be secret. */

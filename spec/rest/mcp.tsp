@@ -3,7 +3,7 @@ using Protocol;
 
 @OpenAPI.tagMetadata(
   "MCP",
-  #{ description: "The gateway as a server of the Model Context Protocol, through which agents use sessions.", `x-position`: 28 }
+  #{ description: "The gateway as a server of the Model Context Protocol, through which agents use sessions." }
 )
 namespace Diminuendo;
 

@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Me", #{ description: "The authenticated user: identity, preferences and devices.", `x-position`: 100 })
+@OpenAPI.tagMetadata("Me", #{ description: "The authenticated user: identity, preferences and devices." })
 namespace Diminuendo;
 
 /** Preferences of the caller. `config/*` on `/acp` accesses the same entries in the scope `user`. */

@@ -6,7 +6,6 @@ using Protocol;
   "Members",
   #{
     description: "Members of the tenant. Requests name a member by user ID or by email address, in any case. An address that several members have, or that nobody has confirmed, fails with `CONFLICT`.",
-    `x-position`: 145,
   }
 )
 namespace Diminuendo;

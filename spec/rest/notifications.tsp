@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Notifications", #{ description: "The caller's inbox, and how the gateway reaches them elsewhere.", `x-position`: 90 })
+@OpenAPI.tagMetadata("Notifications", #{ description: "The caller's inbox, and how the gateway reaches them elsewhere." })
 namespace Diminuendo;
 
 /** Way to reach a person. */

@@ -1,7 +1,7 @@
 using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 
-@OpenAPI.tagMetadata("Operations", #{ description: "Health checks and metrics for operators. No token required.", `x-position`: 280 })
+@OpenAPI.tagMetadata("Operations", #{ description: "Health checks and metrics for operators. No token required." })
 namespace Diminuendo;
 
 /** Result of the liveness probe. */

@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Projects", #{ description: "Projects group sessions.", `x-position`: 120 })
+@OpenAPI.tagMetadata("Projects", #{ description: "Projects group sessions." })
 namespace Diminuendo;
 
 /** Display name of a project. */

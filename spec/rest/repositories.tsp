@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Repositories", #{ description: "Git repositories that sessions work on.", `x-position`: 25 })
+@OpenAPI.tagMetadata("Repositories", #{ description: "Git repositories that sessions work on." })
 namespace Diminuendo;
 
 /** Web address of a remote, such as `https://github.com/acme/shop`. */

@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Reviews", #{ description: "Reviews by a second agent, whose findings the gateway tests.", `x-position`: 29 })
+@OpenAPI.tagMetadata("Reviews", #{ description: "Reviews by a second agent, whose findings the gateway tests." })
 namespace Diminuendo;
 
 /** ID of a review, assigned by the gateway. */

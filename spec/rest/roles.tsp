@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Roles", #{ description: "Predefined and custom roles.", `x-position`: 150 })
+@OpenAPI.tagMetadata("Roles", #{ description: "Predefined and custom roles." })
 namespace Diminuendo;
 
 /** Name of a role: a predefined one, such as `member`, or a custom one. */

@@ -4,7 +4,7 @@ using Protocol;
 
 @OpenAPI.tagMetadata(
   "Rooms",
-  #{ description: "Realtime events for people's own applications, such as chats, dashboards and games.", `x-position`: 70 }
+  #{ description: "Realtime events for people's own applications, such as chats, dashboards and games." }
 )
 namespace Diminuendo;
 

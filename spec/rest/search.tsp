@@ -4,7 +4,7 @@ using Protocol;
 
 @OpenAPI.tagMetadata(
   "Search",
-  #{ description: "Search in sessions, messages, files, skills, automations, settings and the journal.", `x-position`: 50 }
+  #{ description: "Search in sessions, messages, files, skills, automations, settings and the journal." }
 )
 namespace Diminuendo;
 

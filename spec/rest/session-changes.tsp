@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Changes", #{ description: "The changes of a session's repository, and their way back.", `x-position`: 26 })
+@OpenAPI.tagMetadata("Changes", #{ description: "The changes of a session's repository, and their way back." })
 namespace Diminuendo;
 
 /** A file that differs between two trees. */

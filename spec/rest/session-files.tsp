@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Session files", #{ description: "Files of a session's workspace and their stored versions.", `x-position`: 20 })
+@OpenAPI.tagMetadata("Session files", #{ description: "Files of a session's workspace and their stored versions." })
 namespace Diminuendo;
 
 /** A page of the files and folders in a workspace folder, sorted by path. */

@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Sessions", #{ description: "Sessions, their conversations and their event logs.", `x-position`: 10 })
+@OpenAPI.tagMetadata("Sessions", #{ description: "Sessions, their conversations and their event logs." })
 namespace Diminuendo;
 
 /** A page of sessions, most recently updated first. */

@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Settings", #{ description: "Settings that apply to the whole tenant.", `x-position`: 110 })
+@OpenAPI.tagMetadata("Settings", #{ description: "Settings that apply to the whole tenant." })
 namespace Diminuendo;
 
 /** Settings of the tenant. `config/*` on `/acp` accesses the same entries in the scope `tenant`. */

@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Sign-in providers", #{ description: "Single sign-on (SSO) with OpenID Connect providers.", `x-position`: 190 })
+@OpenAPI.tagMetadata("Sign-in providers", #{ description: "Single sign-on (SSO) with OpenID Connect providers." })
 namespace Diminuendo;
 
 /** Name of a single sign-on provider, chosen by the caller. Part of its redirect URL. */

@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Skills", #{ description: "Folders with instructions that agents follow when a task needs them.", `x-position`: 60 })
+@OpenAPI.tagMetadata("Skills", #{ description: "Folders with instructions that agents follow when a task needs them." })
 namespace Diminuendo;
 
 /** Name of a skill: `name` in its `SKILL.md`, and the name of its folder. */

@@ -1,7 +1,7 @@
 using TypeSpec.Http;
 using Protocol;
 
-@OpenAPI.tagMetadata("Storage", #{ description: "The disk space that sessions and tenants take.", `x-position`: 225 })
+@OpenAPI.tagMetadata("Storage", #{ description: "The disk space that sessions and tenants take." })
 namespace Diminuendo;
 
 /** Whether the space of a workspace can be freed, or why not. */

@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Tenants", #{ description: "Tenants, as the operators of the gateway manage them.", `x-position`: 240 })
+@OpenAPI.tagMetadata("Tenants", #{ description: "Tenants, as the operators of the gateway manage them." })
 namespace Diminuendo;
 
 /** Display name of a tenant. It has no control characters, and no white space at its ends. */

@@ -4,7 +4,7 @@ using Protocol;
 
 @OpenAPI.tagMetadata(
   "Export and import",
-  #{ description: "Archives of a tenant or of sessions, and conversations from other products.", `x-position`: 220 }
+  #{ description: "Archives of a tenant or of sessions, and conversations from other products." }
 )
 namespace Diminuendo;
 

@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Users", #{ description: "Names of the people whose IDs appear in sessions and other resources.", `x-position`: 105 })
+@OpenAPI.tagMetadata("Users", #{ description: "Names of the people whose IDs appear in sessions and other resources." })
 namespace Diminuendo;
 
 /** The name under which a user is shown. */

@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Webhooks", #{ description: "Endpoints that receive entries of the journal.", `x-position`: 170 })
+@OpenAPI.tagMetadata("Webhooks", #{ description: "Endpoints that receive entries of the journal." })
 namespace Diminuendo;
 
 /** ID of a webhook, assigned by the gateway. */

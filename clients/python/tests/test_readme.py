@@ -1,4 +1,4 @@
-"""The examples of the README."""
+"""The examples of the README, and the one that opens the reference."""
 
 import asyncio
 import re
@@ -11,7 +11,8 @@ import pytest
 from .testing.processes import ConcordanceProcess, GatewayProcess
 
 README = Path(__file__).resolve().parents[1] / "README.md"
-EXAMPLES = re.findall(r"```python\n(.*?)```", README.read_text(), re.DOTALL)
+REFERENCE = README.parents[2] / "generated/reference/index.md"
+EXAMPLES = re.findall(r"```python\n(.*?)```", README.read_text() + REFERENCE.read_text(), re.DOTALL)
 
 PRINTED = [
     r"\{'city': 'Lyon'\}\n",
@@ -30,6 +31,7 @@ PRINTED = [
     ),
     r"1 dark\nlight\nset beta 1\n",
     r"connecting  \nopen  \nSESSION_NOT_FOUND False\nclosed  \n",
+    r"(?s).*greets Ada.*\nHello again\n",
 ]
 
 

@@ -10,8 +10,10 @@ WRONG = 'from diminuendo import SyncRestClient\n\nSyncRestClient("").sessions.re
 
 
 def test_every_endpoint_has_a_sample_that_is_well_typed(tmp_path: Path) -> None:
-    for item in json.loads(DOCUMENT.read_text(encoding="utf-8"))["paths"].values():
+    for path, item in json.loads(DOCUMENT.read_text(encoding="utf-8"))["paths"].items():
         for operation in item.values():
+            if "x-codeSamples" not in operation and not path.startswith("/api/"):
+                continue  # The SDKs have no methods for sign-in, hooks and answer links.
             [source] = [sample["source"] for sample in operation["x-codeSamples"] if sample["lang"] == "Python"]
             (tmp_path / f"{operation['operationId']}.py").write_text(source, encoding="utf-8")
     (tmp_path / "wrong.py").write_text(WRONG, encoding="utf-8")

@@ -1,10 +1,9 @@
 import { globSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path/posix";
 import { anchor } from "../../../packages/docs-page/anchor.ts";
 import { contentsHtml, DOCS, markdownHtml, pageHtml } from "../../../packages/docs-page/docs-page.ts";
+import { addressOfLink } from "../../../packages/docs-page/manual-links.ts";
 import type { OpenApi } from "../../generate/openapi.ts";
-import type { Page } from "../../generate/reference/page-links.ts";
-import { WAY_COUNT } from "../../generate/reference/ways-in.ts";
+import { type Page, tagPageName } from "../../generate/reference/page-links.ts";
 import { ROOT } from "../bundles.ts";
 import { basicOpenApi } from "./openapi-basic.ts";
 import { previousOpenApi } from "./openapi-previous.ts";
@@ -14,7 +13,7 @@ const PROTOCOLS = ["gateway", "concordance"];
 const SOURCES = [
   "generated/manifest.json",
   "packages/docs-page/*",
-  "scripts/build/web/{docs.ts,openapi-basic.ts,openapi-previous.ts,search.js,style.css}",
+  "scripts/build/web/{docs.ts,openapi-basic.ts,openapi-previous.ts,*.js,style.css}",
 ];
 
 const MANUAL = `<p>The <a href="${DOCS}/manual">manual</a> has guides and the documentation of the SDKs. Language models read <a href="${DOCS}/llms.txt">llms.txt</a>.</p>\n`;
@@ -29,31 +28,46 @@ const SEARCH = `<search>
 <script type="module" src="${DOCS}/reference/search.js"></script>
 `;
 
+const SAMPLES = `<script type="module" src="${DOCS}/reference/samples.js"></script>\n`;
+
 const MAX_SUMMARY_LENGTH = 160;
 
 /** Builds the HTML of the reference from its Markdown, and the variants of the OpenAPI documents. Paths are those below `/docs`. */
 export function buildDocs(): { files: Map<string, string>; sources: string[] } {
   const index = readPage("Reference", "index");
-  const chapters = PROTOCOLS.map((protocol) => chapterOf(protocol, index));
+  const chapters = chaptersOf(index);
   const files = new Map([["reference/search.json", searchIndex(chapters)]]);
   for (const page of [index, ...chapters.flatMap(({ pages }) => pages)]) {
     files.set(`reference/${page.path}.html`, `<!doctype html>\n${toHtml(page, chapters)}\n`);
   }
-  for (const name of ["style.css", "search.js"]) files.set(`reference/${name}`, read(`scripts/build/web/${name}`));
+  for (const name of ["style.css", "search.js", "samples.js"]) files.set(`reference/${name}`, read(`scripts/build/web/${name}`));
   for (const protocol of PROTOCOLS) {
-    const previous = previousOpenApi(JSON.parse(read(`generated/openapi/${protocol}.json`)) as OpenApi);
+    const openapi = JSON.parse(read(`generated/openapi/${protocol}.json`)) as OpenApi;
+    if (protocol === "gateway") files.set("redirects.json", JSON.stringify(redirects(openapi)));
+    const previous = previousOpenApi(openapi);
     files.set(`openapi/${protocol}-3.0.json`, `${JSON.stringify(previous, null, 2)}\n`);
     files.set(`openapi/${protocol}-basic.json`, `${JSON.stringify(basicOpenApi(previous), null, 2)}\n`);
   }
   return { files, sources: globSync(SOURCES, { cwd: ROOT }) };
 }
 
-/** Reads the pages that the start page lists under the heading of a protocol. */
-function chapterOf(protocol: string, index: Page): Chapter {
-  const section = index.markdown.split(/^## /m).find((text) => text.toLowerCase().startsWith(`${protocol}\n`));
-  if (section === undefined) throw new Error(`The start page of the reference has no heading for "${protocol}".`);
-  const pages = Array.from(section.matchAll(/^- \[(.+)\]\((.+)\.md\)$/gm), ([, title = "", path = ""]) => readPage(title, path));
-  return { title: section.slice(0, protocol.length), pages };
+/** Reads the pages that the start page lists, by its headings. */
+function chaptersOf(index: Page): Chapter[] {
+  return index.markdown.split(/^## /m).flatMap((section) => {
+    const pages = Array.from(section.matchAll(/^- \[(.+?)\]\(([\w/-]+)\.md\)/gm), ([, title = "", path = ""]) => readPage(title, path));
+    return pages.length === 0 ? [] : { title: section.slice(0, section.indexOf("\n")), pages };
+  });
+}
+
+/** Maps the page that each resource has in release 0.2 to that of its tag. */
+function redirects({ paths }: OpenApi): [from: string, to: string][] {
+  const pathOf = (name: string) => `reference/gateway/${tagPageName(name)}`;
+  const operations = Object.values(paths).flatMap((item) => Object.values(item));
+  const pairs = operations.map(({ operationId = "", tags: [tag = ""] = [] }) => {
+    const resource = operationId.replace(/_.*/, "").replaceAll(/(?<=[a-z])(?=[A-Z])/g, " ");
+    return [pathOf(resource), pathOf(tag)] as const;
+  });
+  return [...new Map(pairs)].filter(([from, to]) => from !== to);
 }
 
 /** Reads a page, without the line that marks it as generated. */
@@ -72,12 +86,15 @@ function read(path: string): string {
 }
 
 function toHtml(page: Page, chapters: readonly Chapter[]): string {
-  const content = markdownHtml(page.markdown, (href) => resolved(href, page));
+  const content = markdownHtml(page.markdown, (href) => addressOfLink(href, `generated/reference/${page.path}.md`, ""));
   const chapter = chapters.find(({ pages }) => pages.includes(page));
+  const hasSamples = content.includes("<details");
+  // A page of endpoints begins with a table of them.
+  const contents = hasSamples ? "" : contentsHtml(page.markdown);
   return pageHtml({
     title: [page.title, chapter?.title, "Diminuendo"].filter((part) => part !== undefined).join(" · "),
     address: docsAddress(page.path),
-    main: page.path === "index" ? startPage(content) : contentsHtml(page.markdown) + content,
+    main: (page.path === "index" ? startPage(content) : contents + content) + (hasSamples ? SAMPLES : ""),
     navigation: chapters.map(({ title, pages }) => ({
       title,
       links: pages.map(({ title, path }) => ({ title, address: docsAddress(path) })),
@@ -85,27 +102,17 @@ function toHtml(page: Page, chapters: readonly Chapter[]): string {
   });
 }
 
-/** Adds the search to the start page, makes a section of each interface, and links the documents that only a gateway has. */
+/** Adds the search to the start page, and links the documents that only a gateway has. */
 function startPage(content: string): string {
   const linked = content.replaceAll(/<code>(\/docs\/openapi\/([^<]+))<\/code>/g, '<a href="$1">$2</a>');
-  const [intro = "", ...sections] = linked.split(/^(?=<h2 )/m);
-  const ways = sections.slice(0, WAY_COUNT).map((section) => `<section class="way">\n${section}</section>\n`);
-  return [intro, MANUAL, SEARCH, ...ways, ...sections.slice(WAY_COUNT)].join("");
-}
-
-/** Returns the path on the gateway for a link of the Markdown page. */
-function resolved(href: string, page: Page): string {
-  const [target = "", fragment] = href.split("#");
-  const suffix = fragment === undefined ? "" : `#${fragment}`;
-  const path = join(dirname(page.path), target);
-  return (path.startsWith("../") ? join(DOCS, "reference", path) : docsAddress(path.replace(/\.md$/, ""))) + suffix;
+  return linked.replace(/^(?=<h2 )/m, MANUAL + SEARCH);
 }
 
 function docsAddress(path: string): string {
   return path === "index" ? DOCS : `${DOCS}/reference/${path}`;
 }
 
-/** The pages of a protocol. */
+/** A group of pages. */
 interface Chapter {
   title: string;
   pages: readonly Page[];
@@ -114,7 +121,7 @@ interface Chapter {
 /** Section of the reference in the search index. */
 interface SearchEntry {
   title: string;
-  /** Title of the page and name of the protocol. */
+  /** Title of the page and of its group. */
   page: string;
   /** Relative to `/docs/reference/`. */
   address: string;

@@ -1,12 +1,11 @@
 import { basename, relative } from "node:path/posix";
-import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
-import { code, heading, link, list, page, table } from "./markdown.ts";
+import { code, heading, link, list, page } from "./markdown.ts";
 import type { Page } from "./page-links.ts";
-import { waysIn } from "./ways-in.ts";
 
-/** A protocol with its pages. */
+/** A section of the start page and of the navigation. */
 export interface PageGroup {
-  protocol: ProtocolModel;
+  title: string;
+  about?: string;
   pages: readonly Page[];
 }
 
@@ -24,37 +23,23 @@ const OPENAPI_VARIANTS = {
 };
 
 /** Start page of the reference. @param documents paths of the machine-readable documents @param folder folder of the reference */
-export function indexPage(groups: readonly PageGroup[], documents: readonly string[], folder: string): Page {
+export function indexPage(firstCalls: string, groups: readonly PageGroup[], documents: readonly string[], folder: string): Page {
   return {
     path: "index",
     title: "Reference",
     markdown: page(
       heading(1, "Reference"),
-      "All messages, events, endpoints and types, with an example of each. The pages and the machine-readable documents are generated from the same spec.",
-      ...waysIn(),
-      ...groups.map(({ protocol, pages }) =>
-        page(
-          heading(2, protocolTitle(protocol)),
-          protocol.doc,
-          table(
-            ["path", "protocol"],
-            protocol.sockets.map(({ path, doc }) => [code(path), doc.split("\n\n")[0] ?? ""]),
-          ),
-          list(pages.map(({ title, path }) => link(title, `${path}.md`))),
-        ),
-      ),
+      firstCalls.trim().replaceAll(`](../../${folder}/`, "]("),
+      ...groups.map(({ title, about = "", pages }) => page(heading(2, title), about, list(pages.map(pageLine)))),
       heading(2, "Machine-readable documents"),
       list(documents.flatMap((path) => documentLines(path, folder))),
-      `${link("The complete spec as one JSON document", relative(folder, "generated/protocol.json"))}. The types link to their JSON Schemas (2020-12): ${groups
-        .map(({ protocol }) => link(protocolTitle(protocol), `${protocol.name}/types.md`))
-        .join(", ")}.`,
+      `${link("The complete spec as one JSON document", relative(folder, "generated/protocol.json"))}. Each type links to its JSON Schema (2020-12).`,
     ),
   };
 }
 
-/** Returns the display name of a protocol. */
-function protocolTitle({ name }: ProtocolModel): string {
-  return `${name.charAt(0).toUpperCase()}${name.slice(1)}`;
+function pageLine({ title, path, about }: Page): string {
+  return link(title, `${path}.md`) + (about ? `: ${about}` : "");
 }
 
 function documentLines(path: string, folder: string): string[] {

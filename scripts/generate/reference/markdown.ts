@@ -40,6 +40,13 @@ export function block(language: string, text: string): string {
   return `\`\`\`${language}\n${text}\n\`\`\``;
 }
 
+/** Renders versions of an example, of which the first is open. A gateway shows them as tabs. */
+export function alternatives(versions: readonly (readonly [label: string, markdown: string])[]): string {
+  return versions
+    .map(([label, markdown], at) => `<details${at === 0 ? " open" : ""}><summary>${label}</summary>\n\n${markdown}\n\n</details>`)
+    .join("\n");
+}
+
 /** Renders a value as a JSON code block. Empty if it is undefined. */
 export function jsonBlock(value: unknown): string {
   return value === undefined ? "" : block("json", JSON.stringify(value, null, 2));

@@ -1,26 +1,42 @@
 import { STATUS_CODES } from "node:http";
-import type { OperationModel, ParameterModel, ProtocolModel, ResponseModel } from "@diminuendo/typespec-protocol/model";
+import type { JsonSchema, OperationModel, ParameterModel, ProtocolModel, ResponseModel } from "@diminuendo/typespec-protocol/model";
 import { permissionsSentence } from "../emit/needed-permissions.ts";
-import { type Examples, sampleParameter } from "../examples.ts";
-import { meaning, typeText } from "./fields.ts";
-import { block, code, heading, list, page, table } from "./markdown.ts";
-import { type Page, pagePath, toError, toPermission } from "./page-links.ts";
+import { exampleRequestOf } from "../example-requests.ts";
+import { type Examples, typeName } from "../examples.ts";
+import type { OpenApi, OpenApiOperation } from "../openapi.ts";
+import { fieldTable, meaning, typeText } from "./fields.ts";
+import { inCurl, inHttp } from "./http-samples.ts";
+import { alternatives, anchor, block, code, firstSentence, heading, jsonBlock, link, list, page, table } from "./markdown.ts";
+import { type Page, pagePath, tagPageName, toError, toPermission, toType } from "./page-links.ts";
+import { EVENT_STREAM, eventTable, streamSample } from "./streams.ts";
 
-/** Endpoints that stream the events of a session. */
-const SESSION_STREAM_PATH = /\/sessions\/\{sessionId\}\/(events|export)$/;
-/** Event types shown in the sample of a session's event stream, in order. */
-const SAMPLE_EVENT_TYPES = ["state_snapshot", "turn_started", "turn_complete", "session_synced"];
+interface RestSource {
+  protocol: ProtocolModel;
+  openapi: OpenApi;
+  full: Examples;
+}
 
-/** Page with the endpoints of a resource. @param name file name of the page */
-export function operationsPage(
-  protocol: ProtocolModel,
-  operations: readonly OperationModel[],
-  name: string,
-  title: string,
-  full: Examples,
-): Page {
-  const sections = operations.map((operation) => operationSection(protocol, operation, full));
-  return { path: pagePath(protocol, name), title, markdown: page(heading(1, title), ...sections) };
+/** Page with the endpoints and webhooks of a tag, or with all of them. */
+export function operationsPage(source: RestSource, tag?: string): Page {
+  const { protocol, openapi } = source;
+  const isShown = ({ tags = [] }: OpenApiOperation) => tag === undefined || tags.includes(tag);
+  const endpoints = protocol.operations.flatMap((operation) => {
+    const described = openapi.paths[operation.path]?.[operation.method.toLowerCase()];
+    return described !== undefined && isShown(described) ? [{ operation, described, name: operationHeading(operation) }] : [];
+  });
+  const title = tag ?? "REST";
+  const description = openapi.tags?.find(({ name }) => name === tag)?.description ?? "";
+  const markdown = page(
+    heading(1, title),
+    description,
+    table(
+      ["purpose", "endpoint"],
+      endpoints.map(({ described, name }) => [link(described.summary ?? "", `#${anchor(name)}`), name]),
+    ),
+    ...endpoints.map(({ operation, described }) => operationSection(source, operation, described)),
+    ...Object.entries(openapi.webhooks ?? {}).map(([name, { post }]) => (post && isShown(post) ? webhookSection(name, post) : "")),
+  );
+  return { path: pagePath(protocol, tag === undefined ? "rest" : tagPageName(tag)), title, about: firstSentence(description), markdown };
 }
 
 /** Returns the heading of an endpoint's section. */
@@ -28,11 +44,13 @@ export function operationHeading({ method, path }: OperationModel): string {
   return code(`${method} ${path}`);
 }
 
-function operationSection(protocol: ProtocolModel, operation: OperationModel, full: Examples): string {
+function operationSection(source: RestSource, operation: OperationModel, described: OpenApiOperation): string {
+  const { protocol, full } = source;
   const { doc, publicAccess, forOperators, access, authenticated, parameters, body, responses, errors } = operation;
   return page(
     heading(2, operationHeading(operation)),
     doc,
+    requestSamples(source, operation, described),
     list(
       [
         authenticated ? "" : "No token required.",
@@ -46,17 +64,19 @@ function operationSection(protocol: ProtocolModel, operation: OperationModel, fu
       ].filter((fact) => fact !== ""),
     ),
     parameterTable(parameters, protocol.$defs),
-    block("http", requestSample(protocol, operation, full)),
+    fieldTable(protocol.$defs[typeName(body)] ?? {}, protocol.$defs),
     // The example of a type shows a success.
     ...responses
       .filter(({ status }) => status < 400)
-      .flatMap((response) => responseSamples(protocol, operation, response, full))
+      .flatMap((response) => responseSamples(protocol, response, full))
       .map((sample) => block("http", sample)),
+    ...responses.map((response) => eventTable(protocol, response)),
   );
 }
 
-function responseText({ status, doc, content }: ResponseModel): string {
-  const types = Object.entries(content).map(([mediaType, schema]) => (schema === null ? code(mediaType) : typeText(schema)));
+function responseText({ status, doc, content, events }: ResponseModel): string {
+  const streamed = (mediaType: string) => (events !== undefined && /event-stream|ndjson/.test(mediaType) ? ` of ${typeText(events)}` : "");
+  const types = Object.entries(content).map(([type, schema]) => (schema === null ? code(type) + streamed(type) : typeText(schema)));
   return `Response ${code(String(status))}: ${types.length === 0 ? doc : types.join(" or ")}${types.length === 0 ? "" : "."}`;
 }
 
@@ -73,61 +93,45 @@ function parameterTable(parameters: readonly ParameterModel[], $defs: ProtocolMo
   );
 }
 
-/** Returns a sample request with only the required parameters. */
-function requestSample(protocol: ProtocolModel, { method, path, parameters, body, authenticated }: OperationModel, full: Examples): string {
-  const value = (parameter: ParameterModel) => encodeURIComponent(String(sampleParameter(parameter, protocol, full)));
-  const needed = parameters.filter(({ required }) => required);
-  const filled = needed.filter((p) => p.in === "path").reduce((text, p) => text.replace(`{${p.wireName}}`, value(p)), path);
-  const query = needed.filter((p) => p.in === "query").map((p) => `${p.wireName}=${value(p)}`);
-  const example = exampleOf(body, full);
-  return [
-    `${method} ${filled}${query.length === 0 ? "" : `?${query.join("&")}`} HTTP/1.1`,
-    ...(authenticated ? ["authorization: Bearer …"] : []),
-    ...(body === null ? [] : ["content-type: application/json", "", JSON.stringify(example, null, 2)]),
-  ].join("\n");
+/** Returns the example request in each language. */
+function requestSamples({ protocol, openapi, full }: RestSource, operation: OperationModel, described: OpenApiOperation): string {
+  const request = exampleRequestOf(operation, protocol, full);
+  if (request.sender === "service") return "";
+  const curl = (accept?: string) => inCurl(operation, request, openapi.servers[0]?.url ?? "", accept);
+  const mediaTypes = Object.keys(operation.responses[0]?.content ?? {});
+  const commands = mediaTypes.includes(EVENT_STREAM) ? [mediaTypes.length > 1 ? curl() : "", curl(EVENT_STREAM)] : [curl()];
+  return alternatives([
+    ["curl", block("sh", page(...commands))],
+    ...(described["x-codeSamples"] ?? []).map(({ lang, source }) => [lang, block(lang.toLowerCase(), source.trimEnd())] as const),
+    ["HTTP", block("http", inHttp(operation, request))],
+  ]);
 }
 
-/** Returns a sample of a response for each media type. For a stream other than a session's events it has only the headers. */
-function responseSamples(
-  protocol: ProtocolModel,
-  operation: OperationModel,
-  { status, headers, content }: ResponseModel,
-  full: Examples,
-): string[] {
+/** Returns a sample of a response for each media type. For untyped bytes it has only the headers. */
+function responseSamples(protocol: ProtocolModel, { status, headers, content, events }: ResponseModel, full: Examples): string[] {
   const head = [`HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ""}`, ...headers.map((name) => `${name}: …`)];
   const samples = Object.entries(content).map(([mediaType, schema]) => {
     const text =
-      schema === null ? streamSample(protocol, operation, mediaType, full) : JSON.stringify(exampleOf(schema, full) ?? {}, null, 2);
+      schema === null ? streamSample(protocol, events, mediaType, full) : JSON.stringify(full.get(typeName(schema)) ?? {}, null, 2);
     return [...head, `content-type: ${mediaType}`, ...(text === "" ? [] : ["", text])].join("\n");
   });
   return samples.length === 0 ? [head.join("\n")] : samples;
 }
 
-function exampleOf(schema: { $ref?: string } | null, full: Examples): unknown {
-  return schema?.$ref === undefined ? undefined : full.get(schema.$ref.slice("#/$defs/".length));
-}
-
-/** Returns a sample of a session's event stream, built from the examples of its events. Empty for other streams. */
-function streamSample({ events }: ProtocolModel, { path }: OperationModel, mediaType: string, full: Examples): string {
-  if (!SESSION_STREAM_PATH.test(path)) return "";
-  const shown = SAMPLE_EVENT_TYPES.map((type) => {
-    const found = events.find((event) => event.type === type);
-    if (found === undefined) throw new Error(`The protocol has no event "${type}" to show in a stream.`);
-    return { ...found, example: full.get(found.model) as { seq?: number } };
-  });
-  switch (mediaType) {
-    case "text/event-stream":
-      return shown
-        .map(({ type, durable, example }) =>
-          [...(durable ? [`id: ${example.seq}`] : []), `event: ${type}`, `data: ${JSON.stringify(example)}`].join("\n"),
-        )
-        .join("\n\n");
-    case "application/x-ndjson":
-      return shown
-        .filter(({ durable }) => durable)
-        .map(({ example }) => JSON.stringify(example))
-        .join("\n");
-    default:
-      return "";
-  }
+/** Describes a request that the gateway sends. */
+function webhookSection(name: string, { description = "", parameters = [], requestBody, responses }: OpenApiOperation): string {
+  const bodies = Object.entries(requestBody?.content ?? {});
+  return page(
+    heading(2, `Webhook ${code(name)}`),
+    description,
+    list([
+      ...bodies.map(([mediaType, { schema }]) => `Body: ${toType(typeName(schema as JsonSchema))}, as ${code(mediaType)}.`),
+      ...Object.entries(responses).map(([status, response]) => `Response ${code(status)}: ${response.description}`),
+    ]),
+    table(
+      ["header", "meaning"],
+      parameters.map((header) => [code(header.name ?? ""), header.description ?? ""]),
+    ),
+    ...bodies.map(([, { example }]) => jsonBlock(example)),
+  );
 }

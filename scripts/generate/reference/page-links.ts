@@ -7,6 +7,8 @@ export interface Page {
   path: string;
   title: string;
   markdown: string;
+  /** Subject of the page, for the start page. */
+  about?: string;
 }
 
 /** File names of the pages that others link to. All pages of a protocol are in one folder. */
@@ -21,6 +23,11 @@ export const PAGES = {
 /** Returns the path of a page of a protocol. */
 export function pagePath(protocol: ProtocolModel, name: string): string {
   return `${protocol.name}/${name}`;
+}
+
+/** Returns the file name of the page with the endpoints of a tag. */
+export function tagPageName(tag: string): string {
+  return `rest-${anchor(tag)}`;
 }
 
 export function toMessage(type: string): string {

@@ -1,13 +1,18 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { CONCORDANCE } from "../../../spec/test/concordance-model.ts";
-import { EXAMPLES, examplesOfProtocol, objectIn } from "../../../spec/test/example-files.ts";
 import { GATEWAY } from "../../../spec/test/gateway-model.ts";
+import { publishedExamples } from "../example-requests.ts";
+import type { OpenApi } from "../openapi.ts";
+import { withTaskOrder } from "../tasks.ts";
 import { operationHeading } from "./operation-pages.ts";
+import { tagPageName } from "./page-links.ts";
 
+const EXAMPLES = publishedExamples(GATEWAY, "").full;
+const OPENAPI = JSON.parse(readFileSync(new URL("../../../generated/openapi/gateway.json", import.meta.url), "utf8")) as OpenApi;
 const PROTOCOLS = [
   { protocol: GATEWAY, examples: EXAMPLES },
-  { protocol: CONCORDANCE, examples: examplesOfProtocol("concordance") },
+  { protocol: CONCORDANCE, examples: publishedExamples(CONCORDANCE, "concordance").full },
 ];
 
 /** A page of the reference. */
@@ -33,7 +38,7 @@ function examplesIn(text: string): unknown[] {
   });
 }
 
-test("every message and event stands on its page, with its full example and all of its fields", () => {
+test("every message and event stands on its page, with its example and all of its fields", () => {
   for (const [name, things] of [
     ["messages", GATEWAY.messages],
     ["events", GATEWAY.events],
@@ -42,7 +47,7 @@ test("every message and event stands on its page, with its full example and all 
     for (const { type, model, doc } of things) {
       const found = section(text, `\`${type}\``);
       expect(found).toContain(doc);
-      expect(examplesIn(found)).toEqual([objectIn(EXAMPLES, model, "valid-full")]);
+      expect(examplesIn(found)).toEqual([EXAMPLES.get(model)]);
       for (const field of Object.keys(GATEWAY.$defs[model]?.properties ?? {})) expect(found).toContain(`| \`${field}\` |`);
     }
   }
@@ -58,15 +63,13 @@ test("every method and notification stands on its page, with a call, its answer 
     for (const { name: method, params, result, errors } of protocol.methods) {
       const found = section(text, `\`${method}\``);
       expect(examplesIn(found)).toEqual([
-        { jsonrpc: "2.0", id: 1, method, params: objectIn(examples, params, "valid-full") },
-        { jsonrpc: "2.0", id: 1, result: objectIn(examples, result, "valid-full") },
+        { jsonrpc: "2.0", id: 1, method, params: examples.get(params) },
+        { jsonrpc: "2.0", id: 1, result: examples.get(result) },
       ]);
       for (const code of errors) expect(found).toContain(`[\`${code}\`](errors.md#${code.toLowerCase()})`);
     }
     for (const { name: method, params } of protocol.notifications) {
-      expect(examplesIn(section(text, `\`${method}\``))).toEqual([
-        { jsonrpc: "2.0", method, params: objectIn(examples, params, "valid-full") },
-      ]);
+      expect(examplesIn(section(text, `\`${method}\``))).toEqual([{ jsonrpc: "2.0", method, params: examples.get(params) }]);
     }
     for (const { rows } of protocol.accessTables) for (const row of rows) expect(text).toContain(`| \`${row.name}\` |`);
   }
@@ -75,22 +78,38 @@ test("every method and notification stands on its page, with a call, its answer 
 test("every endpoint stands on its page, with a request, its answers, its parameters and its errors", () => {
   for (const { protocol, examples } of PROTOCOLS) {
     for (const operation of protocol.operations) {
-      const { resource, method, parameters, body, responses, errors } = operation;
-      const words = resource.replaceAll(/(?<=[a-z])(?=[A-Z])/g, "-").toLowerCase();
-      const found = section(page(protocol, protocol === GATEWAY ? `rest-${words}` : "rest"), operationHeading(operation));
+      const { path, method, parameters, body, responses, errors } = operation;
+      const [tag = ""] = OPENAPI.paths[path]?.[method.toLowerCase()]?.tags ?? [];
+      const found = section(page(protocol, protocol === GATEWAY ? tagPageName(tag) : "rest"), operationHeading(operation));
       const [request = ""] = found.split("```http\n").slice(1);
       expect(request).toMatch(new RegExp(`^${method} /[^\\s{}]+ HTTP/1\\.1\n`));
       const shown = examplesIn(found);
       const bodies = [body, ...responses.flatMap(({ content }) => Object.values(content))];
       for (const schema of bodies) {
         if (schema?.$ref === undefined) continue;
-        expect(shown).toContainEqual(objectIn(examples, schema.$ref.slice("#/$defs/".length), "valid-full"));
+        expect(shown).toContainEqual(examples.get(schema.$ref.slice("#/$defs/".length)));
       }
       for (const { status } of responses.filter((response) => response.status < 400)) expect(found).toContain(`HTTP/1.1 ${status} `);
       for (const { wireName } of parameters) expect(found).toContain(`| \`${wireName}\` |`);
       for (const code of errors) expect(found).toContain(`[\`${code}\`](errors.md#${code.toLowerCase()})`);
     }
   }
+});
+
+test("a stream lists its events, and shows how to follow it", () => {
+  const found = section(page(GATEWAY, "rest-sessions"), "`GET /api/v1/sessions/{sessionId}/events`");
+  for (const type of ["state_snapshot", "tool_call", "session_synced"]) expect(found).toContain(`| [\`${type}\`](events.md#${type}) |`);
+  expect(found).toMatch(/curl -N .*accept: text\/event-stream.*\nid: \d+\nevent: turn_complete\ndata: \{/s);
+  expect(page(GATEWAY, "rest-journal")).toMatch(/\nid: \d+:\S+\nevent: turn\.completed\n/);
+});
+
+test("tags have the order of the tasks, and each belongs to exactly one", () => {
+  const ordered = (...tags: string[]) =>
+    withTaskOrder({ ...OPENAPI, tags: [{ name: "A" }, { name: "B" }], "x-tagGroups": [{ name: "Task", tags }] }).tags;
+  expect(ordered("B", "A")).toEqual([{ name: "B" }, { name: "A" }]);
+  expect(() => ordered("A")).toThrow('"B" once');
+  expect(() => ordered("A", "B", "A")).toThrow('"A" once');
+  expect(() => ordered("A", "B", "C")).toThrow('unknown tag "C"');
 });
 
 test("every error code stands on its page, with an example", () => {
@@ -132,8 +151,7 @@ test("every type has a heading, and every example of one that is no message or e
     for (const type of Object.keys(protocol.$defs)) {
       const found = section(text, type);
       if (elsewhere.has(type)) expect(found).toMatch(/See \[`[\w.]+`\]\((messages|events)\.md#/);
-      else if (examples.some((example) => example.type === type))
-        expect(examplesIn(found)).toEqual([objectIn(examples, type, "valid-full")]);
+      else if (examples.has(type)) expect(examplesIn(found)).toEqual([examples.get(type)]);
     }
   }
 });

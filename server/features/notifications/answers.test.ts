@@ -1,13 +1,7 @@
 import { expect, test } from "vitest";
 import { EncryptionKeys } from "../../core/security/encryption-keys.ts";
 import { AnswerLinks } from "./requests/answer-links.ts";
-import { notifiedPerson } from "./testing/notified-person.ts";
-
-/** Returns the links of an email that answer, by their labels. */
-function linksIn(mail = ""): Map<string, string> {
-  const plain = mail.replace(/=\r?\n/g, "").replaceAll("=3D", "=");
-  return new Map([...plain.matchAll(/^(.+):\r?\n(https:\S+)/gm)].map(([, label = "", url = ""]) => [label, url]));
-}
+import { linksIn, notifiedPerson } from "./testing/notified-person.ts";
 
 test("a link in an email shows everything, answers once the person confirms, and never grants a permission", async () => {
   const { gateway, client, mails, ask } = await notifiedPerson();

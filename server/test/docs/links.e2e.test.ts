@@ -14,6 +14,9 @@ const SOURCE = /`((?:server|concordance|clients|conformance|spec|scripts|package
 /** Created by the steps that the manual describes. */
 const CREATED = new Set(["spec/examples/CountFiles/", "scripts/compatibility/released/NAME"]);
 
+/** Texts whose links are relative to the generated page that includes them. */
+const SHOWN_AS: Readonly<Record<string, string>> = { "spec/core/introduction.md": "generated/reference/gateway/core.md" };
+
 const files: string[] = [];
 for await (const path of glob("**/*.{md,test.ts}", { cwd: ROOT, exclude: (name) => EXCLUDED.test(name) })) files.push(path);
 const texts = files.filter((path) => path.endsWith(".md")).map(async (path) => [path, await readFile(join(ROOT, path), "utf8")] as const);
@@ -44,7 +47,7 @@ test("every link of every page leads to a file and a heading", async () => {
   for (const [page, text] of pages) {
     // A link in a code span is an example.
     for (const [, link = ""] of text.replaceAll(/`!?\[[^`\n]*\)`/g, "").matchAll(/\]\(([^)\s]+)\)/g)) {
-      if (!/^https?:/.test(link) && !(await isValid(link, page))) broken.push(`${page}: ${link}`);
+      if (!/^https?:/.test(link) && !(await isValid(link, SHOWN_AS[page] ?? page))) broken.push(`${page}: ${link}`);
     }
   }
   expect(broken).toEqual([]);
@@ -88,6 +91,6 @@ test("every address of the gateway that the manual names responds", async () => 
     ...text.matchAll(/\(http:\/\/127\.0\.0\.1:8080(\/[\w./-]*)\)|`(\/(?:health|ready|metrics|docs|api\/v1)[\w./-]*)`/g),
   ]);
   const paths = new Set(named.map(([, linked, quoted]) => linked ?? quoted ?? "").filter((path) => path !== "/api/v1"));
-  expect([...paths]).toEqual(expect.arrayContaining(["/docs", "/docs/rest", PATHS["Operations.health"], "/ready", "/metrics"]));
+  expect([...paths]).toEqual(expect.arrayContaining(["/docs", PATHS["Operations.health"], "/ready", "/metrics"]));
   for (const path of paths) expect([path, (await fetch(url + path)).status]).toEqual([path, path === PATHS["Mcp.send"] ? 405 : 200]);
 });

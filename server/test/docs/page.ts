@@ -53,11 +53,12 @@ export class Page {
     content: string,
     url: string,
     env: Record<string, string> = {},
+    shell: "sh" | "bash" = "sh",
   ): Promise<{ stdout: string; stderr: string; code: number }> {
-    const script = this.block("sh", content).replaceAll(WRITTEN_ADDRESS, url);
+    const script = this.block(shell, content).replaceAll(WRITTEN_ADDRESS, url);
     const path = `${dirname(process.execPath)}:${process.env["PATH"]}`;
     const options = { cwd: ROOT, env: { ...process.env, PATH: path, ...env }, timeout: 100_000 };
-    const running = run("sh", ["-c", script], options);
+    const running = run(shell, ["-c", script], options);
     running.child.stdin?.end();
     const ended = await running.catch((error: { stdout: string; stderr: string; code: number }) => error);
     return { code: 0, ...ended };

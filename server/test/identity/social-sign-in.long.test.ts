@@ -1,10 +1,10 @@
 import { TOTP } from "otpauth";
 import { expect, test } from "vitest";
-import { EXAMPLES, objectIn } from "../../../spec/test/example-files.ts";
 import { GATEWAY } from "../../../spec/test/gateway-model.ts";
 import { refName } from "../../../spec/test/protocol-model.ts";
 import { modelValidator } from "../../../spec/test/reference-validators.ts";
 import { apiOf } from "../../features/tenants/testing/test-tenants.ts";
+import { PRINTED } from "../endpoints/printed-request.ts";
 import { CLIENT, CompanyProvider } from "../fixtures/company-provider.ts";
 import { deviceOf, IdentityGateway, PASSWORD, Person } from "../fixtures/identity-gateway.ts";
 import { startMailServer } from "../fixtures/mail-server.ts";
@@ -192,13 +192,16 @@ test("each endpoint for signing in accepts its example, and answers as the spec 
   const services = await SocialServices.start();
   const gateway = await IdentityGateway.start(services.env);
   const [owner, kim] = [await gateway.owner(), new Person(gateway.url)];
-  const unsent = new Map(GATEWAY.customOperations?.filter(({ resource }) => resource === "SignIn").map((one) => [one.name, one]));
+  // `reference.e2e.test.ts` sends the examples of hooks and answer links.
+  const unsent = new Map(GATEWAY.customOperations?.filter(({ path }) => !/^\/(?:hooks|answer)\//.test(path)).map((one) => [one.name, one]));
   /** @param secrets replace those of the example */
   const send = async (name: string, secrets = {}) => {
-    const { path, body, responses } = unsent.get(name) ?? expect.fail(name);
-    const example = body?.$ref ? objectIn(EXAMPLES, refName(body.$ref), "valid-full") : {};
-    const answer = await kim.auth(path.slice("/auth/".length), body === null ? undefined : { ...example, ...secrets });
-    expect(answer, name).toMatchObject({ status: 200 });
+    const { path, body, takesForm, responses } = unsent.get(name) ?? expect.fail(name);
+    const fields = body === null ? undefined : { ...(PRINTED.get(refName(body.$ref ?? "")) as object), ...secrets };
+    const answer = await (takesForm
+      ? kim.auth(`..${path}`, String(new URLSearchParams(fields)), { "content-type": "application/x-www-form-urlencoded" })
+      : kim.auth(`..${path}`, fields));
+    expect(answer, name).toMatchObject({ status: responses[0]?.status });
     const $ref = responses[0]?.content["application/json"]?.$ref;
     if ($ref !== undefined) expect(answer.body, name).toSatisfy(modelValidator(refName($ref)));
     unsent.delete(name);
@@ -208,6 +211,14 @@ test("each endpoint for signing in accepts its example, and answers as the spec 
   await services.signIn(kim, "github", { id: 1, emails: [primary("kim@acme.example")] });
   for (const name of ["accept", "sessions", "providers", "linkedProviders", "services", "linkedServices", "signInAtService", "linkService"])
     await send(name);
+  for (const name of ["resource", "server"]) await send(name);
+  const { client_id } = await send("register");
+  const query = (PRINTED.get("Consent") as { query: string }).query.replace(/(?<=client_id=)[^&]+/, client_id);
+  await send("describe", { query });
+  const code = new URL((await send("allow", { query })).url).searchParams.get("code");
+  const { refresh_token: token } = await send("token", { client_id, code });
+  await send("revoke", { id: (await send("list")).applications[0].id });
+  await send("revokeToken", { token });
   const { device_code, user_code } = await send("deviceCode");
   await kim.auth(`device?user_code=${user_code}`);
   await kim.auth("device/approve", { userCode: user_code });

@@ -158,7 +158,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
   const routeUpgrade = addWebSocketRoutes(app, options.webSockets, options.logger);
   addConsole(app, options);
   addFavicon(app);
-  addDocs(app, { logger: options.logger, reject, proxies });
+  addDocs(app, { logger: options.logger, proxies });
   app.register(async (withoutToken) => {
     // Another gateway may just have created or suspended the tenant, or changed a member's rights.
     withoutToken.addHook("preHandler", () => options.gateways.sync());

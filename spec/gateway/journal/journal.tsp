@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Journal", #{ description: "The record of everything that happened in the tenant, and its audit.", `x-position`: 130 })
+@OpenAPI.tagMetadata("Journal", #{ description: "The record of everything that happened in the tenant, and its audit." })
 namespace Diminuendo;
 
 /** Position of an entry in its tenant's journal. Starts at 1, increases by exactly 1 and is never reused. */

@@ -21,8 +21,9 @@ export function goSample(protocol: ProtocolModel, operation: OperationModel, inp
   const args = [
     "ctx",
     ...path.map((field) => literal(field.type, input.parameters[field.name], model.types)),
-    operation.takesFiles && '[]diminuendo.FileUpload{{Name: "notes.txt", Content: strings.NewReader("Hello")}}',
-    operation.takesBytes && '[]byte("Hello")',
+    operation.takesFiles &&
+      `[]diminuendo.FileUpload{{Name: "${input.file.name}", Content: strings.NewReader(${JSON.stringify(input.file.content)})}}`,
+    operation.takesBytes && `[]byte(${JSON.stringify(input.file.content)})`,
     body && literal(body, input.body ?? {}, model.types),
     params && literal({ kind: "object", name: params.name }, input.parameters, model.types),
   ];

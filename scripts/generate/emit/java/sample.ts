@@ -22,8 +22,8 @@ export function javaSample(protocol: ProtocolModel, operation: OperationModel, i
   const { name, path, params, body, result } = sampleMethod(model, operation, input);
   const args = [
     ...path.map((field) => literal(field.type, input.parameters[field.name], model.types)),
-    operation.takesFiles && 'List.of(FileUpload.of("notes.txt", "Hello".getBytes()))',
-    operation.takesBytes && '"Hello".getBytes()',
+    operation.takesFiles && `List.of(FileUpload.of("${input.file.name}", ${JSON.stringify(input.file.content)}.getBytes()))`,
+    operation.takesBytes && `${JSON.stringify(input.file.content)}.getBytes()`,
     body && literal(body, input.body ?? {}, model.types),
     params?.fields.some((field) => field.name in input.parameters) &&
       literal({ kind: "object", name: params.name }, input.parameters, model.types),

@@ -38,6 +38,8 @@ export interface SampleInput {
   /** Values by the `name` of the parameter. */
   readonly parameters: Readonly<Record<string, unknown>>;
   readonly body: unknown;
+  /** The body, if the operation takes files or bytes. */
+  readonly file: { readonly name: string; readonly content: string };
   /** Whether to follow the operation's stream instead of reading its pages. */
   readonly streams?: boolean;
 }

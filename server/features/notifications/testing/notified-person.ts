@@ -40,3 +40,9 @@ export async function notifiedPerson(reminderMs = 100) {
   };
   return { gateway, client, mails, push, inboxOf, ask };
 }
+
+/** Returns the links of an email that answer, by their labels. */
+export function linksIn(mail = ""): Map<string, string> {
+  const plain = mail.replace(/=\r?\n/g, "").replaceAll("=3D", "=");
+  return new Map([...plain.matchAll(/^(.+):\r?\n(https:\S+)/gm)].map(([, label = "", url = ""]) => [label, url]));
+}

@@ -10,8 +10,9 @@ export default {
   requests: {
     "Skills.reset": async (tenant) => {
       const path = { skillId: (await tenant.call("Skills.create")).id };
-      await tenant.call("Skills.enable", { path, body: { projectId: undefined } });
-      return { path, body: { projectId: undefined } };
+      const body = { projectId: (await tenant.call("Projects.create")).id };
+      await tenant.call("Skills.enable", { path, body });
+      return { path, body };
     },
     "Skills.create": () => ({ body: form(uniqueName()) }),
     "Skills.replace": async (tenant) => {

@@ -9,7 +9,7 @@ export default {
       return { path };
     },
     "Tenants.purge": async (tenant) => {
-      const { id: tenantId, name } = await tenant.call("Tenants.create");
+      const { id: tenantId, name } = await tenant.call("Tenants.create", { body: { name: "Acme Ltd." } });
       return { path: { tenantId }, body: { name } };
     },
   },

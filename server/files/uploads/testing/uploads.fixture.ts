@@ -13,7 +13,7 @@ export default {
       return { path };
     },
     FileLinks: async (tenant) => ({ path: { token: (await tenant.call("Files.sign")).token } }),
-    "Uploads.create": () => ({ headers: { "upload-length": "2" } }),
+    "Uploads.create": () => ({ headers: { "upload-length": "10" } }),
     "Uploads.append": () => ({ headers: { "upload-offset": "0" }, body: new Blob(["a"], { type: "application/offset+octet-stream" }) }),
   },
 } satisfies Fixture;

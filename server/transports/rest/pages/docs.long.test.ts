@@ -39,7 +39,7 @@ test("pages and documents come without a token, each as what it is, and pages ma
     );
     expect(response.headers.get("x-content-type-options")).toBe("nosniff");
     expect(await response.text()).not.toMatch(
-      /<script(?! type="module" src="[./]*docs\/reference\/search\.js"><\/script>)|style=|https?:\/\/(?!127\.0\.0\.1|www\.w3\.org|agentclientprotocol)[\w.-]+\.(js|css)/,
+      /<script(?! type="module" src="[./]*docs\/reference\/(?:search|samples)\.js"><\/script>)|style=|https?:\/\/(?!127\.0\.0\.1|www\.w3\.org|agentclientprotocol)[\w.-]+\.(js|css)/,
     );
   }
   for (const path of [...DOCUMENTS, "/docs/protocol.json"]) {
@@ -65,7 +65,7 @@ test("the search index leads to every section, and the examples of the start pag
     expect.arrayContaining(["run_turn", "turn_complete", "POST /api/v1/sessions", "config/get"]),
   );
   const startPage = await (await gateway.request("GET", "/docs")).text();
-  expect(startPage).toContain(`diminuendo acp --url ${gateway.url}`);
+  expect(startPage).toContain(`api=${gateway.url}/api/v1`);
 });
 
 test("every link of every page leads somewhere, down to the heading", async () => {

@@ -1,5 +1,5 @@
 import { contentsHtml, DOCS, markdownHtml, type NavigationGroup, pageHtml } from "../../../../packages/docs-page/docs-page.ts";
-import { addressOfLink, CONTENTS_FILE, withServedLinks } from "./manual-links.ts";
+import { addressOfLink, CONTENTS_FILE, withServedLinks } from "../../../../packages/docs-page/manual-links.ts";
 
 /*
  * Renders the manual for people and for language models. Pure.
@@ -38,7 +38,7 @@ export function llmsText(contents: string): string {
   const introduction = [
     "# Diminuendo",
     "> Gateway between clients and AI agents. Sessions are authenticated, isolated per tenant, persisted, and replayable after a disconnect.",
-    "To write a client, begin with the [introduction to the REST API](../generated/reference/gateway/rest.md), the [OpenAPI document](../generated/openapi/gateway.json) or one of the SDKs under Reference.",
+    "To write a client, begin with the [five calls](../generated/reference/index.md), the [conventions of the REST API](../generated/reference/gateway/rest.md), the [OpenAPI document](../generated/openapi/gateway.json) or one of the SDKs under Reference.",
   ];
   return withServedLinks(`${[...introduction, ...sections].join("\n\n")}\n`, CONTENTS_FILE);
 }

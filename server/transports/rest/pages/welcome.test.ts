@@ -15,7 +15,7 @@ test("the gateway's own address says what it is and where to go, and its page ma
   expect(page).not.toMatch(/<script| style=| on\w+=/);
   expect(page).toContain(`diminuendo chat --url ${gateway.url}`);
   const links = [...page.matchAll(/href="([^"]+)"/g)].map(([, link = ""]) => new URL(link, response.url).pathname);
-  expect(links).toEqual(["/favicon.ico", "/docs/manual", "/docs", "/docs/rest", "/api/v1/openapi.json", "/ready"]);
+  expect(links).toEqual(["/favicon.ico", "/docs/manual", "/docs", "/api/v1/openapi.json", "/ready"]);
   for (const link of links) expect([link, (await gateway.request("GET", link)).status]).toEqual([link, 200]);
 });
 

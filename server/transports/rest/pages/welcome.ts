@@ -26,7 +26,6 @@ const WELCOME_POLICY = contentSecurityPolicy(STYLE, ["img-src 'self'", "form-act
 const WELCOME_LINKS = [
   { path: "docs/manual", name: "Manual", about: "Guides for users, developers and operators" },
   { path: "docs", name: "Reference", about: "Every message, event and endpoint, with examples" },
-  { path: "docs/rest", name: "Try REST", about: "Send requests from this browser" },
   { path: "api/v1/openapi.json", name: "OpenAPI", about: "Machine-readable description of the REST API" },
   { path: "ready", name: "Health", about: "State of the gateway and its dependencies" },
 ];
