@@ -1,5 +1,6 @@
 import { Agent, request as send } from "node:http";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { CUSTOM_ROUTES } from "../../../generated/gateway/custom-routes.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { IdentityAddress } from "../../identity/builtin/builtin-identity.ts";
 import { ADDRESS_HEADER, AUTH_PATH, LOGOUT_PATH, OAUTH_PATHS, PROXY_KEY_HEADER } from "../../identity/provider/protocol.ts";
@@ -14,22 +15,21 @@ export interface IdentityRoutesOptions {
 /** Like the global agent, which uses a proxy if `NODE_USE_ENV_PROXY` is set. */
 const DIRECT = new Agent({ keepAlive: true, timeout: 5000 });
 
-/** Endpoints of the identity process that the gateway forwards. All others stay closed, whatever an upgrade of the library adds. */
+/** Endpoints of the library that the gateway forwards besides those of the spec. All others stay closed, whatever an upgrade adds. */
 const FORWARDED = {
   GET: [
-    ...[".well-known/jwks.json", "get-session", "sessions", "verify-email", "device", "applications"],
-    ...["providers", "providers/linked", "sso/callback/:providerId", "services", "services/linked", "callback/:service"],
+    ...[".well-known/jwks.json", "get-session", "verify-email", "device", "sso/callback/:providerId", "callback/:service"],
     ...["passkey/list-user-passkeys", "passkey/generate-register-options", "passkey/generate-authenticate-options"],
   ],
   POST: [
-    ...["access-token", "tenants", "sessions/end", "invitation", "accept", "services/link", "services/unlink"],
     ...["sign-up/email", "sign-in/email", "sign-in/sso", "sign-out", "send-verification-email", "request-password-reset", "reset-password"],
     ...["change-password", "two-factor/enable", "two-factor/disable", "two-factor/verify-totp", "two-factor/verify-backup-code"],
     ...["two-factor/generate-backup-codes", "passkey/verify-registration", "passkey/verify-authentication", "passkey/delete-passkey"],
-    ...["passkey/update-passkey", "device/code", "device/token", "device/approve", "device/deny", "sign-in/social"],
-    ...["applications/request", "applications/allow", "applications/revoke"],
+    ...["passkey/update-passkey", "device/approve", "device/deny"],
   ],
 } as const;
+/** Providers and OAuth clients send a form. Its token authenticates it, and no cookie does. */
+const FORM_PATHS = [`${LOGOUT_PATH}/:providerId`, ...Object.values(OAUTH_PATHS)].map((path) => AUTH_PATH + path);
 /** Request headers that are passed on. The client's address comes from the gateway alone. */
 const REQUEST_HEADERS = [
   "accept",
@@ -54,11 +54,13 @@ export function addIdentityRoutes(app: FastifyInstance, options: IdentityRoutesO
   const handler = (request: FastifyRequest, reply: FastifyReply) => forward(request, reply, options);
   for (const path of FORWARDED.GET) app.get(`${AUTH_PATH}/${path}`, handler);
   for (const path of FORWARDED.POST) app.post(`${AUTH_PATH}/${path}`, handler);
-  // Providers and OAuth clients send a form. Its token authenticates it, and no cookie does.
+  for (const { method, path } of [...Object.values(CUSTOM_ROUTES.signIn), ...Object.values(CUSTOM_ROUTES.applications)]) {
+    if (!FORM_PATHS.includes(path)) app.route({ method, url: path, handler });
+  }
   app.register(async (forms) => {
     const options = { parseAs: "buffer", bodyLimit: BODY_BYTES } as const;
     forms.addContentTypeParser("application/x-www-form-urlencoded", options, (_request, body, done) => done(null, body));
-    for (const path of [`${LOGOUT_PATH}/:providerId`, ...Object.values(OAUTH_PATHS)]) forms.post(`${AUTH_PATH}${path}`, handler);
+    for (const path of FORM_PATHS) forms.post(path, handler);
   });
 }
 
