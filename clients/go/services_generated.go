@@ -13,6 +13,7 @@ type Services struct {
 	APIKeys                *APIKeysService
 	Activity               *ActivityService
 	AgUI                   *AgUIService
+	AgUIThreads            *AgUIThreadsService
 	AgentMCPServers        *AgentMCPServersService
 	AgentPrograms          *AgentProgramsService
 	AgentSignIns           *AgentSignInsService
@@ -98,6 +99,7 @@ func (c *Client) addServices() {
 	c.APIKeys = &APIKeysService{c}
 	c.Activity = &ActivityService{c}
 	c.AgUI = &AgUIService{c}
+	c.AgUIThreads = &AgUIThreadsService{c}
 	c.AgentMCPServers = &AgentMCPServersService{c}
 	c.AgentPrograms = &AgentProgramsService{c}
 	c.AgentSignIns = &AgentSignInsService{c}
@@ -460,12 +462,24 @@ func (s *ActivityService) ListStream(ctx context.Context, params ActivityListStr
 	return events[ActivityStreamEvent](ctx, s.client, &call{route: "GET /api/v1/activity", params: params, statuses: []int{200}, options: options})
 }
 
+// AgUIThreadsService has the endpoints of Client.AgUIThreads.
+type AgUIThreadsService struct{ client *Client }
+
+// Run runs a turn in the session of an AG-UI thread. Each combination of caller, `threadId`, `agentType` and `projectId` has its own session.
+// The first prompt creates it, which requires `session:create`. A prompt whose turn has ended is regenerated if a run with another `runId`
+// ends with it. Otherwise it works like a run at the address of the session.
+//
+// `POST /api/v1/ag-ui`. Requires `session:write` and `session:read`.
+func (s *AgUIThreadsService) Run(ctx context.Context, body AgUIRun, params AgUIThreadsRunParams, options ...CallOption) (io.ReadCloser, error) {
+	return download(ctx, s.client, &call{route: "POST /api/v1/ag-ui", body: body, params: params, statuses: []int{200}, options: options})
+}
+
 // AgUIService has the endpoints of Client.AgUI.
 type AgUIService struct{ client *Client }
 
 // Run runs a turn for an AG-UI client. Answers the interrupts in `resume`, sends a new message of the user as a prompt, and streams AG-UI
-// events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. A turn continues if its
-// client disconnects.
+// events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. An edited prompt rewinds its
+// turn, and a message of the role `tool` returns the result of a front-end tool.
 //
 // `POST /api/v1/sessions/{sessionId}/ag-ui`. Requires `session:write`.
 func (s *AgUIService) Run(ctx context.Context, sessionID string, body AgUIRun, options ...CallOption) (io.ReadCloser, error) {

@@ -2237,6 +2237,8 @@ type TurnStarted struct {
 	StartedBy *string `json:"startedBy,omitzero"`
 	// Files that were sent with the prompt.
 	Attachments []Media `json:"attachments,omitzero"`
+	// Present if the prompt comes from an AG-UI front end.
+	FrontEnd *FrontEndPrompt `json:"frontEnd,omitzero"`
 	// True if the turn was withdrawn from the queue. `turn_stopped` follows at once, and clients SHOULD show neither.
 	Withdrawn *bool `json:"withdrawn,omitzero"`
 }
@@ -2244,6 +2246,16 @@ type TurnStarted struct {
 func (v *TurnStarted) GetType() string { return v.Type }
 
 func (v *TurnStarted) GetSeq() int64 { return v.Seq }
+
+// FrontEndPrompt: Origin and context of a prompt from an AG-UI front end.
+type FrontEndPrompt struct {
+	// ID of the user's message, which stays the same when it is edited. Absent if the turn only delivers the late result of a tool.
+	MessageID *string `json:"messageId,omitzero"`
+	// ID of the run that has sent it.
+	RunID string `json:"runId"`
+	// Text that the agent has received after the prompt, up to its first 32,768 UTF-16 units.
+	Context *string `json:"context,omitzero"`
+}
 
 // TextDelta: A chunk of text written by the agent.
 type TextDelta struct {
@@ -2669,6 +2681,8 @@ type QuestionRequested struct {
 	Fields map[string]any `json:"fields,omitzero"`
 	// Answers to choose from.
 	Options []QuestionOption `json:"options,omitzero"`
+	// Present if the question asks an AG-UI front end for the result of this call of one of its tools.
+	ToolCallID *string `json:"toolCallId,omitzero"`
 }
 
 func (v *QuestionRequested) GetType() string { return v.Type }
@@ -4296,34 +4310,52 @@ type MemberUpdated struct {
 
 func (v *MemberUpdated) GetType() string { return v.Type }
 
+// AgUIThreadsRunParams: Parameters of `POST /api/v1/ag-ui`.
+type AgUIThreadsRunParams struct {
+	// Agent type of the session. By default that of the project, or else the gateway's default agent.
+	AgentType *string `query:"agentType"`
+	// Project of the session, which provides its defaults.
+	ProjectID *string `query:"projectId"`
+	// Audience of a new session. By default `private`.
+	Visibility *SessionVisibility `query:"visibility"`
+}
+
 // AgUIRun: Request body for a run: the `RunAgentInput` of AG-UI.
 type AgUIRun struct {
-	// Name that the client gives to the conversation. The path selects the session.
+	// Name that the client gives to the conversation. It selects the session, unless the path has one.
 	ThreadID string `json:"threadId"`
 	// Name that the client gives to the run.
 	RunID string `json:"runId"`
-	// Messages that the client has. The last one is the prompt, if it is a new one of the user. The session has the earlier ones.
+	// Messages that the client has. The last one is the prompt, if it is a new or edited one of the user.
 	Messages []AgUIMessage `json:"messages" zero:"[]"`
 	// Answers to the interrupts of the previous run.
 	Resume []AgUIAnswer `json:"resume,omitzero"`
-	// Must be empty: agents cannot call tools of the front end.
+	// Tools of the front end, each with `name`, `description` and a JSON Schema as `parameters`. Only model agents can call them.
 	Tools []any `json:"tools,omitzero"`
-	// Must be empty: agents get only the prompt.
+	// Information about the page, as entries with `description` and `value`. The agent receives it after the prompt.
 	Context []any `json:"context,omitzero"`
-	// Must be null or an empty object: agents share no state with the front end.
-	State Nullable[map[string]any] `json:"state,omitzero"`
+	// State of the application, which the agent receives after the prompt. It cannot change it.
+	State json.RawMessage `json:"state,omitzero"`
 	// Options of the run.
 	ForwardedProps *AgUIOptions `json:"forwardedProps,omitzero"`
 }
 
 // AgUIMessage: A message of an AG-UI thread.
 type AgUIMessage struct {
-	// ID of the message. A session runs at most one turn for each value.
+	// ID of the message. A prompt with a known ID and other content is an edit.
 	ID string `json:"id"`
 	// Author of the message, such as `user` or `assistant`.
 	Role string `json:"role"`
-	// Content of the message. That of a prompt is a text, or a list of parts of the type `text`.
+	// Content of the message. That of a prompt is a text, or a list of parts: text, images, audio, video and documents.
 	Content Nullable[any] `json:"content,omitzero"`
+	// Tool calls of a message of the `assistant`.
+	ToolCalls Nullable[[]any] `json:"toolCalls,omitzero"`
+	// Call that a message of the role `tool` answers.
+	ToolCallID Nullable[string] `json:"toolCallId,omitzero"`
+	// Reason why that call has failed in the front end.
+	Error Nullable[string] `json:"error,omitzero"`
+	// Has `failed: true` if that call has failed in the session.
+	Metadata json.RawMessage `json:"metadata,omitzero"`
 }
 
 // AgUIAnswer: The answer to an interrupt.
@@ -4340,11 +4372,17 @@ type AgUIAnswer struct {
 type AgUIOptions struct {
 	// Behaviour if another turn is running or queued, as in `NewTurn`. By default `reject`, and `queue` for a run with `resume`. Values: `reject`, `queue`, `interrupt`.
 	WhenBusy *string `json:"whenBusy,omitzero"`
+	// Effect on the caller's turn if the client closes the stream, as a stop button does. By default `continue`. Values: `continue`, `stop`.
+	WhenDisconnected *string `json:"whenDisconnected,omitzero"`
+	// ID of a prompt that the last message replaces. Its turn and all later ones are rewound. The message's own ID regenerates the answer.
+	ReplacesMessageID *string `json:"replacesMessageId,omitzero"`
+	// Confirms an edit or regeneration that undoes work in the workspace, or prompts from elsewhere. Otherwise it fails with `CONFLICT`.
+	ConfirmRewind *bool `json:"confirmRewind,omitzero"`
 }
 
 // AgUIRunIDs: Names of an AG-UI run. Its first and last event repeat them.
 type AgUIRunIDs struct {
-	// Name that the client gives to the conversation. The path selects the session.
+	// Name that the client gives to the conversation. It selects the session, unless the path has one.
 	ThreadID string `json:"threadId"`
 	// Name that the client gives to the run.
 	RunID string `json:"runId"`

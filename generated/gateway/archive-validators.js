@@ -12831,6 +12831,35 @@ var valid0 = _errs23 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.toolCallId !== undefined){
+let data10 = data.toolCallId;
+const _errs26 = errors;
+const _errs27 = errors;
+if(errors === _errs27){
+if(typeof data10 === "string"){
+if(data10.length > 256 && func_0044e423799d(data10) > 256){
+validate_type_QuestionRequested.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+return false;
+}
+else {
+if(data10.length < 1){
+validate_type_QuestionRequested.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_type_QuestionRequested.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs26 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -21433,16 +21462,79 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.withdrawn !== undefined){
+if(data.frontEnd !== undefined){
+let data11 = data.frontEnd;
 const _errs28 = errors;
-if(typeof data.withdrawn !== "boolean"){
-validate_type_TurnStarted.errors = [{instancePath:instancePath+"/withdrawn",schemaPath:"#/properties/withdrawn/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+const _errs29 = errors;
+if(errors === _errs29){
+if(data11 && typeof data11 == "object" && !Array.isArray(data11)){
+let missing1;
+if((data11.runId === undefined) && (missing1 = "runId")){
+validate_type_TurnStarted.errors = [{instancePath:instancePath+"/frontEnd",schemaPath:"spec://protocol/#/$defs/FrontEndPrompt/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
 return false;
+}
+else {
+if(data11.messageId !== undefined){
+const _errs31 = errors;
+if(typeof data11.messageId !== "string"){
+validate_type_TurnStarted.errors = [{instancePath:instancePath+"/frontEnd/messageId",schemaPath:"spec://protocol/#/$defs/FrontEndPrompt/properties/messageId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid9 = _errs31 === errors;
+}
+else {
+var valid9 = true;
+}
+if(valid9){
+if(data11.runId !== undefined){
+const _errs33 = errors;
+if(typeof data11.runId !== "string"){
+validate_type_TurnStarted.errors = [{instancePath:instancePath+"/frontEnd/runId",schemaPath:"spec://protocol/#/$defs/FrontEndPrompt/properties/runId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid9 = _errs33 === errors;
+}
+else {
+var valid9 = true;
+}
+if(valid9){
+if(data11.context !== undefined){
+const _errs35 = errors;
+if(typeof data11.context !== "string"){
+validate_type_TurnStarted.errors = [{instancePath:instancePath+"/frontEnd/context",schemaPath:"spec://protocol/#/$defs/FrontEndPrompt/properties/context/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid9 = _errs35 === errors;
+}
+else {
+var valid9 = true;
+}
+}
+}
+}
+}
+else {
+validate_type_TurnStarted.errors = [{instancePath:instancePath+"/frontEnd",schemaPath:"spec://protocol/#/$defs/FrontEndPrompt/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs28 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.withdrawn !== undefined){
+const _errs37 = errors;
+if(typeof data.withdrawn !== "boolean"){
+validate_type_TurnStarted.errors = [{instancePath:instancePath+"/withdrawn",schemaPath:"#/properties/withdrawn/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs37 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }

@@ -12,6 +12,7 @@ export declare const SessionsRestoreFile_body: Validator;
 export declare const SessionsFork_body: Validator;
 export declare const PreparedSessionPrepare_body: Validator;
 export declare const TurnsRun_body: Validator;
+export declare const AgUiThreadsRun_body: Validator;
 export declare const AgUiRun_body: Validator;
 export declare const AgUiConnect_body: Validator;
 export declare const McpSend_body: Validator;

@@ -11,6 +11,7 @@ export const SessionsRestoreFile_body = validate_whole_FileVersion;
 export const SessionsFork_body = validate_whole_Fork;
 export const PreparedSessionPrepare_body = validate_whole_NewSession;
 export const TurnsRun_body = validate_whole_TurnRequest;
+export const AgUiThreadsRun_body = validate_whole_AgUiRun;
 export const AgUiRun_body = validate_whole_AgUiRun;
 export const AgUiConnect_body = validate_whole_AgUiRunIds;
 export const McpSend_body = validate_whole_McpRequest;
@@ -206,6 +207,8 @@ const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
 const schema_363474f2183e = {"type":"object","properties":{"action":{"type":"string","enum":["start","continue","abort"],"default":"start"},"from":{"type":"string","enum":["base","folder","pushed"]},"method":{"$ref":"spec://protocol/#/$defs/UpdateMethod"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
 
+const schema_389c56272dfc = {"type":"object","properties":{"whenBusy":{"type":"string","enum":["reject","queue","interrupt"]},"whenDisconnected":{"type":"string","enum":["continue","stop"]},"replacesMessageId":{"type":"string"},"confirmRewind":{"type":"boolean"}},"required":[]};
+
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
 const schema_5156802085c9 = {"type":"string","enum":["never","always","findings"]};
@@ -235,8 +238,6 @@ const schema_ca30926f3506 = {"type":"string","enum":["inbox","email","push","web
 const schema_d1d97214940e = {"type":"object","properties":{"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"}},"required":["kind","location"]};
 
 const schema_d59bf77bb137 = {"type":"object","properties":{"interruptId":{"$ref":"spec://protocol/#/$defs/RequestId"},"status":{"type":"string","enum":["resolved","cancelled"]},"payload":{"anyOf":[{"type":"object","additionalProperties":true},{"type":"null"}]}},"required":["interruptId","status"]};
-
-const schema_da94a52a47f4 = {"type":"object","properties":{"whenBusy":{"type":"string","enum":["reject","queue","interrupt"]}},"required":[]};
 
 const schema_e27d11a01dc3 = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20},"seq":{"type":"integer","minimum":1},"attempts":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/NewAttempt"},"minItems":2,"maxItems":4},"permissions":{"type":"string","enum":["ask","allow","reject"],"default":"ask"}},"required":["text","attempts"]};
 
@@ -5978,6 +5979,197 @@ var valid3 = _errs14 === errors;
 else {
 var valid3 = true;
 }
+if(valid3){
+if(data3.toolCalls !== undefined){
+let data7 = data3.toolCalls;
+const _errs25 = errors;
+const _errs26 = errors;
+let valid5 = false;
+const _errs27 = errors;
+if(errors === _errs27){
+if(!(Array.isArray(data7))){
+const err5 = {instancePath:instancePath+"/messages/" + i0+"/toolCalls",schemaPath:"spec://protocol/#/$defs/AgUiMessage/properties/toolCalls/anyOf/0/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(vErrors === null){
+vErrors = [err5];
+}
+else {
+vErrors.push(err5);
+}
+errors++;
+}
+}
+var _valid1 = _errs27 === errors;
+valid5 = valid5 || _valid1;
+if(!valid5){
+const _errs29 = errors;
+if(data7 !== null){
+const err6 = {instancePath:instancePath+"/messages/" + i0+"/toolCalls",schemaPath:"spec://protocol/#/$defs/AgUiMessage/properties/toolCalls/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err6];
+}
+else {
+vErrors.push(err6);
+}
+errors++;
+}
+var _valid1 = _errs29 === errors;
+valid5 = valid5 || _valid1;
+}
+if(!valid5){
+const err7 = {instancePath:instancePath+"/messages/" + i0+"/toolCalls",schemaPath:"spec://protocol/#/$defs/AgUiMessage/properties/toolCalls/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err7];
+}
+else {
+vErrors.push(err7);
+}
+errors++;
+validate_whole_AgUiRun.errors = vErrors;
+return false;
+}
+else {
+errors = _errs26;
+if(vErrors !== null){
+if(_errs26){
+vErrors.length = _errs26;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid3 = _errs25 === errors;
+}
+else {
+var valid3 = true;
+}
+if(valid3){
+if(data3.toolCallId !== undefined){
+let data8 = data3.toolCallId;
+const _errs31 = errors;
+const _errs32 = errors;
+let valid6 = false;
+const _errs33 = errors;
+if(typeof data8 !== "string"){
+const err8 = {instancePath:instancePath+"/messages/" + i0+"/toolCallId",schemaPath:"spec://protocol/#/$defs/AgUiMessage/properties/toolCallId/anyOf/0/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err8];
+}
+else {
+vErrors.push(err8);
+}
+errors++;
+}
+var _valid2 = _errs33 === errors;
+valid6 = valid6 || _valid2;
+if(!valid6){
+const _errs35 = errors;
+if(data8 !== null){
+const err9 = {instancePath:instancePath+"/messages/" + i0+"/toolCallId",schemaPath:"spec://protocol/#/$defs/AgUiMessage/properties/toolCallId/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err9];
+}
+else {
+vErrors.push(err9);
+}
+errors++;
+}
+var _valid2 = _errs35 === errors;
+valid6 = valid6 || _valid2;
+}
+if(!valid6){
+const err10 = {instancePath:instancePath+"/messages/" + i0+"/toolCallId",schemaPath:"spec://protocol/#/$defs/AgUiMessage/properties/toolCallId/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err10];
+}
+else {
+vErrors.push(err10);
+}
+errors++;
+validate_whole_AgUiRun.errors = vErrors;
+return false;
+}
+else {
+errors = _errs32;
+if(vErrors !== null){
+if(_errs32){
+vErrors.length = _errs32;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid3 = _errs31 === errors;
+}
+else {
+var valid3 = true;
+}
+if(valid3){
+if(data3.error !== undefined){
+let data9 = data3.error;
+const _errs37 = errors;
+const _errs38 = errors;
+let valid7 = false;
+const _errs39 = errors;
+if(typeof data9 !== "string"){
+const err11 = {instancePath:instancePath+"/messages/" + i0+"/error",schemaPath:"spec://protocol/#/$defs/AgUiMessage/properties/error/anyOf/0/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err11];
+}
+else {
+vErrors.push(err11);
+}
+errors++;
+}
+var _valid3 = _errs39 === errors;
+valid7 = valid7 || _valid3;
+if(!valid7){
+const _errs41 = errors;
+if(data9 !== null){
+const err12 = {instancePath:instancePath+"/messages/" + i0+"/error",schemaPath:"spec://protocol/#/$defs/AgUiMessage/properties/error/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err12];
+}
+else {
+vErrors.push(err12);
+}
+errors++;
+}
+var _valid3 = _errs41 === errors;
+valid7 = valid7 || _valid3;
+}
+if(!valid7){
+const err13 = {instancePath:instancePath+"/messages/" + i0+"/error",schemaPath:"spec://protocol/#/$defs/AgUiMessage/properties/error/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err13];
+}
+else {
+vErrors.push(err13);
+}
+errors++;
+validate_whole_AgUiRun.errors = vErrors;
+return false;
+}
+else {
+errors = _errs38;
+if(vErrors !== null){
+if(_errs38){
+vErrors.length = _errs38;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid3 = _errs37 === errors;
+}
+else {
+var valid3 = true;
+}
+}
+}
+}
 }
 }
 }
@@ -6005,20 +6197,20 @@ var valid0 = true;
 }
 if(valid0){
 if(data.resume !== undefined){
-let data7 = data.resume;
-const _errs25 = errors;
-if(errors === _errs25){
-if(Array.isArray(data7)){
-var valid5 = true;
-const len1 = data7.length;
+let data10 = data.resume;
+const _errs43 = errors;
+if(errors === _errs43){
+if(Array.isArray(data10)){
+var valid8 = true;
+const len1 = data10.length;
 for(let i1=0; i1<len1; i1++){
-const _errs27 = errors;
-if(!(validate_type_AgUiAnswer(data7[i1], {instancePath:instancePath+"/resume/" + i1,parentData:data7,parentDataProperty:i1,rootData}))){
+const _errs45 = errors;
+if(!(validate_type_AgUiAnswer(data10[i1], {instancePath:instancePath+"/resume/" + i1,parentData:data10,parentDataProperty:i1,rootData}))){
 vErrors = vErrors === null ? validate_type_AgUiAnswer.errors : vErrors.concat(validate_type_AgUiAnswer.errors);
 errors = vErrors.length;
 }
-var valid5 = _errs27 === errors;
-if(!valid5){
+var valid8 = _errs45 === errors;
+if(!valid8){
 break;
 }
 }
@@ -6028,121 +6220,104 @@ validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/resume",schemaPath
 return false;
 }
 }
-var valid0 = _errs25 === errors;
+var valid0 = _errs43 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.tools !== undefined){
-const _errs28 = errors;
-if(errors === _errs28){
+const _errs46 = errors;
+if(errors === _errs46){
 if(!(Array.isArray(data.tools))){
 validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/tools",schemaPath:"#/properties/tools/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-var valid0 = _errs28 === errors;
+var valid0 = _errs46 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.context !== undefined){
-const _errs30 = errors;
-if(errors === _errs30){
+const _errs48 = errors;
+if(errors === _errs48){
 if(!(Array.isArray(data.context))){
 validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/context",schemaPath:"#/properties/context/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-var valid0 = _errs30 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.state !== undefined){
-let data11 = data.state;
-const _errs32 = errors;
-const _errs33 = errors;
-let valid6 = false;
-const _errs34 = errors;
-if(errors === _errs34){
-if(data11 && typeof data11 == "object" && !Array.isArray(data11)){
-}
-else {
-const err5 = {instancePath:instancePath+"/state",schemaPath:"#/properties/state/anyOf/0/type",keyword:"type",params:{type: "object"},message:"must be object"};
-if(vErrors === null){
-vErrors = [err5];
-}
-else {
-vErrors.push(err5);
-}
-errors++;
-}
-}
-var _valid1 = _errs34 === errors;
-valid6 = valid6 || _valid1;
-if(!valid6){
-const _errs37 = errors;
-if(data11 !== null){
-const err6 = {instancePath:instancePath+"/state",schemaPath:"#/properties/state/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
-if(vErrors === null){
-vErrors = [err6];
-}
-else {
-vErrors.push(err6);
-}
-errors++;
-}
-var _valid1 = _errs37 === errors;
-valid6 = valid6 || _valid1;
-}
-if(!valid6){
-const err7 = {instancePath:instancePath+"/state",schemaPath:"#/properties/state/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
-if(vErrors === null){
-vErrors = [err7];
-}
-else {
-vErrors.push(err7);
-}
-errors++;
-validate_whole_AgUiRun.errors = vErrors;
-return false;
-}
-else {
-errors = _errs33;
-if(vErrors !== null){
-if(_errs33){
-vErrors.length = _errs33;
-}
-else {
-vErrors = null;
-}
-}
-}
-var valid0 = _errs32 === errors;
+var valid0 = _errs48 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.forwardedProps !== undefined){
-let data12 = data.forwardedProps;
-const _errs39 = errors;
-const _errs40 = errors;
-if(errors === _errs40){
-if(data12 && typeof data12 == "object" && !Array.isArray(data12)){
-if(data12.whenBusy !== undefined){
-let data13 = data12.whenBusy;
-if(typeof data13 !== "string"){
+let data14 = data.forwardedProps;
+const _errs50 = errors;
+const _errs51 = errors;
+if(errors === _errs51){
+if(data14 && typeof data14 == "object" && !Array.isArray(data14)){
+if(data14.whenBusy !== undefined){
+let data15 = data14.whenBusy;
+const _errs53 = errors;
+if(typeof data15 !== "string"){
 validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps/whenBusy",schemaPath:"spec://protocol/#/$defs/AgUiOptions/properties/whenBusy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data13 === "reject") || (data13 === "queue")) || (data13 === "interrupt"))){
-validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps/whenBusy",schemaPath:"spec://protocol/#/$defs/AgUiOptions/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema_da94a52a47f4.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
+if(!(((data15 === "reject") || (data15 === "queue")) || (data15 === "interrupt"))){
+validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps/whenBusy",schemaPath:"spec://protocol/#/$defs/AgUiOptions/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema_389c56272dfc.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
 return false;
+}
+var valid10 = _errs53 === errors;
+}
+else {
+var valid10 = true;
+}
+if(valid10){
+if(data14.whenDisconnected !== undefined){
+let data16 = data14.whenDisconnected;
+const _errs55 = errors;
+if(typeof data16 !== "string"){
+validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps/whenDisconnected",schemaPath:"spec://protocol/#/$defs/AgUiOptions/properties/whenDisconnected/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((data16 === "continue") || (data16 === "stop"))){
+validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps/whenDisconnected",schemaPath:"spec://protocol/#/$defs/AgUiOptions/properties/whenDisconnected/enum",keyword:"enum",params:{allowedValues: schema_389c56272dfc.properties.whenDisconnected.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid10 = _errs55 === errors;
+}
+else {
+var valid10 = true;
+}
+if(valid10){
+if(data14.replacesMessageId !== undefined){
+const _errs57 = errors;
+if(typeof data14.replacesMessageId !== "string"){
+validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps/replacesMessageId",schemaPath:"spec://protocol/#/$defs/AgUiOptions/properties/replacesMessageId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid10 = _errs57 === errors;
+}
+else {
+var valid10 = true;
+}
+if(valid10){
+if(data14.confirmRewind !== undefined){
+const _errs59 = errors;
+if(typeof data14.confirmRewind !== "boolean"){
+validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps/confirmRewind",schemaPath:"spec://protocol/#/$defs/AgUiOptions/properties/confirmRewind/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid10 = _errs59 === errors;
+}
+else {
+var valid10 = true;
+}
+}
 }
 }
 }
@@ -6151,11 +6326,10 @@ validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps",sc
 return false;
 }
 }
-var valid0 = _errs39 === errors;
+var valid0 = _errs50 === errors;
 }
 else {
 var valid0 = true;
-}
 }
 }
 }

@@ -267,6 +267,7 @@ import type {
   SessionProcess,
   SessionProcessList,
   SessionPullRequest,
+  SessionVisibility,
   Settings,
   SettingsPatch,
   SetupFile,
@@ -653,6 +654,18 @@ export interface ActivityListInput {
 }
 
 export type ActivityListResult = { status: 200; body: ActivityPage } | { status: 200; contentType: "text/event-stream"; body: ByteStream };
+
+export interface AgUiThreadsRunInput {
+  /** Agent type of the session. By default that of the project, or else the gateway's default agent. */
+  agentType?: AgentType;
+  /** Project of the session, which provides its defaults. */
+  projectId?: ProjectId;
+  /** Audience of a new session. By default `private`. */
+  visibility?: SessionVisibility;
+  body: AgUiRun;
+}
+
+export type AgUiThreadsRunResult = { status: 200; contentType: "text/event-stream"; body: ByteStream };
 
 export interface AgUiRunInput {
   sessionId: SessionId;
@@ -3812,11 +3825,20 @@ export interface ActivityOperations<Call> {
   readonly list: (input: ActivityListInput, call: Call) => Promise<ActivityListResult>;
 }
 
+export interface AgUiThreadsOperations<Call> {
+  /**
+   * Runs a turn in the session of an AG-UI thread. Each combination of caller, `threadId`, `agentType` and `projectId` has its own session.
+   * The first prompt creates it, which requires `session:create`. A prompt whose turn has ended is regenerated if a run with another `runId`
+   * ends with it. Otherwise it works like a run at the address of the session.
+   */
+  readonly run: (input: AgUiThreadsRunInput, call: Call) => Promise<AgUiThreadsRunResult>;
+}
+
 export interface AgUiOperations<Call> {
   /**
    * Runs a turn for an AG-UI client. Answers the interrupts in `resume`, sends a new message of the user as a prompt, and streams AG-UI
-   * events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. A turn continues if its
-   * client disconnects.
+   * events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. An edited prompt rewinds its
+   * turn, and a message of the role `tool` returns the result of a front-end tool.
    */
   readonly run: (input: AgUiRunInput, call: Call) => Promise<AgUiRunResult>;
 
@@ -5290,6 +5312,7 @@ export interface Operations<Call> {
   readonly preparedSession: PreparedSessionOperations<Call>;
   readonly turns: TurnsOperations<Call>;
   readonly activity: ActivityOperations<Call>;
+  readonly agUiThreads: AgUiThreadsOperations<Call>;
   readonly agUi: AgUiOperations<Call>;
   readonly mcp: McpOperations<Call>;
   readonly sessionInvitations: SessionInvitationsOperations<Call>;

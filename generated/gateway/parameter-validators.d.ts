@@ -41,6 +41,7 @@ export declare const SessionsFork_path: Validator;
 export declare const SessionsFork_header: Validator;
 export declare const TurnsRun_header: Validator;
 export declare const ActivityList_query: Validator;
+export declare const AgUiThreadsRun_query: Validator;
 export declare const AgUiRun_path: Validator;
 export declare const AgUiConnect_path: Validator;
 export declare const McpSend_header: Validator;

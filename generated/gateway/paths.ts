@@ -26,6 +26,7 @@ export const PATHS = {
   "PreparedSession.discard": "/api/v1/prepared-session",
   "Turns.run": "/api/v1/turns",
   "Activity.list": "/api/v1/activity",
+  "AgUiThreads.run": "/api/v1/ag-ui",
   "AgUi.run": "/api/v1/sessions/{sessionId}/ag-ui",
   "AgUi.connect": "/api/v1/sessions/{sessionId}/ag-ui/connect",
   "Mcp.send": "/api/v1/mcp",

@@ -147,6 +147,7 @@ import type {
   Folder,
   FolderPage,
   FreedStorage,
+  FrontEndPrompt,
   GatewayClaim,
   GatewayClaimPage,
   GatewayPage,
@@ -1760,6 +1761,13 @@ export function serializeMedia(value: Media): string {
   return json + "}";
 }
 
+export function serializeFrontEndPrompt(value: FrontEndPrompt): string {
+  let json = "{\"runId\":" + JSON.stringify(value.runId);
+  if (value.messageId !== undefined) json += ",\"messageId\":" + JSON.stringify(value.messageId);
+  if (value.context !== undefined) json += ",\"context\":" + JSON.stringify(value.context);
+  return json + "}";
+}
+
 export function serializeTurnUsage(value: TurnUsage): string {
   let json = "{\"inputTokens\":" + jsonNumber(value.inputTokens) + ",\"outputTokens\":" + jsonNumber(value.outputTokens);
   if (value.cachedInputTokens !== undefined) json += ",\"cachedInputTokens\":" + jsonNumber(value.cachedInputTokens);
@@ -2797,6 +2805,7 @@ function logTurnStarted(value: LogBody<TurnStarted>, head: string): string {
   if (value.clientTurnId !== undefined) json += ",\"clientTurnId\":" + JSON.stringify(value.clientTurnId);
   if (value.startedBy !== undefined) json += ",\"startedBy\":\"agent\"";
   if (value.attachments !== undefined) json += ",\"attachments\":" + `[${value.attachments.map(serializeMedia).join(",")}]`;
+  if (value.frontEnd !== undefined) json += ",\"frontEnd\":" + serializeFrontEndPrompt(value.frontEnd);
   if (value.withdrawn !== undefined) json += ",\"withdrawn\":" + value.withdrawn;
   return json + "}";
 }
@@ -2889,6 +2898,7 @@ function logQuestionRequested(value: LogBody<QuestionRequested>, head: string): 
   let json = "{\"type\":\"question_requested\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"requestId\":" + JSON.stringify(value.requestId) + ",\"question\":" + JSON.stringify(value.question);
   if (value.fields !== undefined) json += ",\"fields\":" + (JSON.stringify(value.fields) ?? "null");
   if (value.options !== undefined) json += ",\"options\":" + `[${value.options.map(serializeQuestionOption).join(",")}]`;
+  if (value.toolCallId !== undefined) json += ",\"toolCallId\":" + JSON.stringify(value.toolCallId);
   return json + "}";
 }
 

@@ -151,6 +151,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/history/discards.ts: '$.discardId'",
       "server/sessions/history/history.ts: 'conversation.started' ORDER BY seq DESC",
       "server/sessions/history/history.ts: WHERE type = 'session_rewound'",
+      "server/sessions/history/prompts.ts: AS kept",
       "server/sessions/restoring/rewind-queries.ts: WITH earlier",
       "server/sessions/restoring/rewind-queries.ts: GROUP BY kind",
       "server/sessions/restoring/rewind-queries.ts: '$.formerPermissions'",

@@ -314,3 +314,16 @@ export function setEpochs(epoch: string): Statement {
 function query<Found = Row>(storage: Reader, tenantId: string, sql: string, params: readonly SqlValue[] = []) {
   return storage.query<Found>({ kind: "registry", tenantId }, sql, params);
 }
+
+/** Returns the ID of a complete session that begins with a prefix; undefined if there is none. */
+export async function readIdByPrefix(storage: Reader, tenantId: string, prefix: string): Promise<string | undefined> {
+  const sql = "SELECT id FROM sessions WHERE id >= ? AND id < ? AND is_copying = 0 ORDER BY id LIMIT 1";
+  return (await query<{ id: string }>(storage, tenantId, sql, [prefix, `${prefix}~`]))[0]?.id;
+}
+
+/** Returns a statement that fails its transaction if a complete session other than `id` begins with a prefix. */
+export function expectOnlyWithPrefix(id: string, prefix: string): Statement {
+  const sql = `UPDATE sessions SET version = version
+    WHERE id = (SELECT id FROM sessions WHERE id >= ? AND id < ? AND id <> ? AND is_copying = 0 ORDER BY id LIMIT 1)`;
+  return { sql, params: [prefix, `${prefix}~`, id], expectChanges: 0 };
+}

@@ -31,6 +31,9 @@ model TurnStarted {
   @maxItems(20)
   attachments?: Media[];
 
+  /** Present if the prompt comes from an AG-UI front end. */
+  frontEnd?: FrontEndPrompt;
+
   /** True if the turn was withdrawn from the queue. `turn_stopped` follows at once, and clients SHOULD show neither. */
   withdrawn?: boolean;
 }
@@ -302,6 +305,9 @@ model QuestionRequested {
 
   /** Answers to choose from. */
   options?: QuestionOption[];
+
+  /** Present if the question asks an AG-UI front end for the result of this call of one of its tools. */
+  toolCallId?: ToolCallId;
 }
 
 /** The agent asks for permission. The session is `waiting` until the request is answered with `answer_question`. */
@@ -675,4 +681,16 @@ union DurableEvent {
   ProcessStarted,
   ProcessOutput,
   ProcessExited,
+}
+
+/** Origin and context of a prompt from an AG-UI front end. */
+model FrontEndPrompt {
+  /** ID of the user's message, which stays the same when it is edited. Absent if the turn only delivers the late result of a tool. */
+  messageId?: string;
+
+  /** ID of the run that has sent it. */
+  runId: string;
+
+  /** Text that the agent has received after the prompt, up to its first 32,768 UTF-16 units. */
+  context?: string;
 }

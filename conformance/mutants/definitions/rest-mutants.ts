@@ -112,6 +112,12 @@ export const FRONT_END_MUTANTS: readonly Mutant[] = [
     let runs = 0;
     return { request: (request) => (request.path.endsWith("/ag-ui") ? replacedInBody(request, '"m1"', `"m${++runs}"`) : request) };
   }),
+  onHttp({ name: "ag-ui-threads-merged", rule: "REST-AGUI-3", about: "Gives two threads the same session." }, () => ({
+    request: (request) => (request.path.includes("/ag-ui") ? replacedInBody(request, '"other-', '"thread-') : request),
+  })),
+  onHttp({ name: "ag-ui-edit-reverted", rule: "REST-AGUI-4", about: "Keeps the former text of an edited message." }, () => ({
+    request: (request) => (request.path.includes("/ag-ui") ? replacedInBody(request, "say Edited", "say Hello") : request),
+  })),
   onHttp({ name: "tool-argument-dropped", rule: "REST-TOOL-1", about: "Ignores an argument of a tool." }, () => ({
     request: (request) => (request.path === "/api/v1/mcp" ? replacedInBody(request, ',"name":"By a tool"', "") : request),
   })),

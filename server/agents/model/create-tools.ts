@@ -8,6 +8,7 @@ import type { AgentState } from "./agent-state.ts";
 import { AgentTools, type AgentToolsOptions, type ToolSource } from "./tools/agent-tools.ts";
 import { commandTool } from "./tools/command-tool.ts";
 import { fileTools } from "./tools/file-tools.ts";
+import { FrontEndTools } from "./tools/front-end-tools.ts";
 import { McpTools } from "./tools/mcp-tools.ts";
 import { AgentModes, Permissions } from "./tools/permissions.ts";
 import type { Tool } from "./tools/tool.ts";
@@ -30,6 +31,7 @@ export interface CreateToolsOptions extends Pick<AgentToolsOptions, "contextToke
 export interface CreatedTools {
   readonly tools: ToolSet;
   readonly modes: AgentModes;
+  readonly frontEnd: FrontEndTools;
   /** MCP servers that have failed. Filled when the tools are listed or called. */
   readonly mcpFailures: McpFailure[];
 }
@@ -50,9 +52,17 @@ export function createTools({ context, root, groups, contextTokens, state }: Cre
     const onFailure = (failure: McpFailure) => void mcpFailures.push(failure);
     sources.push(new McpTools({ servers, sandbox, root, environment, fetch, launchSettings, mcpToken, keepFile, warn, onFailure }));
   }
+  // A tool of the page replaces one of the same name, because the page runs every call that has this name.
+  const frontEnd = new FrontEndTools();
+  sources.push(frontEnd);
   // Processes can leave the group in which they were started.
   sources.push({ tools: async () => [], close: () => sandbox.close() });
-  return { tools: new AgentTools({ sources, permissions: new Permissions(state, modes), contextTokens, warn }), modes, mcpFailures };
+  return {
+    tools: new AgentTools({ sources, permissions: new Permissions(state, modes), contextTokens, warn }),
+    modes,
+    frontEnd,
+    mcpFailures,
+  };
 }
 
 function fixed(tools: readonly Tool[]): ToolSource {

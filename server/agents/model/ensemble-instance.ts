@@ -18,6 +18,7 @@ import { PROVIDERS } from "./providers/providers.ts";
 import { RejectedContent } from "./recovery/rejected-content.ts";
 import { expectedUsage } from "./requests/expected-usage.ts";
 import type { ModelClient } from "./requests/model-client.ts";
+import type { FrontEndTools } from "./tools/front-end-tools.ts";
 import type { ToolSet } from "./tools/tool-set.ts";
 import { WorkspaceFiles } from "./tools/workspace-files.ts";
 import { TurnLoop } from "./turn-loop.ts";
@@ -39,6 +40,7 @@ export class EnsembleInstance implements AgentInstance {
   readonly #options: EnsembleInstanceOptions;
   readonly #tools: ToolSet;
   readonly #modes: ReturnType<typeof createTools>["modes"];
+  readonly #frontEnd: FrontEndTools;
   readonly #history: ModelHistory;
   /** Failures that no turn has reported yet. */
   readonly #mcpFailures: McpFailure[];
@@ -58,9 +60,10 @@ export class EnsembleInstance implements AgentInstance {
     const { entry, context, root, state, selection } = options;
     const { tools: groups = TOOL_GROUPS } = entry;
     this.#contextTokens = selection.current.contextTokens;
-    const { tools, modes, mcpFailures } = createTools({ context, root, groups, contextTokens: () => this.#contextTokens, state });
+    const { tools, modes, frontEnd, mcpFailures } = createTools({ context, root, groups, contextTokens: () => this.#contextTokens, state });
     this.#tools = withoutSecrets(tools, new SecretValues(context.launchSettings.secrets));
     this.#modes = modes;
+    this.#frontEnd = frontEnd;
     this.#history = new ModelHistory(context, state);
     this.#mcpFailures = mcpFailures;
     this.#reportSettings();
@@ -72,8 +75,10 @@ export class EnsembleInstance implements AgentInstance {
     const selected = selection.current;
     const { endpoint, outputTokens } = selected;
     const recorder = new TurnRecorder(output.turnId, context);
+    this.#frontEnd.begin(input.page, output);
     const turn = new TurnLoop({
       tools: this.#tools,
+      endsAfterCalls: () => this.#frontEnd.endsTurn,
       output,
       model: endpoint.model,
       contextTokens: () => this.#contextTokens,

@@ -19,6 +19,8 @@ const MAX_REQUESTS = 100;
 
 export interface TurnLoopOptions {
   readonly tools: ToolSet;
+  /** Returns whether the turn ends without sending the latest results to the model, which then receives them with the next prompt. */
+  readonly endsAfterCalls: () => boolean;
   readonly output: TurnOutput;
   /** Name of the model. */
   readonly model: string;
@@ -82,7 +84,7 @@ export class TurnLoop {
    * @throws AgentError if the model cannot answer
    */
   async run(conversation: readonly ModelMessage[], window: MessageWindow, rejected: RejectedContent): Promise<TurnOutcome> {
-    const { record } = this.#options;
+    const { record, endsAfterCalls } = this.#options;
     let messages = [...conversation];
     const add = (added: Extract<TurnRecord, { messages: unknown }>) => {
       messages.push(...added.messages);
@@ -102,7 +104,8 @@ export class TurnLoop {
         const results = await this.#callAll(answer.calls, messages);
         if (results === null) return { kind: "cancelled" };
         add({ type: "results", messages: results });
-      } else if (this.#guidance.length === 0) {
+      }
+      if ((answer.calls.length === 0 || endsAfterCalls()) && this.#guidance.length === 0) {
         this.#isAnswered = true;
         return { kind: "complete", stopReason: answer.end === "complete" ? "end_turn" : answer.end };
       }

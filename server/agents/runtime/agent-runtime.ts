@@ -21,6 +21,7 @@ import type {
   TurnStopped,
 } from "../../../generated/gateway/types.ts";
 import type { LogBody } from "../../../generated/runtime/handler-types.ts";
+import type { FrontEndTurn } from "../../core/storage/accepted-turn.ts";
 import type { Isolation, PrivateHome } from "../process/isolation.ts";
 import type { Sandbox } from "../process/sandbox.ts";
 import type { TenantLimits } from "../tenant-agent.ts";
@@ -90,6 +91,8 @@ export interface LocalAttachment {
 export interface TurnInput {
   readonly text: string;
   readonly attachments: readonly (InlineAttachment | LocalAttachment)[];
+  /** The page that has sent the prompt. The text or the attachments already contain its context. */
+  readonly page?: Pick<FrontEndTurn, "context" | "tools">;
 }
 
 /** Additional information about a chunk of text. */

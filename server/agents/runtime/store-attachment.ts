@@ -5,6 +5,8 @@ import type { LocalAttachment, TurnOutput } from "./agent-runtime.ts";
 
 /** Workspace folder for attachments. */
 export const ATTACHMENTS_FOLDER = "attachments";
+/** Text of a turn whose prompt contains only files, because a turn requires a text. */
+export const FILES_ONLY = "See the attached files.";
 /** Maximum length of a file name, in code points. */
 const MAX_NAME_LENGTH = 100;
 /** Maximum size of a file name in UTF-8. File systems allow 255 bytes; the rest is for the number of a duplicate. */
@@ -69,4 +71,12 @@ async function usableFolder(root: string): Promise<string> {
 
 function numbered(name: string, number: number): string {
   return number === 1 ? name : `${name}-${number}`;
+}
+
+/** Returns a name for a media type, for example `image.png` for `image/png`. */
+export function defaultFileName(mimeType: string): string {
+  const [type = "", subtype = ""] = mimeType.toLowerCase().split(";", 1).join("").split("/");
+  const extension = /^(?:x-)?([a-z0-9]{1,10})/.exec(subtype)?.[1];
+  const stem = /^[a-z]{1,20}$/.test(type) && type !== "application" ? type : "file";
+  return extension === undefined ? stem : `${stem}.${extension}`;
 }

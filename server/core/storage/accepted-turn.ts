@@ -1,4 +1,4 @@
-import type { InlineAttachment, Media } from "../../../generated/gateway/types.ts";
+import type { FrontEndPrompt, InlineAttachment, Media } from "../../../generated/gateway/types.ts";
 
 /** An attachment whose content the session has stored by its hash. */
 export interface StoredAttachment {
@@ -7,6 +7,16 @@ export interface StoredAttachment {
   /** Size in bytes. */
   readonly size: number;
   readonly hash: string;
+}
+
+/** The part of a turn that only an AG-UI front end provides. */
+export interface FrontEndTurn {
+  /** Text that the agent receives after the prompt. Empty if there is none. */
+  readonly context: string;
+  /** As the client has sent them. */
+  readonly tools: readonly unknown[];
+  /** The part that is stored in the log. */
+  readonly shown: FrontEndPrompt;
 }
 
 /** An accepted turn. It is recorded before the client gets a reply. */
@@ -19,6 +29,7 @@ export interface AcceptedTurn {
   readonly attachments?: readonly (InlineAttachment | StoredAttachment)[];
   /** The attachments as stored in the log. */
   readonly shown?: readonly Media[];
+  readonly frontEnd?: FrontEndTurn;
   /** Position in the queue of the session. Lower ones run first. */
   readonly position: number;
   /** Stops the running turn, and runs before all other queued turns. */

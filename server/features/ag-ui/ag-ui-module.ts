@@ -1,10 +1,13 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
-import { AgUiOperations, type AgUiServices } from "./ag-ui-operations.ts";
+import type { Sessions } from "../../sessions/sessions-module.ts";
+import { AgUiOperations } from "./ag-ui-operations.ts";
+import { ThreadsOperations } from "./threads-operations.ts";
 
 interface Needs {
-  readonly sessions: AgUiServices;
+  readonly sessions: Sessions;
 }
 
-export function agUiModule(_context: ModuleContext, { sessions }: Needs) {
-  return { operations: { agUi: new AgUiOperations(sessions) } } satisfies Module;
+export function agUiModule({ storage }: ModuleContext, { sessions }: Needs) {
+  const runs = new AgUiOperations({ ...sessions, storage });
+  return { operations: { agUi: runs, agUiThreads: new ThreadsOperations({ ...sessions, storage, runs }) } } satisfies Module;
 }

@@ -1,35 +1,25 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
-import type { AgUiAnswer, AgUiRunIds, DurableEvent, ErrorCode } from "../../../generated/gateway/types.ts";
-import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
+import type { AgUiRun, DurableEvent, InlineAttachment, NewAnswer, PendingRequest } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { type EventStreams, SSE_TYPE } from "../../sessions/api/event-streams.ts";
-import type { TurnsService } from "../../sessions/api/turns-service.ts";
-import type { HistoryService } from "../../sessions/history/history-service.ts";
+import { readLinkedFile } from "../../files/workspace/kept-files.ts";
+import { SSE_TYPE } from "../../sessions/api/event-streams.ts";
+import { type Query, upToDateQuery } from "../../sessions/history/history.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
+import type { Sessions } from "../../sessions/sessions-module.ts";
+import { derivedId } from "../import-export/derived-id.ts";
+import { contentOf, type MessageFile } from "./content.ts";
 import { toAnswers } from "./interrupts.ts";
-import { type Message, MessageReader, type Prompt, readMessages, recentEvents, runPrompt } from "./messages.ts";
-import { type AgUiEvent, Run } from "./run.ts";
+import { isFrontEndCall, recentEvents, threadCallId } from "./messages.ts";
+import { rewindPrompt } from "./replace-prompt.ts";
+import { frontEndTurn, lastUserMessage, toolAnswer, toolResults } from "./run-input.ts";
+import { compareHistory, type HistoryDifference, type PlannedTurn, planTurn, type RunRequest } from "./run-plan.ts";
+import { openRun, type SentTurn, type StreamServices } from "./run-stream.ts";
 
-export interface AgUiServices {
-  readonly turns: TurnsService;
-  readonly history: HistoryService;
-  readonly streams: EventStreams;
-}
+export type AgUiServices = StreamServices & Pick<Sessions, "turns" | "rewinds">;
 
-/** A turn that a run has asked for. */
-interface SentTurn extends Prompt {
-  readonly turnId: string;
-  readonly duplicate: boolean;
-  /** Whether the client has the whole conversation before it. */
-  readonly isNext: boolean;
-  /** Whether it stops the running turn, and so dismisses its requests. */
-  readonly interrupts: boolean;
-}
+const LATE_RESULT = "The page has now returned the result of your last tool call. Continue.";
 
-/** An event of the stream of a session. */
-type StreamEvent = DurableEvent | { type: "error"; code: ErrorCode; message: string } | { type: "session_deleted" | "server_shutdown" };
-
-/** The AG-UI endpoints. A run is a view of the event log, and has no state that outlasts its response. */
+/** The AG-UI endpoints of a session. */
 export class AgUiOperations implements rest.AgUiOperations<SessionCall> {
   readonly #services: AgUiServices;
 
@@ -37,86 +27,109 @@ export class AgUiOperations implements rest.AgUiOperations<SessionCall> {
     this.#services = services;
   }
 
-  async run({ sessionId, body }: rest.AgUiRunInput, call: SessionCall): Promise<rest.AgUiRunResult> {
-    const { turns } = this.#services;
-    const { resume = [], forwardedProps } = body;
-    const prompt = runPrompt(body);
-    const whenBusy = forwardedProps?.whenBusy ?? (resume.length === 0 ? "reject" : "queue");
-    const { pendingRequests, activeTurn, lastSeq } = call.session.snapshot();
-    const closed = resume.filter(({ interruptId }) => !pendingRequests.some(({ requestId }) => requestId === interruptId));
-    const answers = toAnswers(resume, pendingRequests, await this.#eventsOfRequests(closed, lastSeq, call));
+  /** @param isThread see `RunRequest` */
+  async run({ sessionId, body: run }: rest.AgUiRunInput, call: SessionCall, isThread = false): Promise<rest.AgUiRunResult> {
+    const { turns, storage } = this.#services;
+    const { session } = call;
+    const message = lastUserMessage(run);
+    await session.log.whenCommitted(session.log.lastSeq);
+    const query: Query = session.log.committedSeq === 0 ? async () => [] : await upToDateQuery(storage, sessionId);
+    const request = { run, message, session, query, isThread };
+    const difference = await compareHistory(request);
+    const turn = message === null ? await this.#lateResult(difference, call) : await planTurn(request, message);
+    const answers = await this.#interruptAnswers(run, call);
+    // The turn comes first: if it is rejected, nothing is answered. It begins after the reply.
+    const sent = turn && (await this.#send(request, turn, difference, call));
+    for (const answer of [...answers, ...toolAnswers(run, sent !== null && !sent.duplicate, call)]) {
+      await turns.answerQuestion({ dismissed: false, ...answer, type: "answer_question", sessionId }, call);
+    }
+    return { status: 200, contentType: SSE_TYPE, body: await openRun(this.#services, run, sent, call) };
+  }
+
+  async connect({ body: { threadId, runId } }: rest.AgUiConnectInput, call: SessionCall): Promise<rest.AgUiConnectResult> {
+    return { status: 200, contentType: SSE_TYPE, body: await openRun(this.#services, { threadId, runId, messages: [] }, null, call) };
+  }
+
+  async #send(
+    { run, message, session }: RunRequest,
+    turn: PlannedTurn,
+    difference: HistoryDifference,
+    call: SessionCall,
+  ): Promise<SentTurn> {
+    const { resume = [], forwardedProps = {} } = run;
+    const { confirmRewind = false } = forwardedProps;
+    const { text, files, clientTurnId, replaces, isRepeated } = turn;
+    const sessionId = session.record.id;
+    const attachments = isRepeated ? [] : await Promise.all(files.map((file) => this.#attachment(file, sessionId)));
+    if (replaces !== undefined) await rewindPrompt(this.#services, replaces, confirmRewind, call);
+    const waiting = ownCalls(call).map(threadCallId);
+    const { whenBusy = resume.length + waiting.length === 0 ? "reject" : "queue" } = forwardedProps;
+    const unknown = difference.unknown.filter(({ toolCallId }) => !waiting.includes(toolCallId ?? ""));
+    // A rewound turn must also disappear for those who replay the events of earlier runs, as the runtime of CopilotKit does.
+    const hasAll = session.state.active === null && resume.length === 0 && !difference.isStale && replaces === undefined;
+    const request = { type: "run_turn", sessionId, text, clientTurnId, whenBusy, ...(attachments.length > 0 && { attachments }) } as const;
+    const accepted = await this.#services.turns.acceptTurn(request, call, { frontEnd: frontEndTurn(run, message?.id, unknown) });
+    const { turnId, duplicate = false, queued = false } = accepted;
+    const interrupts = !duplicate && whenBusy === "interrupt";
+    return { turnId, prompt: message?.given, duplicate, isNext: hasAll && !duplicate && !queued, interrupts };
+  }
+
+  async #attachment(file: MessageFile, sessionId: string): Promise<InlineAttachment> {
+    const { name, mimeType } = file;
+    const bytes =
+      "data" in file ? Buffer.from(file.data, "base64") : await readLinkedFile(this.#services.storage.layout, sessionId, file.url);
+    if (bytes === null) throw new GatewayError("FILE_NOT_FOUND", `The session does not have the file ${name}. Attach it again.`);
+    return { name, mimeType, data: bytes.toString("base64") };
+  }
+
+  /** Returns a turn for the result of a front-end tool whose own turn has ended without it, after a timeout or a restart. */
+  async #lateResult({ unknown }: HistoryDifference, call: SessionCall): Promise<PlannedTurn | null> {
+    const result = unknown.at(-1);
+    if (!result?.toolCallId || call.session.isBusy) return null;
+    const events = await this.#events(call, (event) => event.type === "turn_started" || "requestId" in event);
+    const start = events.findLast((event) => event.type === "turn_started");
+    const asked = events.findLast((event) => event.type === "question_requested");
+    if (asked === undefined || !isFrontEndCall(asked) || threadCallId(asked) !== result.toolCallId) return null;
+    if (start?.turnId !== asked.turnId || start.userId !== call.membership.userId) return null;
+    if (events.some((event) => event.type === "question_answered" && event.seq > asked.seq && !event.dismissed)) return null;
+    return { text: LATE_RESULT, files: contentOf(result).files, clientTurnId: derivedId(result.toolCallId) };
+  }
+
+  /** Converts and checks the entries of `resume`. Changes nothing. */
+  async #interruptAnswers({ resume = [] }: AgUiRun, call: SessionCall): Promise<NewAnswer[]> {
+    const { pendingRequests } = call.session.snapshot();
+    const closed = new Set(resume.map(({ interruptId }) => interruptId));
+    for (const { requestId } of pendingRequests) closed.delete(requestId);
+    const past = closed.size === 0 ? [] : await this.#events(call, (event) => "requestId" in event && closed.has(event.requestId));
+    const answers = toAnswers(resume, pendingRequests, past);
     for (const answer of answers) {
       await call.session.turn.admitAnswer(answer.requestId, { dismissed: false, ...answer }, call.membership.userId);
     }
-    // The turn comes first: if it is rejected, nothing has changed. It begins after the reply.
-    const accepted = prompt && (await turns.acceptTurn({ ...prompt, type: "run_turn", sessionId, whenBusy }, call));
-    for (const answer of answers) await turns.answerQuestion({ dismissed: false, ...answer, type: "answer_question", sessionId }, call);
-    if (prompt === null || accepted === null) return this.#respond(body, null, call);
-    const { turnId, duplicate = false, queued = false } = accepted;
-    const isNext = !duplicate && !queued && activeTurn === null && resume.length === 0;
-    return this.#respond(body, { ...prompt, turnId, duplicate, isNext, interrupts: !duplicate && whenBusy === "interrupt" }, call);
+    return answers;
   }
 
-  connect({ body }: rest.AgUiConnectInput, call: SessionCall): Promise<rest.AgUiConnectResult> {
-    return this.#respond(body, null, call);
-  }
-
-  /** Returns the events of the requests that some answers name. */
-  async #eventsOfRequests(answers: readonly AgUiAnswer[], untilSeq: number, { session }: SessionCall): Promise<DurableEvent[]> {
-    if (answers.length === 0) return [];
-    const ids = new Set(answers.map(({ interruptId }) => interruptId));
+  /** Returns some events of the newest turns. */
+  async #events({ session }: SessionCall, isWanted: (event: DurableEvent) => boolean): Promise<DurableEvent[]> {
+    const { lastSeq } = session.log;
     const found: DurableEvent[] = [];
-    await session.log.whenCommitted(untilSeq);
-    for await (const events of recentEvents(this.#services.history, session, untilSeq)) {
-      found.push(...events.filter((event) => "requestId" in event && ids.has(event.requestId)));
-    }
+    await session.log.whenCommitted(lastSeq);
+    for await (const events of recentEvents(this.#services.history, session, lastSeq)) found.push(...events.filter(isWanted));
     return found;
   }
-
-  async #respond({ threadId, runId }: AgUiRunIds, sent: SentTurn | null, call: SessionCall): Promise<rest.AgUiRunResult> {
-    const { history, streams } = this.#services;
-    const { session } = call;
-    const { lastSeq, epoch, activeTurn, queuedTurns, pendingRequests } = session.snapshot();
-    const pending = sent?.interrupts ? [] : pendingRequests;
-    await session.log.whenCommitted(lastSeq);
-    const reader = new MessageReader();
-    const messages = sent?.isNext ? null : await readMessages(recentEvents(history, session, lastSeq), reader);
-    const end = sent?.duplicate ? await history.turnEnd(session, sent.turnId) : null;
-    const awaited = end !== null && end.seq <= lastSeq ? null : sent;
-    // A prompt whose turn has not started is not in the log yet, so the snapshot takes it from the client.
-    const isTaken = messages !== null && awaited !== null && awaited.turnId !== activeTurn?.turnId;
-    const restored: Message[] = isTaken ? [{ id: awaited.clientTurnId, role: "user", content: awaited.text }] : [];
-    const turnId = (awaited ?? queuedTurns.at(-1) ?? activeTurn)?.turnId ?? null;
-    const run = new Run({ ids: { threadId, runId }, turnId, promptId: sent?.clientTurnId, pending, reader });
-    const body = follow(run, run.begin(messages, restored), streams.open(call, { afterSeq: lastSeq, epoch }), call.http.closed);
-    return { status: 200, contentType: SSE_TYPE, body };
-  }
 }
 
-/** Converts the stream of a session, whose chunks are whole server-sent events, to that of a run. */
-async function* follow(run: Run, first: readonly AgUiEvent[], chunks: AsyncIterable<string>, closed: AbortSignal): AsyncGenerator<string> {
-  yield toText(first);
-  if (run.isOver) return;
-  let failure: [ErrorCode, string] = ["SHUTTING_DOWN", "The stream has ended before the turn. Run again to continue it."];
-  for await (const chunk of chunks) {
-    const events = chunk.split("\n").flatMap((line) => (line.startsWith("data: ") ? [JSON.parse(line.slice(6)) as StreamEvent] : []));
-    for (const event of events) {
-      if (event.type === "error") failure = [event.code, event.message];
-      if (event.type === "session_deleted") failure = ["SESSION_NOT_FOUND", "The session was deleted."];
-    }
-    // A chunk without events is a heartbeat.
-    const text = events.length === 0 ? chunk : toText(run.next(events.filter(isDurable)));
-    if (text !== "") yield text;
-    if (run.isOver) return;
-  }
-  if (closed.reason instanceof GatewayError) failure = [closed.reason.code, closed.reason.message];
-  yield toText(run.fail(...failure));
+/** Returns the open calls of front-end tools in a turn of the caller. */
+function ownCalls({ session, membership }: SessionCall): PendingRequest[] {
+  return session.state.active?.turn.userId === membership.userId ? session.snapshot().pendingRequests.filter(isFrontEndCall) : [];
 }
 
-function isDurable(event: StreamEvent): event is DurableEvent {
-  return "seq" in event && "ts" in event;
-}
-
-function toText(events: readonly AgUiEvent[]): string {
-  return events.map((event) => `data: ${wellFormedJson(JSON.stringify(event))}\n\n`).join("");
+/** Returns the answers to the caller's open calls of front-end tools. A new prompt dismisses those without a result. */
+function toolAnswers(run: AgUiRun, hasPrompt: boolean, call: SessionCall): NewAnswer[] {
+  const results = toolResults(run.messages);
+  return ownCalls(call).flatMap((request): NewAnswer[] => {
+    const { requestId } = request;
+    const result = results.get(threadCallId(request));
+    if (result === undefined) return hasPrompt ? [{ requestId, dismissed: true }] : [];
+    return [{ requestId, answers: toolAnswer(result, call.session.state.active?.turn.frontEnd, hasPrompt ? null : run) }];
+  });
 }

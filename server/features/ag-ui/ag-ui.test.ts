@@ -1,7 +1,8 @@
-import { type BaseEvent, HttpAgent, type Message, type RunAgentParameters } from "@ag-ui/client";
+import type { RunAgentParameters } from "@ag-ui/client";
 import { expect, test } from "vitest";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
+import { httpAgent, TestPage } from "./testing/test-page.ts";
 
 const ADA = "acme~ada";
 const OPTIONS = [
@@ -19,36 +20,20 @@ async function setUp(agentType = "scripted") {
   const path = `/api/v1/sessions/${sessionId}/ag-ui`;
   /** Opens a page: a client without any state. */
   const open = (token = ADA, suffix = "") => {
-    const agent = new HttpAgent({
-      url: gateway.url + path + suffix,
-      fetch: (_url, { body, signal }) =>
-        gateway.request("POST", path + suffix, { token, body: JSON.parse(String(body)) }).then(cutBy(signal)),
-    });
-    const events: BaseEvent[] = [];
-    agent.subscribe({ onEvent: ({ event }) => void events.push(event) });
+    const { agent, events, shown } = new TestPage(httpAgent(() => gateway, path + suffix, token));
     const say = (content: string, parameters?: RunAgentParameters) => {
       agent.addMessage({ id: crypto.randomUUID(), role: "user", content });
       return agent.runAgent(parameters);
     };
     const resolve = (payload: unknown) =>
       agent.runAgent({ resume: agent.pendingInterrupts.map(({ id }) => ({ interruptId: id, status: "resolved", payload })) });
-    return { agent, events, say, resolve, shown: () => agent.messages.map(summary) };
+    return { agent, events, say, resolve, shown };
   };
   const post = async (body: object, token = ADA) => {
     const response = await gateway.request("POST", path, { token, body: { threadId: "t", runId: "r", messages: [], ...body } });
     return response.ok ? await response.text() : await response.json();
   };
   return { agents, gateway, client, sessionId, open, post };
-}
-
-/** The fixture of the gateway takes no signal. */
-function cutBy(signal: AbortSignal | null | undefined): (response: Response) => Response {
-  return (response) => new Response(response.body?.pipeThrough(new TransformStream(), signal ? { signal } : {}), response);
-}
-
-function summary(message: Message): string {
-  const call = message.role === "assistant" ? message.toolCalls?.[0]?.function : undefined;
-  return `${message.role}: ${call === undefined ? message.content : call.name + call.arguments}`;
 }
 
 test("a whole turn of the demo agent runs with its interrupts, and a new page shows the same messages", async () => {
@@ -185,16 +170,13 @@ test("a snapshot omits rewound turns", async () => {
   expect(page.shown()).toEqual(["user: One", "assistant: One"]);
 });
 
-test("input that the agent would not get is rejected, and starts no turn", async () => {
+test("a prompt that is empty or too long is rejected, and starts no turn", async () => {
   const { agents, post } = await setUp();
   const messages = (content: unknown) => [{ id: "a", role: "user", content }];
   const wrong: [object, string][] = [
-    [{ tools: [{ name: "pick" }] }, "tools"],
-    [{ context: [{ description: "page", value: "1" }] }, "context"],
-    [{ state: { count: 1 } }, "state"],
     [{ messages: messages("") }, "messages/0/content"],
     [{ messages: messages("a".repeat(100_001)) }, "messages/0/content"],
-    [{ messages: messages([{ type: "image", source: {} }]) }, "messages/0/content"],
+    [{ messages: messages([]) }, "messages/0/content"],
   ];
   for (const [body, path] of wrong) {
     expect(await post({ messages: messages("Go"), ...body })).toMatchObject({ status: 400, details: [{ path: `/body/${path}` }] });

@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from "node:util";
-import type { AgUiAnswer, DurableEvent, NewAnswer, PendingRequest } from "../../../generated/gateway/types.ts";
+import type { AgUiAnswer, AgUiInterrupt, DurableEvent, NewAnswer, PendingRequest } from "../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { isRecord } from "../../core/util/objects.ts";
 import { threadCallId } from "./messages.ts";
 
 /** Converts a question or permission request to an interrupt of AG-UI. Its metadata is the event, with options and previews. */
-export function toInterrupt(request: PendingRequest): object {
+export function toInterrupt(request: PendingRequest): AgUiInterrupt {
   const common = { id: request.requestId, metadata: { request } };
   const optionId = { type: "string", enum: request.options?.map((option) => option.optionId) };
   if (request.type === "question_requested") {

@@ -1,19 +1,15 @@
-import { createHash } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { SCALARS } from "../../../generated/gateway/scalars.ts";
-import type { AgUiRun, DurableEvent } from "../../../generated/gateway/types.ts";
+import type { DurableEvent, Media, PendingRequest, Steered, TurnStarted } from "../../../generated/gateway/types.ts";
 import type { SessionRef } from "../../core/request/call.ts";
-import { invalidField } from "../../core/request/gateway-error.ts";
-import { isRecord } from "../../core/util/objects.ts";
 import type { HistoryService } from "../../sessions/history/history-service.ts";
 
 /** Number of prompts and answers that a snapshot goes back. */
-const HISTORY_MESSAGES = 200;
+export const HISTORY_MESSAGES = 200;
 const EVENTS_PER_READ = 2000;
 
 /** A message of AG-UI, or a piece of one: pieces with the same ID add up. */
 export type Message =
-  | { id: string; role: "user" | "assistant" | "reasoning"; content: string }
+  | { id: string; role: "user" | "assistant" | "reasoning"; content: string; files?: readonly Media[] }
   | { id: string; role: "assistant"; toolCalls: [{ id: string; type: "function"; function: { name: string; arguments: string } }] }
   | { id: string; role: "tool"; toolCallId: string; content: string; metadata?: { failed: true } };
 
@@ -25,20 +21,40 @@ export function threadCallId({ turnId, toolCallId }: { turnId: string; toolCallI
   return `${turnId}:${toolCallId}`;
 }
 
+/** Returns the ID of the message of a prompt; undefined if the turn has none. */
+export function promptId(event: TurnStarted | Steered): string | undefined {
+  const id = `${LOG_ID_PREFIX}${event.seq}`;
+  if (event.type === "steered") return id;
+  if (event.withdrawn || event.text === "") return undefined;
+  return event.frontEnd === undefined ? (event.clientTurnId ?? id) : event.frontEnd.messageId;
+}
+
+/** Whether a request asks for the result of a front-end tool. */
+export function isFrontEndCall({ type, toolCallId }: Pick<PendingRequest, "type" | "toolCallId">): boolean {
+  return type === "question_requested" && toolCallId !== undefined;
+}
+
 /** Converts the events of a log to pieces of messages. Their IDs follow from the log, so they are the same in every run. */
 export class MessageReader {
+  /** IDs of the calls of front-end tools that were read. */
+  readonly frontEndCalls = new Set<string>();
   /** The message that further text continues. */
   #open: { id: string; source: string } | null = null;
   /** Tool calls that have not ended. A call is reported once, when its input is complete. */
   readonly #calls = new Map<string, { name: string; input: unknown; isReported: boolean }>();
 
+  /** Latest answer of a page. The output of its tool call also has notes for the model. */
+  #pageResult: unknown;
+
   /** Returns the pieces that an event adds; null if it is not part of a message. */
   read(event: DurableEvent): Message[] | null {
     const id = `${LOG_ID_PREFIX}${event.seq}`;
     switch (event.type) {
-      case "turn_started":
+      case "turn_started": {
         this.#open = null;
-        return event.withdrawn || event.text === "" ? [] : [{ id: event.clientTurnId ?? id, role: "user", content: event.text }];
+        const named = promptId(event);
+        return named === undefined ? [] : [{ id: named, role: "user", content: event.text, files: event.attachments ?? [] }];
+      }
       case "steered":
         this.#open = null;
         return [{ id, role: "user", content: event.content }];
@@ -66,8 +82,12 @@ export class MessageReader {
         this.#open = null;
         return event.toolCallId === undefined ? [] : this.#call(id, threadCallId(event), event.toolName, event.input);
       case "question_requested":
+        if (isFrontEndCall(event)) this.frontEndCalls.add(threadCallId(event));
         this.#open = null;
         return [];
+      case "question_answered":
+        this.#pageResult = event.answers?.["result"];
+        return null;
       case "tool_result":
         return this.#result(id, threadCallId(event), {
           content: typeof event.output === "string" ? event.output : JSON.stringify(event.output ?? event.content ?? null),
@@ -102,7 +122,9 @@ export class MessageReader {
     const call = this.#call(id, toolCallId);
     this.#calls.delete(toolCallId);
     this.#open = null;
-    return [...call, { id, role: "tool", toolCallId, ...outcome }];
+    const ofPage = this.frontEndCalls.has(toolCallId) ? this.#pageResult : undefined;
+    this.#pageResult = undefined;
+    return [...call, { id, role: "tool", toolCallId, ...outcome, ...(typeof ofPage === "string" && { content: ofPage }) }];
   }
 }
 
@@ -111,37 +133,6 @@ export function addPiece(messages: Message[], piece: Message): void {
   const last = messages.at(-1);
   if (last?.id === piece.id && "content" in last && "content" in piece) last.content += piece.content;
   else messages.push({ ...piece });
-}
-
-/** A message of the user that may be new. */
-export interface Prompt {
-  readonly text: string;
-  readonly clientTurnId: string;
-}
-
-/**
- * Returns the prompt of a run; null if it has none.
- *
- * @throws GatewayError INVALID_MESSAGE if the run has input that the agent would not get
- */
-export function runPrompt({ messages, tools = [], context = [], state }: AgUiRun): Prompt | null {
-  if (tools.length > 0) throw invalidField("/tools", "must be empty: agents cannot call tools of the front end");
-  if (context.length > 0) throw invalidField("/context", "must be empty: add it to the message");
-  if (JSON.stringify(state ?? {}) !== "{}") throw invalidField("/state", "must be empty: agents share no state with the front end");
-  const last = messages.at(-1);
-  if (last === undefined || last.role !== "user" || last.id.startsWith(LOG_ID_PREFIX)) return null;
-  const path = `/messages/${messages.length - 1}/content`;
-  const parts: unknown[] = Array.isArray(last.content) ? last.content : [{ type: "text", text: last.content }];
-  const text = parts.map((part) => partText(part, path)).join("\n\n");
-  const max = SCALARS.Prompt.maxLength;
-  if (text === "" || text.length > 2 * max || [...text].length > max) throw invalidField(path, `must have 1 to ${max} characters`);
-  const fits = last.id.length <= SCALARS.ClientTurnId.maxLength;
-  return { text, clientTurnId: fits ? last.id : createHash("sha256").update(last.id).digest("hex") };
-}
-
-function partText(part: unknown, path: string): string {
-  if (isRecord(part) && part["type"] === "text" && typeof part["text"] === "string") return part["text"];
-  throw invalidField(path, "must be a text, or a list of parts of the type text");
 }
 
 /**

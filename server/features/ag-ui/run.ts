@@ -1,23 +1,44 @@
-import type { AgUiRunIds, DurableEvent, ErrorCode, PendingRequest, TurnUsage } from "../../../generated/gateway/types.ts";
+import type {
+  AgUiEvent,
+  AgUiMessage,
+  AgUiOutcome,
+  AgUiRunFinished,
+  AgUiRunIds,
+  DurableEvent,
+  ErrorCode,
+  PendingRequest,
+  TurnUsage,
+} from "../../../generated/gateway/types.ts";
 import { toInterrupt } from "./interrupts.ts";
-import { addPiece, type Message, type MessageReader } from "./messages.ts";
-
-/** An event of AG-UI. */
-export type AgUiEvent = { readonly type: string } & Readonly<Record<string, unknown>>;
+import { addPiece, isFrontEndCall, type Message, type MessageReader, threadCallId } from "./messages.ts";
 
 /** The state of a session at which a run begins. */
 export interface RunStart {
   readonly ids: AgUiRunIds;
+  readonly sessionId: string;
   /** The turn with which the run ends; null if there is none to wait for. */
   readonly turnId: string | null;
   /** ID of the message that the client has sent with this run, and so does not get again. */
   readonly promptId: string | undefined;
+  /** Results of tools that the client has, by the ID of the call. */
+  readonly results: ReadonlyMap<string, unknown>;
+  /** Returns whether the caller has started a turn. Only their page runs its front-end tools. */
+  readonly isOwn: (turnId: string) => boolean;
   readonly pending: readonly PendingRequest[];
   /** Has read the log up to the run. */
   readonly reader: MessageReader;
 }
 
 const PROTOCOL_VERSION = "1.0";
+
+/** Returns the events of a run in a thread that has no session. */
+export function emptyRun(ids: AgUiRunIds, messages: AgUiMessage[]): AgUiEvent[] {
+  return [
+    { type: "RUN_STARTED", ...ids, protocolVersion: PROTOCOL_VERSION },
+    { type: "MESSAGES_SNAPSHOT", messages },
+    { type: "RUN_FINISHED", ...ids, outcome: { type: "success" } },
+  ];
+}
 
 /** Converts the events of a log to those of one AG-UI run. */
 export class Run {
@@ -35,25 +56,19 @@ export class Run {
     this.#pending = new Map(start.pending.map((request) => [request.requestId, request]));
   }
 
-  /**
-   * Returns the first events.
-   *
-   * @param messages the conversation; null if the client has it
-   * @param following messages after it. In the snapshot they would keep the place that they have at the client, before those it lacks
-   */
-  begin(messages: readonly Message[] | null, following: readonly Message[]): AgUiEvent[] {
-    this.#events.push({ type: "RUN_STARTED", ...this.#start.ids, protocolVersion: PROTOCOL_VERSION });
-    if (messages !== null) this.#events.push({ type: "MESSAGES_SNAPSHOT", messages });
-    this.#pieces.push(...following);
+  /** Returns the first events. @param snapshots none if the client has the conversation */
+  begin(snapshots: readonly AgUiMessage[][]): AgUiEvent[] {
+    const { ids, sessionId } = this.#start;
+    this.#events.push({ type: "RUN_STARTED", ...ids, protocolVersion: PROTOCOL_VERSION, metadata: { sessionId } });
+    for (const messages of snapshots) this.#events.push({ type: "MESSAGES_SNAPSHOT", messages });
     if (this.#start.turnId === null && this.#pending.size === 0) this.#finish({ type: "success" });
     return this.next([]);
   }
 
-  /** Returns the events for the next ones of the log. Requests that are open after these end the run as interrupts. */
+  /** Returns the events for the next ones of the log. Requests that are open after these end the run. */
   next(events: readonly DurableEvent[]): AgUiEvent[] {
     for (const event of events) if (!this.isOver) this.#take(event);
-    if (!this.isOver && this.#pending.size > 0)
-      this.#finish({ type: "interrupt", interrupts: [...this.#pending.values()].map(toInterrupt) });
+    if (!this.isOver) this.#finishIfWaiting();
     this.#flush();
     return this.#events.splice(0);
   }
@@ -64,14 +79,27 @@ export class Run {
     return this.#events.splice(0);
   }
 
+  #finishIfWaiting(): void {
+    const pending = [...this.#pending.values()];
+    const interrupts = pending.filter((request) => !isFrontEndCall(request)).map(toInterrupt);
+    const own = pending.filter(({ turnId }) => this.#start.isOwn(turnId));
+    if (interrupts.length > 0) this.#finish({ type: "interrupt", interrupts });
+    else if (own.length > 0) this.#finish({ type: "success", pendingToolCallIds: own.map(threadCallId) });
+  }
+
+  #isFromClient(piece: Message): boolean {
+    const { promptId, results, reader } = this.#start;
+    return piece.role === "tool" ? results.has(piece.toolCallId) && reader.frontEndCalls.has(piece.toolCallId) : piece.id === promptId;
+  }
+
   #take(event: DurableEvent): void {
-    const { reader, turnId, promptId } = this.#start;
+    const { reader, turnId } = this.#start;
     if (event.type === "permission_requested" || event.type === "question_requested") this.#pending.set(event.requestId, event);
     if (event.type === "approval_resolved" || event.type === "question_answered") this.#pending.delete(event.requestId);
     const pieces = reader.read(event);
     const isAwaited = "turnId" in event && event.turnId === turnId;
     if (pieces !== null) {
-      for (const piece of pieces) if (piece.id !== promptId) addPiece(this.#pieces, piece);
+      for (const piece of pieces) if (!this.#isFromClient(piece)) addPiece(this.#pieces, piece);
     } else if (isAwaited && event.type === "turn_complete") {
       this.#finish({ type: "success" }, { result: { turnId, stopReason: event.stopReason }, ...usageOf(event.usage) });
     } else if (isAwaited && event.type === "turn_stopped") {
@@ -84,7 +112,7 @@ export class Run {
     }
   }
 
-  #finish(outcome: object, more: object = {}): void {
+  #finish(outcome: AgUiOutcome, more: Pick<AgUiRunFinished, "result" | "usage"> = {}): void {
     this.#end({ type: "RUN_FINISHED", ...this.#start.ids, outcome, ...more });
   }
 
@@ -113,10 +141,10 @@ export class Run {
 
 /** Returns the events that start the message of a piece, that carry the piece, and that end the message. */
 function eventsOf(piece: Message): Record<"starts" | "content" | "ends", AgUiEvent[]> {
-  const { id: messageId, role } = piece;
+  const messageId = piece.id;
   if ("toolCalls" in piece) {
     const [{ id: toolCallId, function: called }] = piece.toolCalls;
-    const content = [
+    const content: AgUiEvent[] = [
       { type: "TOOL_CALL_START", toolCallId, toolCallName: called.name, parentMessageId: messageId },
       { type: "TOOL_CALL_ARGS", toolCallId, delta: called.arguments },
       { type: "TOOL_CALL_END", toolCallId },
@@ -127,15 +155,27 @@ function eventsOf(piece: Message): Record<"starts" | "content" | "ends", AgUiEve
     const { id: _, ...result } = piece;
     return { starts: [], content: [{ type: "TOOL_CALL_RESULT", messageId, ...result }], ends: [] };
   }
-  const kind = role === "reasoning" ? "REASONING_MESSAGE" : "TEXT_MESSAGE";
-  const span = (type: string) => (role === "reasoning" ? [{ type, messageId }] : []);
+  const delta = piece.content;
+  if (piece.role === "reasoning") {
+    return {
+      starts: [
+        { type: "REASONING_START", messageId },
+        { type: "REASONING_MESSAGE_START", messageId, role: piece.role },
+      ],
+      content: [{ type: "REASONING_MESSAGE_CONTENT", messageId, delta }],
+      ends: [
+        { type: "REASONING_MESSAGE_END", messageId },
+        { type: "REASONING_END", messageId },
+      ],
+    };
+  }
   return {
-    starts: [...span("REASONING_START"), { type: `${kind}_START`, messageId, role }],
-    content: [{ type: `${kind}_CONTENT`, messageId, delta: piece.content }],
-    ends: [{ type: `${kind}_END`, messageId }, ...span("REASONING_END")],
+    starts: [{ type: "TEXT_MESSAGE_START", messageId, role: piece.role }],
+    content: [{ type: "TEXT_MESSAGE_CONTENT", messageId, delta }],
+    ends: [{ type: "TEXT_MESSAGE_END", messageId }],
   };
 }
 
-function usageOf(usage: TurnUsage | undefined): object {
+function usageOf(usage: TurnUsage | undefined): Pick<AgUiRunFinished, "usage"> {
   return usage === undefined ? {} : { usage: [{ inputTokens: usage.inputTokens, outputTokens: usage.outputTokens }] };
 }

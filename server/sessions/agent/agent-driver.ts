@@ -6,6 +6,7 @@ import { startTimeout, untilAborted, waitAtMost } from "../../../packages/async/
 import type { DrivenAgent } from "../../agents/driven-agent.ts";
 import { isOwnMachine } from "../../agents/process/process-environment.ts";
 import { type AgentContext, AgentError, type AgentInstance, type TurnInput } from "../../agents/runtime/agent-runtime.ts";
+import { withFrontEnd } from "../../agents/runtime/front-end.ts";
 import type { TurnHost } from "../../agents/runtime/turn-host.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
@@ -159,7 +160,7 @@ export class AgentDriver {
    * Runs a turn, which a user or the agent itself has started. Reports `finished`, `failed`, `stop_timed_out` or `agent_exited` at its
    * end.
    */
-  async prompt({ turnId, text, attachments = [], startedBy, userId }: AcceptedTurn): Promise<void> {
+  async prompt({ turnId, text, attachments = [], startedBy, userId, frontEnd }: AcceptedTurn): Promise<void> {
     const instance = this.#instance;
     if (instance === undefined) return;
     this.#idle?.stop();
@@ -211,9 +212,8 @@ export class AgentDriver {
     try {
       if (blocked !== null) throw new AgentError(blocked, { isSafe: true });
       const prompt = (startedBy === "agent" ? guidance : [...guidance, text]).join("\n\n");
-      const playing = isUnprompted
-        ? runUnprompted(instance, turn)
-        : instance.prompt({ text: prompt, attachments: attachments.map((attachment) => this.#local(attachment)) }, turn);
+      const input = withFrontEnd({ text: prompt, attachments: attachments.map((attachment) => this.#local(attachment)) }, frontEnd);
+      const playing = isUnprompted ? runUnprompted(instance, turn) : instance.prompt(input, turn);
       if (startedBy === "agent" && this.#options.state().queue.length > 0) this.finishSoon();
       const played = await playing;
       outcome = this.#secrets.removeFrom(played.kind === "failed" ? this.#sandboxReports.explain(played) : played);

@@ -1,3 +1,4 @@
+import type { Steered, TurnStarted } from "../../../generated/gateway/types.ts";
 import { CONVERSATION, HAS_TEXT, type Query, readConversationStarts } from "./history.ts";
 
 /** Number of prompts that are read from each end of a conversation. */
@@ -23,6 +24,27 @@ export async function readPrompts(query: Query): Promise<string[]> {
   const first = await query<{ seq: number; text: string }>(`${PROMPTS} ORDER BY seq LIMIT ?`, [PROMPTS_PER_END]);
   const last = await query<{ text: string }>(`${PROMPTS} AND seq > ? ORDER BY seq DESC LIMIT ?`, [first.at(-1)?.seq ?? 0, PROMPTS_PER_END]);
   return [...first, ...last.reverse()].map(({ text }) => text);
+}
+
+/** Returns the last starts of turns and the guidance between them, oldest first, without attachments and context. */
+export async function readLastPrompts(query: Query, limit: number): Promise<(TurnStarted | Steered)[]> {
+  const sql = `SELECT json_remove(json, '$.attachments', '$.frontEnd.context') AS json FROM ${CONVERSATION}
+    WHERE seq > 0 AND type IN ('turn_started', 'steered') AND ${HAS_TEXT} ORDER BY seq DESC LIMIT ?`;
+  return (await query<{ json: string }>(sql, [limit])).map(({ json }) => JSON.parse(json) as TurnStarted | Steered).reverse();
+}
+
+/** Returns the turns of a front end's message, including rewound ones, newest first. Reads the whole log. */
+export async function readMessageVersions(query: Query, messageId: string, seq: number): Promise<(TurnStarted & { isRewound: boolean })[]> {
+  const sql = `SELECT json, seq IN (SELECT seq FROM said) AS kept FROM events
+    WHERE type = 'turn_started' AND (seq = ? OR coalesce(json ->> '$.frontEnd.messageId', json ->> '$.clientTurnId') = ?) ORDER BY seq DESC`;
+  const rows = await query<{ json: string; kept: number }>(sql, [seq, messageId]);
+  return rows.map(({ json, kept }) => ({ ...(JSON.parse(json) as TurnStarted), isRewound: kept === 0 }));
+}
+
+/** Whether the conversation has a prompt of another user from an event on, or a later one that has not come from a front end. */
+export async function hasForeignPrompts(query: Query, fromSeq: number, userId: string): Promise<boolean> {
+  const sql = `${PROMPTS} AND seq >= ? AND (json ->> '$.userId' <> ? OR (seq > ? AND json ->> '$.frontEnd' IS NULL)) ORDER BY seq LIMIT 1`;
+  return (await query(sql, [fromSeq, userId, fromSeq])).length > 0;
 }
 
 /** Returns undefined if the turn was rewound. */

@@ -6,7 +6,7 @@ import type { Attachment, InlineAttachment, Media } from "../../../generated/gat
 import type { TurnCharges } from "../../billing/turn-charges.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { AcceptedTurn, StoredAttachment } from "../../core/storage/accepted-turn.ts";
+import type { AcceptedTurn, FrontEndTurn, StoredAttachment } from "../../core/storage/accepted-turn.ts";
 import type { KeepAnswer, KeptAnswer } from "../../core/storage/kept-answer.ts";
 import { copyKeptFile, keepFileOfAgent } from "../../files/workspace/kept-files.ts";
 import type { TurnHosts } from "../agent/turn-hosts.ts";
@@ -48,6 +48,7 @@ export interface AcceptTerms {
    * event-loop tick after it was accepted, without waiting for `begin`.
    */
   readonly mayStart?: boolean;
+  readonly frontEnd?: FrontEndTurn;
 }
 
 export interface TurnIntakeOptions {
@@ -139,7 +140,7 @@ export class TurnIntake {
     if (closing !== null) throw closingError(closing);
     const before = turnsBefore(loop.state, this.#recording) + Number(isHeld && active === null);
     const queued = before > 0 && request.whenBusy !== "interrupt";
-    let turn = this.#turnOf(request, userId, terms.turnId ?? randomUUID());
+    let turn = this.#turnOf(request, userId, terms);
     const reply: AcceptedReply = { turnId: turn.turnId, ...(queued ? { queued: true, position: before } : {}) };
     let hasBegun = false;
     const begin = () => {
@@ -178,7 +179,11 @@ export class TurnIntake {
     hosts.open(turn.turnId);
   }
 
-  #turnOf({ text, clientTurnId, whenBusy }: RunTurnReceived, userId: string, turnId: string): AcceptedTurn {
+  #turnOf(
+    { text, clientTurnId, whenBusy }: RunTurnReceived,
+    userId: string,
+    { turnId = randomUUID(), frontEnd }: AcceptTerms,
+  ): AcceptedTurn {
     const position = Math.max(this.#lastPosition + 1, this.#options.services.now());
     this.#lastPosition = position;
     const interrupts = whenBusy === "interrupt";
@@ -189,6 +194,7 @@ export class TurnIntake {
       position: interrupts ? position - INTERRUPT_OFFSET : position,
       ...(clientTurnId === undefined ? {} : { clientTurnId }),
       ...(interrupts ? { interrupts } : {}),
+      ...(frontEnd === undefined ? {} : { frontEnd }),
     };
   }
 }

@@ -1,5 +1,6 @@
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
+import { limitEvent } from "./limit-event.ts";
 import { isActive, type OpenRequest, type StepBuilder } from "./session-state.ts";
 
 /* Steps of the state machine for questions and permission requests of the agent. */
@@ -20,7 +21,7 @@ export function ask(builder: StepBuilder, turnId: string, request: OpenRequest):
 export function answer(builder: StepBuilder, requestId: string, given: RequestAnswer, userId: string): void {
   const request = builder.state.requests.get(requestId);
   if (request === undefined) return;
-  builder.emit(resolution(request, given, userId));
+  builder.emit(limitEvent(resolution(request, given, userId)));
   builder.effect({ kind: "answer", requestId, answer: given });
   const requests = new Map(builder.state.requests);
   requests.delete(requestId);

@@ -202,7 +202,7 @@ export class StepBuilder {
 
   /** Starts a turn. */
   begin(turn: AcceptedTurn, now: number): void {
-    const { turnId, clientTurnId, text, userId, startedBy, shown = [] } = turn;
+    const { turnId, clientTurnId, text, userId, startedBy, frontEnd, shown = [] } = turn;
     this.emit({
       type: "turn_started",
       turnId,
@@ -211,6 +211,7 @@ export class StepBuilder {
       ...(clientTurnId === undefined ? {} : { clientTurnId }),
       ...(startedBy === undefined ? {} : { startedBy }),
       ...(shown.length === 0 ? {} : { attachments: [...shown] }),
+      ...(frontEnd === undefined ? {} : { frontEnd: frontEnd.shown }),
     });
     this.set({ active: { turn, phase: "starting", startedAt: now, text: "", work: NO_WORK, usage: NO_USAGE } });
     this.emitHeld();

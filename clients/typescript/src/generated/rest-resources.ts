@@ -289,6 +289,7 @@ import type {
   SessionProcess,
   SessionProcessList,
   SessionPullRequest,
+  SessionVisibility,
   Settings,
   SettingsPatch,
   SetupFile,
@@ -621,6 +622,16 @@ export interface ActivityListParams {
   readonly waiting?: boolean;
   /** Number of most recently updated sessions that a stream reports at first, in addition to those at work. Ignored for pages. */
   readonly recent?: number;
+}
+
+export interface AgUiThreadsRunParams {
+  /** Agent type of the session. By default that of the project, or else the gateway's default agent. */
+  readonly agentType?: AgentType;
+  /** Project of the session, which provides its defaults. */
+  readonly projectId?: ProjectId;
+  /** Audience of a new session. By default `private`. */
+  readonly visibility?: SessionVisibility;
+  readonly body: AgUiRun;
 }
 
 export interface AgUiRunParams {
@@ -3242,6 +3253,25 @@ export class ActivityRest {
   }
 }
 
+export class AgUiThreadsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Runs a turn in the session of an AG-UI thread. Each combination of caller, `threadId`, `agentType` and `projectId` has its own session.
+   * The first prompt creates it, which requires `session:create`. A prompt whose turn has ended is regenerated if a run with another `runId`
+   * ends with it. Otherwise it works like a run at the address of the session.
+   *
+   * Requires `session:write` and `session:read`. `POST /api/v1/ag-ui`.
+   */
+  run(input: AgUiThreadsRunParams, options?: RequestOptions): Promise<Answer<Response>> {
+    return this.#rest.request<Response>({"method":"POST","path":"/api/v1/ag-ui","body":"bytes","query":["agentType","projectId","visibility"]}, input, options);
+  }
+}
+
 export class AgUiRest {
   readonly #rest: RestCaller;
 
@@ -3251,8 +3281,8 @@ export class AgUiRest {
 
   /**
    * Runs a turn for an AG-UI client. Answers the interrupts in `resume`, sends a new message of the user as a prompt, and streams AG-UI
-   * events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. A turn continues if its
-   * client disconnects.
+   * events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. An edited prompt rewinds its
+   * turn, and a message of the role `tool` returns the result of a front-end tool.
    *
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/ag-ui`.
    */
@@ -6779,6 +6809,7 @@ export class RestResources {
   readonly preparedSession: PreparedSessionRest;
   readonly turns: TurnsRest;
   readonly activity: ActivityRest;
+  readonly agUiThreads: AgUiThreadsRest;
   readonly agUi: AgUiRest;
   readonly mcp: McpRest;
   readonly sessionInvitations: SessionInvitationsRest;
@@ -6863,6 +6894,7 @@ export class RestResources {
     this.preparedSession = new PreparedSessionRest(rest);
     this.turns = new TurnsRest(rest);
     this.activity = new ActivityRest(rest);
+    this.agUiThreads = new AgUiThreadsRest(rest);
     this.agUi = new AgUiRest(rest);
     this.mcp = new McpRest(rest);
     this.sessionInvitations = new SessionInvitationsRest(rest);

@@ -108,48 +108,276 @@ export interface AgUiAnswer {
   payload?: Record<string, unknown> | null;
 }
 
+/** An event of the session for which AG-UI has no type. */
+export interface AgUiCustom {
+  /** Type of the event. */
+  type: "CUSTOM";
+  /** Type of the event. */
+  name: string;
+  /** The event. */
+  value: DurableEvent;
+}
+
+/** An event of an AG-UI run. */
+export type AgUiEvent = AgUiRunStarted | AgUiRunFinished | AgUiRunError | AgUiMessagesSnapshot | AgUiTextMessageStart | AgUiTextMessageContent | AgUiTextMessageEnd | AgUiReasoningStart | AgUiReasoningMessageStart | AgUiReasoningMessageContent | AgUiReasoningMessageEnd | AgUiReasoningEnd | AgUiToolCallStart | AgUiToolCallArgs | AgUiToolCallEnd | AgUiToolCallResult | AgUiCustom;
+
+/** A question or permission request that ends a run. */
+export interface AgUiInterrupt {
+  /** The `interruptId` of its answer. */
+  id: RequestId;
+  /** `input_required` for a question; otherwise a permission request, with or without a tool call. */
+  reason: "input_required" | "tool_call" | "confirmation";
+  /** The question, or the title of the request. */
+  message: string;
+  /** Tool call that needs the permission. */
+  toolCallId?: string;
+  /** JSON Schema of the answer's `payload`. */
+  responseSchema: Record<string, unknown>;
+  /** Has the event of the session as `request`, with its options and previews. */
+  metadata: Record<string, unknown>;
+}
+
 /** A message of an AG-UI thread. */
 export interface AgUiMessage {
-  /** ID of the message. A session runs at most one turn for each value. */
+  /** ID of the message. A prompt with a known ID and other content is an edit. */
   id: string;
   /** Author of the message, such as `user` or `assistant`. */
   role: string;
-  /** Content of the message. That of a prompt is a text, or a list of parts of the type `text`. */
+  /** Content of the message. That of a prompt is a text, or a list of parts: text, images, audio, video and documents. */
   content?: string | unknown[] | Record<string, unknown> | null;
+  /** Tool calls of a message of the `assistant`. */
+  toolCalls?: unknown[] | null;
+  /** Call that a message of the role `tool` answers. */
+  toolCallId?: string | null;
+  /** Reason why that call has failed in the front end. */
+  error?: string | null;
+  /** Has `failed: true` if that call has failed in the session. */
+  metadata?: unknown;
+}
+
+/** The conversation, which replaces the client's messages. */
+export interface AgUiMessagesSnapshot {
+  /** Type of the event. */
+  type: "MESSAGES_SNAPSHOT";
+  /** The newest messages, oldest first. */
+  messages: AgUiMessage[];
 }
 
 /** Options of an AG-UI run. */
 export interface AgUiOptions {
   /** Behaviour if another turn is running or queued, as in `NewTurn`. By default `reject`, and `queue` for a run with `resume`. */
   whenBusy?: "reject" | "queue" | "interrupt";
+  /** Effect on the caller's turn if the client closes the stream, as a stop button does. By default `continue`. */
+  whenDisconnected?: "continue" | "stop";
+  /** ID of a prompt that the last message replaces. Its turn and all later ones are rewound. The message's own ID regenerates the answer. */
+  replacesMessageId?: string;
+  /** Confirms an edit or regeneration that undoes work in the workspace, or prompts from elsewhere. Otherwise it fails with `CONFLICT`. */
+  confirmRewind?: boolean;
+}
+
+/** Reason why an AG-UI run has ended. */
+export interface AgUiOutcome {
+  /** `cancelled` if the turn was stopped. */
+  type: "success" | "interrupt" | "cancelled";
+  /** With `interrupt`: the requests to answer in `resume`. */
+  interrupts?: AgUiInterrupt[];
+  /** With `success`: calls of front-end tools whose results the turn waits for. */
+  pendingToolCallIds?: string[];
+}
+
+/** End of the agent's reasoning. */
+export interface AgUiReasoningEnd {
+  /** Type of the event. */
+  type: "REASONING_END";
+  /** ID of the message. */
+  messageId: string;
+}
+
+/** A piece of the reasoning. */
+export interface AgUiReasoningMessageContent {
+  /** Type of the event. */
+  type: "REASONING_MESSAGE_CONTENT";
+  /** ID of the message. */
+  messageId: string;
+  /** Text to append. */
+  delta: string;
+}
+
+/** End of the message with the reasoning. */
+export interface AgUiReasoningMessageEnd {
+  /** Type of the event. */
+  type: "REASONING_MESSAGE_END";
+  /** ID of the message. */
+  messageId: string;
+}
+
+/** Start of the message with the reasoning. */
+export interface AgUiReasoningMessageStart {
+  /** Type of the event. */
+  type: "REASONING_MESSAGE_START";
+  /** ID of the message. */
+  messageId: string;
+  /** Kind of the message. */
+  role: "reasoning";
+}
+
+/** Start of the agent's reasoning. */
+export interface AgUiReasoningStart {
+  /** Type of the event. */
+  type: "REASONING_START";
+  /** ID of the message. */
+  messageId: string;
 }
 
 /** Request body for a run: the `RunAgentInput` of AG-UI. */
 export interface AgUiRun {
-  /** Name that the client gives to the conversation. The path selects the session. */
+  /** Name that the client gives to the conversation. It selects the session, unless the path has one. */
   threadId: string;
   /** Name that the client gives to the run. */
   runId: string;
-  /** Messages that the client has. The last one is the prompt, if it is a new one of the user. The session has the earlier ones. */
+  /** Messages that the client has. The last one is the prompt, if it is a new or edited one of the user. */
   messages: AgUiMessage[];
   /** Answers to the interrupts of the previous run. */
   resume?: AgUiAnswer[];
-  /** Must be empty: agents cannot call tools of the front end. */
+  /** Tools of the front end, each with `name`, `description` and a JSON Schema as `parameters`. Only model agents can call them. */
   tools?: unknown[];
-  /** Must be empty: agents get only the prompt. */
+  /** Information about the page, as entries with `description` and `value`. The agent receives it after the prompt. */
   context?: unknown[];
-  /** Must be null or an empty object: agents share no state with the front end. */
-  state?: Record<string, unknown> | null;
+  /** State of the application, which the agent receives after the prompt. It cannot change it. */
+  state?: unknown;
   /** Options of the run. */
   forwardedProps?: AgUiOptions;
 }
 
-/** Names of an AG-UI run. Its first and last event repeat them. */
-export interface AgUiRunIds {
-  /** Name that the client gives to the conversation. The path selects the session. */
+/** Last event of a run whose turn has failed, or whose stream cannot continue. */
+export interface AgUiRunError {
+  /** Type of the event. */
+  type: "RUN_ERROR";
+  code: ErrorCode;
+  /** Explanation for people. */
+  message: string;
+  /** Tokens of the turn, if it has ended. */
+  usage?: AgUiUsage[];
+}
+
+/** Last event of a run whose turn has completed, was stopped, or waits for the client. */
+export interface AgUiRunFinished {
+  /** Type of the event. */
+  type: "RUN_FINISHED";
+  /** Name that the client gives to the conversation. It selects the session, unless the path has one. */
   threadId: string;
   /** Name that the client gives to the run. */
   runId: string;
+  /** Reason why the run has ended. */
+  outcome: AgUiOutcome;
+  /** Has `turnId` and `stopReason` if the turn has completed. */
+  result?: Record<string, string>;
+  /** Tokens of the turn, if it has ended. */
+  usage?: AgUiUsage[];
+}
+
+/** Names of an AG-UI run. Its first and last event repeat them. */
+export interface AgUiRunIds {
+  /** Name that the client gives to the conversation. It selects the session, unless the path has one. */
+  threadId: string;
+  /** Name that the client gives to the run. */
+  runId: string;
+}
+
+/** First event of a run. */
+export interface AgUiRunStarted {
+  /** Type of the event. */
+  type: "RUN_STARTED";
+  /** Name that the client gives to the conversation. It selects the session, unless the path has one. */
+  threadId: string;
+  /** Name that the client gives to the run. */
+  runId: string;
+  /** Version of AG-UI. */
+  protocolVersion: string;
+  /** Has the `sessionId`. Absent if the thread has no session yet. */
+  metadata?: Record<string, string>;
+}
+
+/** A piece of a message. */
+export interface AgUiTextMessageContent {
+  /** Type of the event. */
+  type: "TEXT_MESSAGE_CONTENT";
+  /** ID of the message. */
+  messageId: string;
+  /** Text to append. */
+  delta: string;
+}
+
+/** End of a message. */
+export interface AgUiTextMessageEnd {
+  /** Type of the event. */
+  type: "TEXT_MESSAGE_END";
+  /** ID of the message. */
+  messageId: string;
+}
+
+/** Start of a message. */
+export interface AgUiTextMessageStart {
+  /** Type of the event. */
+  type: "TEXT_MESSAGE_START";
+  /** ID of the message. */
+  messageId: string;
+  /** Author of the message. */
+  role: "user" | "assistant";
+}
+
+/** Input of a tool call. */
+export interface AgUiToolCallArgs {
+  /** Type of the event. */
+  type: "TOOL_CALL_ARGS";
+  /** ID of the tool call, unique in the thread. */
+  toolCallId: string;
+  /** The whole input, as JSON. */
+  delta: string;
+}
+
+/** End of the input of a tool call. */
+export interface AgUiToolCallEnd {
+  /** Type of the event. */
+  type: "TOOL_CALL_END";
+  /** ID of the tool call, unique in the thread. */
+  toolCallId: string;
+}
+
+/** Result of a tool call. */
+export interface AgUiToolCallResult {
+  /** Type of the event. */
+  type: "TOOL_CALL_RESULT";
+  /** ID of the message. */
+  messageId: string;
+  /** ID of the tool call, unique in the thread. */
+  toolCallId: string;
+  /** Kind of the message. */
+  role: "tool";
+  /** Output of the tool, or its error. */
+  content: string;
+  /** Has `failed: true` if the tool has failed. */
+  metadata?: Record<string, unknown>;
+}
+
+/** Start of a tool call. */
+export interface AgUiToolCallStart {
+  /** Type of the event. */
+  type: "TOOL_CALL_START";
+  /** ID of the tool call, unique in the thread. */
+  toolCallId: string;
+  /** Name of the tool. */
+  toolCallName: string;
+  /** ID of the message that holds the call. */
+  parentMessageId: string;
+}
+
+/** Tokens of a turn. */
+export interface AgUiUsage {
+  /** Input tokens, including cached ones; 0 if the agent reported none. */
+  inputTokens: Count;
+  /** Output tokens, including those of the agent's reasoning; 0 if the agent reported none. */
+  outputTokens: Count;
 }
 
 /** An agent that sessions can be created with. */
@@ -2926,6 +3154,16 @@ export interface FreedStorage {
   freedBytes: Count;
   /** States of the selected workspaces afterwards. */
   workspaces: WorkspaceCount[];
+}
+
+/** Origin and context of a prompt from an AG-UI front end. */
+export interface FrontEndPrompt {
+  /** ID of the user's message, which stays the same when it is edited. Absent if the turn only delivers the late result of a tool. */
+  messageId?: string;
+  /** ID of the run that has sent it. */
+  runId: string;
+  /** Text that the agent has received after the prompt, up to its first 32,768 UTF-16 units. */
+  context?: string;
 }
 
 /** Something that a gateway owns. A session that nobody has used for a minute has no owner. */
@@ -6251,6 +6489,8 @@ export interface QuestionRequested {
   fields?: Record<string, unknown>;
   /** Answers to choose from. */
   options?: QuestionOption[];
+  /** Present if the question asks an AG-UI front end for the result of this call of one of its tools. */
+  toolCallId?: ToolCallId;
 }
 
 /** A user changed the text of a queued turn, moved it, or withdrew it. */
@@ -9317,6 +9557,8 @@ export interface TurnStarted {
   startedBy?: "agent";
   /** Files that were sent with the prompt. */
   attachments?: Media[];
+  /** Present if the prompt comes from an AG-UI front end. */
+  frontEnd?: FrontEndPrompt;
   /** True if the turn was withdrawn from the queue. `turn_stopped` follows at once, and clients SHOULD show neither. */
   withdrawn?: boolean;
 }

@@ -4,12 +4,11 @@ import { PATHS } from "../../../../generated/gateway/paths.ts";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { Attachment } from "../../../../generated/gateway/types.ts";
 import { codePoints, explain } from "../../../../generated/runtime/validation.ts";
+import { defaultFileName, FILES_ONLY } from "../../../agents/runtime/store-attachment.ts";
 import { type GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { fenced } from "../../../core/util/escaping.ts";
 import { workspacePathOf } from "./client-folder.ts";
 
-/** Text of a turn whose prompt contains only files, because a turn requires a text. */
-const FILES_ONLY = "See the attached files.";
 const TEXT_TYPE = "text/plain";
 const BINARY_TYPE = "application/octet-stream";
 /** URI of an uploaded file, or of its content. */
@@ -205,12 +204,4 @@ function safeName(name: string): string {
   const plain = name.replace(/[^\p{L}\p{M}\p{N}._ -]/gu, "_").replace(/^[. ]+/, "");
   const short = plain.slice(-MAX_ATTACHMENT_NAME_UNITS).toWellFormed().replaceAll("\uFFFD", "").trim();
   return /[\p{L}\p{N}]/u.test(short) ? short : "";
-}
-
-/** Returns a name for a media type, for example `image.png` for `image/png`. */
-function defaultFileName(mimeType: string): string {
-  const [type = "", subtype = ""] = mimeType.toLowerCase().split(";", 1).join("").split("/");
-  const extension = /^(?:x-)?([a-z0-9]{1,10})/.exec(subtype)?.[1];
-  const stem = /^[a-z]{1,20}$/.test(type) && type !== "application" ? type : "file";
-  return extension === undefined ? stem : `${stem}.${extension}`;
 }

@@ -13,8 +13,8 @@ public final class AgUiService {
 
   /**
    * Runs a turn for an AG-UI client. Answers the interrupts in {@code resume}, sends a new message of the user as a prompt, and streams AG-UI
-   * events until the turn ends or waits for an answer. With neither, it continues the stream as {@code connect} does. A turn continues if its
-   * client disconnects.
+   * events until the turn ends or waits for an answer. With neither, it continues the stream as {@code connect} does. An edited prompt rewinds its
+   * turn, and a message of the role {@code tool} returns the result of a front-end tool.
    * <p><code>POST /api/v1/sessions/{sessionId}/ag-ui</code>. Requires {@code session:write}.
    */
   public InputStream run(String sessionId, AgUiRun body, CallOption... options) {

@@ -12,6 +12,7 @@ public abstract class Services {
 
   public ActivityService activity() { return new ActivityService(caller); }
   public AgUiService agUi() { return new AgUiService(caller); }
+  public AgUiThreadsService agUiThreads() { return new AgUiThreadsService(caller); }
   public AgentMcpServersService agentMcpServers() { return new AgentMcpServersService(caller); }
   public AgentProgramsService agentPrograms() { return new AgentProgramsService(caller); }
   public AgentSignInsService agentSignIns() { return new AgentSignInsService(caller); }

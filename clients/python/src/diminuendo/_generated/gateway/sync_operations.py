@@ -1930,6 +1930,76 @@ class SyncActivityOperations:
         return self._requester.events(request)
 
 
+class SyncAgUiThreadsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def run(
+        self,
+        *,
+        thread_id: str,
+        run_id: str,
+        messages: Sequence[AgUiMessage],
+        agent_type: Optional[AgentType] = None,
+        project_id: Optional[ProjectId] = None,
+        visibility: Optional[SessionVisibility] = None,
+        resume: Optional[Sequence[AgUiAnswer]] = None,
+        tools: Optional[Sequence[Any]] = None,
+        context: Optional[Sequence[Any]] = None,
+        state: Union[Any, Unset] = UNSET,
+        forwarded_props: Optional[AgUiOptions] = None,
+    ) -> Generator[bytes, None, None]:
+        """Runs a turn in the session of an AG-UI thread. Each combination of caller, `threadId`, `agentType` and `projectId` has its own session.
+        The first prompt creates it, which requires `session:create`. A prompt whose turn has ended is regenerated if a run with another `runId`
+        ends with it. Otherwise it works like a run at the address of the session.
+
+        `POST /api/v1/ag-ui`. Requires `session:write` and `session:read`.
+
+        Arguments:
+
+        - agent_type: Agent type of the session. By default that of the project, or else the gateway's default agent.
+        - project_id: Project of the session, which provides its defaults.
+        - visibility: Audience of a new session. By default `private`.
+        - thread_id: Name that the client gives to the conversation. It selects the session, unless the path has one.
+        - run_id: Name that the client gives to the run.
+        - messages: Messages that the client has. The last one is the prompt, if it is a new or edited one of the user.
+        - resume: Answers to the interrupts of the previous run.
+        - tools: Tools of the front end, each with `name`, `description` and a JSON Schema as `parameters`. Only model agents can call them.
+        - context: Information about the page, as entries with `description` and `value`. The agent receives it after the prompt.
+        - state: State of the application, which the agent receives after the prompt. It cannot change it.
+        - forwarded_props: Options of the run.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/ag-ui",
+            query=gathered(
+                {},
+                {
+                    "agentType": agent_type,
+                    "projectId": project_id,
+                    "visibility": visibility,
+                },
+            ),
+            body=gathered(
+                {
+                    "threadId": thread_id,
+                    "runId": run_id,
+                    "messages": messages,
+                },
+                {
+                    "resume": resume,
+                    "tools": tools,
+                    "context": context,
+                    "forwardedProps": forwarded_props,
+                },
+                {
+                    "state": state,
+                },
+            ),
+        )
+        return self._requester.read(request)
+
+
 class SyncAgUiOperations:
     def __init__(self, requester: SyncRequester) -> None:
         self._requester = requester
@@ -1944,24 +2014,24 @@ class SyncAgUiOperations:
         resume: Optional[Sequence[AgUiAnswer]] = None,
         tools: Optional[Sequence[Any]] = None,
         context: Optional[Sequence[Any]] = None,
-        state: Union[Optional[Mapping[str, Any]], Unset] = UNSET,
+        state: Union[Any, Unset] = UNSET,
         forwarded_props: Optional[AgUiOptions] = None,
     ) -> Generator[bytes, None, None]:
         """Runs a turn for an AG-UI client. Answers the interrupts in `resume`, sends a new message of the user as a prompt, and streams AG-UI
-        events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. A turn continues if its
-        client disconnects.
+        events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. An edited prompt rewinds its
+        turn, and a message of the role `tool` returns the result of a front-end tool.
 
         `POST /api/v1/sessions/{sessionId}/ag-ui`. Requires `session:write`.
 
         Arguments:
 
-        - thread_id: Name that the client gives to the conversation. The path selects the session.
+        - thread_id: Name that the client gives to the conversation. It selects the session, unless the path has one.
         - run_id: Name that the client gives to the run.
-        - messages: Messages that the client has. The last one is the prompt, if it is a new one of the user. The session has the earlier ones.
+        - messages: Messages that the client has. The last one is the prompt, if it is a new or edited one of the user.
         - resume: Answers to the interrupts of the previous run.
-        - tools: Must be empty: agents cannot call tools of the front end.
-        - context: Must be empty: agents get only the prompt.
-        - state: Must be null or an empty object: agents share no state with the front end.
+        - tools: Tools of the front end, each with `name`, `description` and a JSON Schema as `parameters`. Only model agents can call them.
+        - context: Information about the page, as entries with `description` and `value`. The agent receives it after the prompt.
+        - state: State of the application, which the agent receives after the prompt. It cannot change it.
         - forwarded_props: Options of the run.
         """
         request = Request(
@@ -2003,7 +2073,7 @@ class SyncAgUiOperations:
 
         Arguments:
 
-        - thread_id: Name that the client gives to the conversation. The path selects the session.
+        - thread_id: Name that the client gives to the conversation. It selects the session, unless the path has one.
         - run_id: Name that the client gives to the run.
         """
         request = Request(
@@ -14026,6 +14096,7 @@ class SyncGatewayOperations:
         self.prepared_session = SyncPreparedSessionOperations(requester)
         self.turns = SyncTurnsOperations(requester)
         self.activity = SyncActivityOperations(requester)
+        self.ag_ui_threads = SyncAgUiThreadsOperations(requester)
         self.ag_ui = SyncAgUiOperations(requester)
         self.mcp = SyncMcpOperations(requester)
         self.session_invitations = SyncSessionInvitationsOperations(requester)

@@ -607,6 +607,10 @@ class QuestionOption(TypedDict):
     """Explanation of the option."""
 
 
+ToolCallId: TypeAlias = str
+"""Tool call ID. Unique within the turn."""
+
+
 class QuestionRequested(TypedDict):
     """The agent asks a question. The session is `waiting` until it is answered with `answer_question`."""
 
@@ -623,10 +627,9 @@ class QuestionRequested(TypedDict):
     """JSON Schema of the answer: an object with one property for each field to fill in."""
     options: NotRequired[list[QuestionOption]]
     """Answers to choose from."""
+    toolCallId: NotRequired[ToolCallId]
+    """Present if the question asks an AG-UI front end for the result of this call of one of its tools."""
 
-
-ToolCallId: TypeAlias = str
-"""Tool call ID. Unique within the turn."""
 
 ToolKind: TypeAlias = Literal[
     "read",
@@ -971,15 +974,1695 @@ class AgUiAnswer(TypedDict):
     """The answer, as the `responseSchema` of the interrupt describes it."""
 
 
+class SessionState(TypedDict):
+    """The status of a session changed."""
+
+    type: Literal["session_state"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    status: SessionStatus
+    """The new status."""
+    previous: SessionStatus
+    """The status before the change."""
+    reason: NotRequired[str]
+    """Reason for the change: `gateway_restarted`, an error code, or another short identifier such as `idle`."""
+
+
+ClientTurnId: TypeAlias = str
+"""Turn ID chosen by the client, to make a retry safe. A session runs at most one turn for each value."""
+
+
+class FrontEndPrompt(TypedDict):
+    """Origin and context of a prompt from an AG-UI front end."""
+
+    messageId: NotRequired[str]
+    """ID of the user's message, which stays the same when it is edited. Absent if the turn only delivers the late result of a tool."""
+    runId: str
+    """ID of the run that has sent it."""
+    context: NotRequired[str]
+    """Text that the agent has received after the prompt, up to its first 32,768 UTF-16 units."""
+
+
+class TurnStarted(TypedDict):
+    """The first event of a turn."""
+
+    type: Literal["turn_started"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    clientTurnId: NotRequired[ClientTurnId]
+    """The `clientTurnId` of the `run_turn` message, if it had one."""
+    text: str
+    """The prompt. Empty if the agent started the turn."""
+    userId: UserId
+    """User who started the turn; `system` if the agent started it."""
+    startedBy: NotRequired[Literal["agent"]]
+    """`agent` if the agent became active without a prompt. Absent if a user started the turn."""
+    attachments: NotRequired[list[Media]]
+    """Files that were sent with the prompt."""
+    frontEnd: NotRequired[FrontEndPrompt]
+    """Present if the prompt comes from an AG-UI front end."""
+    withdrawn: NotRequired[bool]
+    """True if the turn was withdrawn from the queue. `turn_stopped` follows at once, and clients SHOULD show neither."""
+
+
+class TextDelta(TypedDict):
+    """A chunk of text written by the agent."""
+
+    type: Literal["text_delta"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    text: str
+    """Text to append to the agent's answer."""
+    messageId: NotRequired[str]
+    """Message that the text belongs to, if the agent identifies its messages. The text of each further message in a turn
+    begins with a blank line, so that messages stay apart when texts are joined.
+    """
+    media: NotRequired[Media]
+    """Media that the agent shows at this point. `text` describes it for clients that cannot display it."""
+
+
+class ModelUsage(TypedDict):
+    """Tokens that a turn has used with one model."""
+
+    model: str
+    """Name of the model, as the agent reports it."""
+    inputTokens: Count
+    """Input tokens, including cached ones."""
+    outputTokens: Count
+    """Output tokens, including those of reasoning."""
+    cachedInputTokens: NotRequired[Count]
+    """Number of the input tokens that were read from a cache. Absent if the agent does not report it."""
+    cacheWriteTokens: NotRequired[Count]
+    """Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none."""
+    credits: NotRequired[Decimal]
+    """Credits that these tokens were charged. Absent if they were not charged by themselves."""
+    unchargedCredits: NotRequired[Decimal]
+    """Price of these tokens in a turn that is not charged. Absent if they have no price by themselves."""
+
+
+class TurnUsage(TypedDict):
+    """Usage of a turn as reported by the agent."""
+
+    inputTokens: Count
+    """Input tokens, including cached ones; 0 if the agent reported none."""
+    outputTokens: Count
+    """Output tokens, including those of the agent's reasoning; 0 if the agent reported none."""
+    cachedInputTokens: NotRequired[Count]
+    """Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it."""
+    cacheWriteTokens: NotRequired[Count]
+    """Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none."""
+    models: NotRequired[list[ModelUsage]]
+    """Usage by model. Absent if the agent does not report it. May add up to more than the totals: some agents report the
+    requests of their subagents only here.
+    """
+    cost: NotRequired[Cost]
+    """Cost of the turn. Absent if the agent reported none."""
+    meteredByProxy: NotRequired[bool]
+    """True if the key proxy has counted the tokens in the provider's responses. False if it has counted only those of commands, in addition
+    to the agent's report. Absent if the agent has reported all of them.
+    """
+    credits: NotRequired[Decimal]
+    """Credits that the turn was charged. Absent if it is not charged."""
+    unchargedCredits: NotRequired[Decimal]
+    """Price of a turn that is not charged because the tenant was never granted credits. It counts against budgets and `maxCost`."""
+
+
+class TurnComplete(TypedDict):
+    """The agent ended the turn."""
+
+    type: Literal["turn_complete"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    finalText: str
+    """Everything that the agent wrote in the turn. Truncated with a note if it exceeds `eventBytes`; the `text_delta`
+    events contain the complete text.
+    """
+    stopReason: Literal["end_turn", "max_tokens", "max_turn_requests", "refusal"]
+    """Reason why the agent ended the turn.
+    - `end_turn`: the agent finished.
+    - `max_tokens`: the token limit was reached.
+    - `max_turn_requests`: the limit of model requests in one turn was reached.
+    - `refusal`: the agent declined to continue.
+    """
+    usage: TurnUsage
+
+
+class TurnStopped(TypedDict):
+    """The turn was stopped by a user, or cut off by forking the session."""
+
+    type: Literal["turn_stopped"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    partialText: str
+    """Everything that the agent wrote before the turn was stopped. Truncated like `finalText` of `turn_complete`."""
+    usage: TurnUsage
+    userId: NotRequired[UserId]
+    """User who stopped or withdrew the turn. Absent if nobody did, or if that is not known."""
+    withdrawn: NotRequired[bool]
+    """True if the turn was withdrawn from the queue before it could run."""
+
+
+class TurnError(TypedDict):
+    """The turn failed."""
+
+    type: Literal["turn_error"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    code: ErrorCode
+    """Machine-readable error code."""
+    message: ErrorMessage
+    retryable: bool
+    """True if the same turn may succeed when it is run again."""
+    usage: NotRequired[TurnUsage]
+    """Usage until the failure. Absent if the agent reported none. It has `credits` or `unchargedCredits` only if the turn ended because the
+    credits or the budget ran out, or if it has `meteredByProxy`; all other failed turns are free.
+    """
+
+
+class Steered(TypedDict):
+    """A user sent guidance to the agent during the turn."""
+
+    type: Literal["steered"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    content: str
+    """The guidance."""
+    userId: UserId
+    """User who sent the guidance."""
+
+
+class ThinkingStart(TypedDict):
+    """The agent started reasoning. Reasoning without any text produces no events."""
+
+    type: Literal["thinking.start"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+
+
+class ThinkingProgress(TypedDict):
+    """A chunk of the agent's reasoning text."""
+
+    type: Literal["thinking.progress"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    text: str
+    """Text to append to the reasoning."""
+
+
+class ThinkingComplete(TypedDict):
+    """The agent finished reasoning."""
+
+    type: Literal["thinking.complete"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    text: str
+    """The complete reasoning text since `thinking.start`."""
+
+
+class ToolCallStart(TypedDict):
+    """The agent announced a tool call. `tool_call` follows when the input is complete."""
+
+    type: Literal["tool_call_start"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    toolCallId: ToolCallId
+    toolName: str
+    """Name of the tool."""
+    title: NotRequired[str]
+    """Human-readable title of the tool call."""
+    kind: NotRequired[ToolKind]
+    parentToolCallId: NotRequired[ToolCallId]
+    """Tool call that started the sub-agent which makes this call. Absent for calls of the agent itself. If the sub-agent works in the
+    background, that tool call may have ended, also in an earlier turn.
+    """
+
+
+class ToolCallDelta(TypedDict):
+    """A chunk of a tool call's input, sent while the agent writes it."""
+
+    type: Literal["tool_call_delta"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    toolCallId: ToolCallId
+    delta: str
+    """Text to append to the input."""
+
+
+class ToolCall(TypedDict):
+    """The agent called a tool."""
+
+    type: Literal["tool_call"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    toolCallId: ToolCallId
+    toolName: str
+    """Name of the tool."""
+    input: Any
+    """Complete input of the tool."""
+    locations: NotRequired[list[ToolLocation]]
+    """Files that the tool call works on."""
+
+
+class ToolCallUpdate(TypedDict):
+    """Properties of a tool call changed before it ended. Each field that is present replaces the earlier value. If a tool
+    call changes faster than clients can read, fewer updates are sent; the latest state always follows.
+    """
+
+    type: Literal["tool_call_update"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    toolCallId: ToolCallId
+    title: NotRequired[str]
+    """Human-readable title of the tool call."""
+    kind: NotRequired[ToolKind]
+    status: NotRequired[Literal["pending", "in_progress"]]
+    """`pending` until the tool runs, then `in_progress`."""
+    input: NotRequired[Any]
+    """Input of the tool as known so far."""
+    locations: NotRequired[list[ToolLocation]]
+    """Files that the tool call works on."""
+    content: NotRequired[list[ToolContent]]
+    """Everything that the tool has produced for display so far."""
+    output: NotRequired[Any]
+    """Everything that the tool has returned so far."""
+    allowedByRule: NotRequired[bool]
+    """True if the gateway has allowed the tool call without a request, because a user chose earlier to always allow such calls."""
+
+
+class ToolResult(TypedDict):
+    """A tool call succeeded."""
+
+    type: Literal["tool_result"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    toolCallId: ToolCallId
+    output: Any
+    """Value returned by the tool; null if it returned none."""
+    content: NotRequired[list[ToolContent]]
+    """Output of the tool for display."""
+    durationMs: NotRequired[Count]
+    """Duration of the tool call in milliseconds."""
+
+
+class ToolError(TypedDict):
+    """A tool call failed, or the turn ended before it."""
+
+    type: Literal["tool_error"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    toolCallId: ToolCallId
+    message: str
+    """Human-readable reason for the failure."""
+    interrupted: NotRequired[bool]
+    """True if the turn ended before the tool call. The outcome of the tool call is then unknown."""
+
+
+class QuestionAnswered(TypedDict):
+    """A question was answered or dismissed."""
+
+    type: Literal["question_answered"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    requestId: RequestId
+    """The question."""
+    answers: NotRequired[dict[str, Any]]
+    """Answers by the names of the question's `fields`, or `{"optionId": …}` if an option was chosen. Absent if dismissed."""
+    dismissed: bool
+    """True if the question was declined, or ended without an answer."""
+    userId: UserId
+    """User who answered the question or stopped the turn; `system` if the question ended for another reason."""
+
+
+class ApprovalResolved(TypedDict):
+    """A permission request was granted or rejected."""
+
+    type: Literal["approval_resolved"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    requestId: RequestId
+    """The permission request."""
+    optionId: NotRequired[OptionId]
+    """The chosen option. Absent if the request was dismissed."""
+    approved: bool
+    """True if the permission was granted."""
+    userId: UserId
+    """User who decided or stopped the turn; `system` if the request ended for another reason."""
+    byPolicy: NotRequired[bool]
+    """True if the policy of the turn, for example that of an automation, has decided in the name of the user."""
+
+
+class TerminalStream(TypedDict):
+    """A chunk of terminal output."""
+
+    type: Literal["terminal.stream"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    terminalId: str
+    """ID of the terminal, unique within the session."""
+    toolCallId: NotRequired[ToolCallId]
+    """Tool call of this turn that started the terminal. Absent if there is none, or if the agent does not report it."""
+    stream: Literal["stdout", "stderr"]
+    """Output stream that the command wrote to."""
+    data: str
+    """Text to append to the output."""
+
+
+class TerminalComplete(TypedDict):
+    """The command of a terminal ended."""
+
+    type: Literal["terminal.complete"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    terminalId: str
+    """ID of the terminal, unique within the session."""
+    toolCallId: NotRequired[ToolCallId]
+    """Tool call of this turn that started the terminal, as in `terminal.stream`. Absent if the turn ended before the command."""
+    exitCode: NotRequired[int]
+    """Exit code of the command. Absent if a signal ended it, or if the turn ended first."""
+    signal: NotRequired[str]
+    """Name of the signal that ended the command, for example `SIGKILL`."""
+
+
+class SandboxProvisioning(TypedDict):
+    """A sandbox is being created for the agent."""
+
+    type: Literal["sandbox.provisioning"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: NotRequired[TurnId]
+    """Turn that needs the sandbox."""
+    sandboxId: str
+    """ID of the sandbox."""
+    message: NotRequired[str]
+    """Human-readable status message."""
+
+
+class SandboxInit(TypedDict):
+    """The sandbox is ready."""
+
+    type: Literal["sandbox.init"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: NotRequired[TurnId]
+    """Turn that needs the sandbox."""
+    sandboxId: str
+    """ID of the sandbox."""
+    message: NotRequired[str]
+    """Human-readable status message."""
+
+
+class SandboxRemoved(TypedDict):
+    """The sandbox was removed."""
+
+    type: Literal["sandbox.removed"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: NotRequired[TurnId]
+    """Turn during which the sandbox was removed."""
+    sandboxId: str
+    """ID of the sandbox."""
+    message: NotRequired[str]
+    """Human-readable status message."""
+
+
+class SandboxLimitExceeded(TypedDict):
+    """The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with
+    `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again.
+    """
+
+    type: Literal["sandbox.limit_exceeded"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: NotRequired[TurnId]
+    """The running turn. Absent if a program in the background has exceeded the limit between turns."""
+    resource: Literal["processes", "memory", "disk"]
+    """- `processes`: processes and threads.
+    - `memory`: memory of the processes, and temporary files.
+    - `disk`: the session has written to a disk whose free space is below the reserve.
+    """
+    limit: Count
+    """Maximum number of processes and threads, maximum bytes of memory, or bytes that must stay free on the disk."""
+    killed: Literal["program", "sandbox", "nothing"]
+    """- `program`: one program was killed, with those that it had started.
+    - `sandbox`: all programs were killed, including the agent, and the temporary files were deleted.
+    - `nothing`: the program that wrote to the disk had already finished.
+    """
+    program: NotRequired[str]
+    """Name that the killed program had given itself. Present if `killed` is `program`."""
+    setting: str
+    """Setting that changes the limit: a variable such as `SANDBOX_MEMORY`, or a field of the agent's entry such as `sandbox.memory`."""
+    message: ErrorMessage
+    """Explanation of all this for users."""
+
+
+class PlanEntry(TypedDict):
+    """A step of the agent's plan."""
+
+    content: str
+    """Description of the step."""
+    priority: Literal["high", "medium", "low"]
+    """Importance of the step."""
+    status: Literal["pending", "in_progress", "completed"]
+    """Progress of the step."""
+
+
+class PlanUpdated(TypedDict):
+    """The agent's plan changed."""
+
+    type: Literal["plan.updated"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    entries: list[PlanEntry]
+    """All steps of the plan. They replace the earlier plan."""
+
+
+class AgentCommand(TypedDict):
+    """A command that an agent understands. Send it as a prompt of the form `/name …`."""
+
+    name: str
+    """Name of the command, without the slash."""
+    description: str
+    """Explanation of the command."""
+    hint: NotRequired[str]
+    """Description of the text that the command expects after its name."""
+
+
+class CommandsUpdated(TypedDict):
+    """The commands that the agent understands changed."""
+
+    type: Literal["commands.updated"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    commands: list[AgentCommand]
+    """All commands that the agent understands. They replace the earlier ones."""
+
+
+class SessionMode(TypedDict):
+    """A mode that an agent can work in."""
+
+    modeId: str
+    """ID of the mode."""
+    name: str
+    """Label of the mode."""
+    description: NotRequired[str]
+    """Explanation of the mode."""
+
+
+class SessionModes(TypedDict):
+    """The modes that an agent can work in, and the current one."""
+
+    currentModeId: str
+    """The `modeId` of the current mode."""
+    available: list[SessionMode]
+    """All modes of the agent."""
+
+
+class SessionOptionChoice(TypedDict):
+    """A value that an option can have."""
+
+    value: str
+    """Value to set the option to."""
+    name: str
+    """Label of the choice."""
+    description: NotRequired[str]
+    """Explanation of the choice."""
+    group: NotRequired[str]
+    """Group heading for this choice."""
+
+
+class SessionOption(TypedDict):
+    """A configurable option of an agent, for example its model."""
+
+    optionId: str
+    """ID of the option."""
+    name: str
+    """Label of the option."""
+    description: NotRequired[str]
+    """Explanation of the option."""
+    category: NotRequired[str]
+    """Purpose of the option: `mode`, `model`, `model_config`, `thought_level`, or a custom name that begins with `_`."""
+    kind: Literal["select", "boolean"]
+    """`select` for one of several `choices`, `boolean` for on or off."""
+    value: Union[str, bool]
+    """Current value: the `value` of a choice for a `select`, else a boolean."""
+    choices: NotRequired[list[SessionOptionChoice]]
+    """Possible values of a `select`."""
+
+
+class AgentAccount(TypedDict):
+    """Sign-in state of an agent, as the agent reports it. A provider may still reject the key of an agent that is signed in."""
+
+    signedIn: bool
+    """False if the agent has neither a key nor a sign-in."""
+    method: NotRequired[str]
+    """The agent's name for its kind of sign-in, for example `ChatGPT Plus` or `Anthropic API key`."""
+    email: NotRequired[str]
+    """Email address of the account."""
+    organization: NotRequired[str]
+    """Organization of the account."""
+
+
+OptionValue: TypeAlias = str
+"""Text value of an agent's option."""
+
+
+class SettingValues(TypedDict):
+    """Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other
+    fields here fails with `INVALID_MESSAGE`.
+    """
+
+    modeId: NotRequired[str]
+    """ID of the mode."""
+    options: NotRequired[dict[str, Union[OptionValue, bool]]]
+    """Values of options by option ID, for example `model`."""
+
+
+class SettingsUpdated(TypedDict):
+    """The agent's modes, options or sign-in state changed. Always carries all of them. `set_mode` and `set_option` change them."""
+
+    type: Literal["settings.updated"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    modes: Optional[SessionModes]
+    """Available modes and the current one; null if the agent has no modes or has not reported any yet."""
+    options: list[SessionOption]
+    """All options with their current values."""
+    account: NotRequired[AgentAccount]
+    """Sign-in state. Absent if the agent reports none."""
+    userId: NotRequired[UserId]
+    """User who made the change. Absent if the agent made it, or if it is the default of a project."""
+    chosen: NotRequired[SettingValues]
+    """Values that were chosen with this event, also if the agent had them before. The log of a session that is created with settings begins
+    with such an event, before the agent has reported any.
+    """
+    isReset: NotRequired[bool]
+    """True if the user has discarded all values that were chosen before."""
+
+
+class ContextSize(TypedDict):
+    """Size of the conversation that an agent's model reads, in tokens."""
+
+    used: Count
+    """Tokens in the context after the latest request to the model. Decreases when the agent compacts the conversation."""
+    size: int
+    """Tokens that the context can hold."""
+
+
+class UsageUpdated(TypedDict):
+    """Usage of the turn so far."""
+
+    type: Literal["usage.updated"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    inputTokens: Count
+    """Input tokens used so far, including cached ones."""
+    outputTokens: Count
+    """Output tokens used so far, including those of the agent's reasoning."""
+    cachedInputTokens: NotRequired[Count]
+    """Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it."""
+    cacheWriteTokens: NotRequired[Count]
+    """Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none."""
+    models: NotRequired[list[ModelUsage]]
+    """Usage so far by model, as in `TurnUsage`. Absent if the agent does not report it."""
+    cost: NotRequired[Cost]
+    """Cost so far. Absent if the agent reports none."""
+    context: NotRequired[ContextSize]
+    """Current size of the agent's context. Absent if the agent does not report it."""
+    meteredByProxy: NotRequired[bool]
+    """True if the key proxy has counted the tokens in the provider's responses. False if it has counted only those of commands, in addition
+    to the agent's report. Absent if the agent has reported all of them.
+    """
+    creditsReserved: NotRequired[Decimal]
+    """Credits reserved for the turn. Absent if the turn is not charged."""
+    creditsSpent: NotRequired[Decimal]
+    """Credits spent so far. Absent if the turn is not charged."""
+    unchargedCredits: NotRequired[Decimal]
+    """Price so far of a turn that is not charged, as in `TurnUsage`."""
+
+
+Iteration: TypeAlias = int
+"""Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file."""
+
+ContentHash: TypeAlias = str
+"""SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits."""
+
+FileMode: TypeAlias = Literal[
+    "file",
+    "executable",
+    "link",
+]
+"""Type of a version of a file. Absent if the gateway has not recorded it; the version is then a regular file, executable or not.
+- `file`: a regular file that is not executable.
+- `executable`: a regular file that its owner may run.
+- `link`: a symbolic link. The content of the version is its target, which is never followed.
+"""
+
+
+class FileBaseline(TypedDict):
+    """Version of a file that no event of its own has reported, because the file was placed in the workspace outside of a turn. Its number is
+    one less than `iteration`, or `iteration` if the file was deleted.
+    """
+
+    size: Count
+    """Size in bytes."""
+    hash: ContentHash
+    """SHA-256 hash of the content."""
+    mode: NotRequired[FileMode]
+
+
+class FileChanged(TypedDict):
+    """A file of the workspace was created, modified or deleted. Not reported are files in the tool folders `.git`,
+    `node_modules`, `.venv`, `__pycache__` and `.cache`, and in folders that a `.gitignore` file excludes.
+    `files_skipped` counts the files whose versions could not be stored. Files that were in the workspace before the first turn,
+    for example those of a cloned repository, and files in a folder that is no longer excluded, are reported when a turn changes them.
+    """
+
+    type: Literal["file_changed"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    path: WorkspacePath
+    iteration: Iteration
+    """Version of the file. For a deleted file, its last version."""
+    size: Count
+    """Size in bytes; 0 for a deleted file."""
+    hash: ContentHash
+    """SHA-256 hash of this version. For a deleted file, that of its last version."""
+    mode: NotRequired[FileMode]
+    """Type of this version. Absent for a deleted file."""
+    change: Literal["created", "modified", "deleted"]
+    """Kind of change. A file is also modified if only its mode has changed."""
+    baseline: NotRequired[FileBaseline]
+    """Version before this change. Present if no event has reported it."""
+    earlier: NotRequired[Literal["absent", "unknown"]]
+    """State of a created file before the turn. Absent if the gateway has not recorded it.
+    - `absent`: the file did not exist. A rewind deletes it.
+    - `unknown`: the file may have existed without a version, for example in an ignored folder. A rewind keeps it.
+    """
+    formerPermissions: NotRequired[int]
+    """Permission bits that the file had before the turn, such as 384 for `0600`. Present if not everybody could read it. A rewind restores
+    them. Such a file is also modified if it has only become accessible to more users.
+    """
+
+
+class AgentStarting(TypedDict):
+    """The agent is still starting. Sent about once a second while the agent's program writes to its standard error, less
+    often the longer the start takes, and occasionally while the program is silent.
+    """
+
+    type: Literal["agent.starting"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: NotRequired[TurnId]
+    """Turn that waits for the agent. Absent if none does."""
+    elapsedMs: Count
+    """Time since the start began, in milliseconds."""
+    output: NotRequired[ErrorMessage]
+    """Newest lines that the program has written to its standard error since the last event of this type, without secrets
+    and paths. Absent if it has written none. While the gateway installs the program, the progress of that.
+    """
+    isWaiting: NotRequired[bool]
+    """True if the start has not begun, because the gateway runs its maximum number of agents. `output` then says so. Another event of this
+    type follows when the start begins.
+    """
+
+
+class AgentRetrying(TypedDict):
+    """The agent waits before it sends a request to its model again. The session stays `running`, and the turn can be steered and stopped.
+    Sent before each wait. The turn fails if the endpoint has not answered the request within `modelRetryTime`.
+    """
+
+    type: Literal["agent.retrying"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    reason: Literal["overloaded", "rate_limited"]
+    """Cause of the wait.
+    - `overloaded`: the endpoint is overloaded or temporarily unavailable.
+    - `rate_limited`: the agent's key has reached a rate limit.
+    """
+    retryAt: UnixMillis
+    """Time at which the agent sends its request again, in Unix milliseconds."""
+    message: NotRequired[ErrorMessage]
+    """Explanation given by the endpoint. Absent if it gave none."""
+
+
+Prompt: TypeAlias = str
+"""Text that a user sends to an agent."""
+
+
+class ChangedTurn(TypedDict):
+    """New text of a queued turn."""
+
+    turnId: TurnId
+    text: Prompt
+    """The new prompt."""
+
+
+class QueueUpdated(TypedDict):
+    """A user changed the text of a queued turn, moved it, or withdrew it."""
+
+    type: Literal["queue.updated"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    order: list[TurnId]
+    """IDs of the queued turns after the change, in the order in which they will run."""
+    changed: NotRequired[ChangedTurn]
+    """The turn whose text was changed. Absent if no text was changed."""
+    withdrawn: NotRequired[TurnId]
+    """The turn that was withdrawn. Absent if none was."""
+    userId: UserId
+    """User who made the change."""
+
+
+SkippedReason: TypeAlias = Union[
+    str,
+    Literal["files"],
+    Literal["bytes"],
+    Literal["unreadable"],
+    Literal["storage"],
+    Literal["stopped"],
+]
+"""Reason why versions of files were not stored.
+- `files`: the workspace has more than `workspaceFiles` files, or more than twice as many folders.
+- `bytes`: the turn changed more than `turnVersionBytes`.
+- `unreadable`: the gateway has no permission to read the files, or they are sparse files with more than 1 GiB of holes.
+- `storage`: the versions could not be written, for example because the disk is full.
+- `stopped`: the turn was stopped or the gateway shut down before all files were checked.
+"""
+
+
+class FilesSkipped(TypedDict):
+    """The turn changed files whose versions could not be stored. The next turn stores them if it can."""
+
+    type: Literal["files_skipped"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    count: int
+    """Number of files, as far as they were counted."""
+    reason: SkippedReason
+
+
+class SubagentText(TypedDict):
+    """A chunk of text written by a sub-agent. It is not part of the turn's answer: `finalText` and the history omit it."""
+
+    type: Literal["subagent.text"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    parentToolCallId: ToolCallId
+    """Tool call that started the sub-agent, as in `tool_call_start`."""
+    kind: Literal["message", "thought"]
+    """`message` for text that the sub-agent writes, `thought` for its reasoning."""
+    text: str
+    """Text to append to the sub-agent's message or reasoning."""
+
+
+class AgentNotice(TypedDict):
+    """The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.
+    A notice from outside of a turn is sent in the next turn.
+    """
+
+    type: Literal["agent.notice"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    severity: Literal["info", "warning", "error"]
+    """Importance of the notice. An `error` does not end the turn."""
+    title: str
+    """Summary in plain text."""
+    description: NotRequired[str]
+    """Details or advice in plain text."""
+    code: NotRequired[str]
+    """Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
+    connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
+    without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
+    the gateway's machine.
+    """
+    host: NotRequired[str]
+    """The destination of a rejected connection, as `host:port`."""
+    isGrantable: NotRequired[bool]
+    """True if members could permit `host` when it was rejected. The host grants of the session say whether the caller can do so now."""
+
+
+class ContextRestored(TypedDict):
+    """Reports whether a newly started agent knows the session's earlier conversation. Sent in the agent's first turn, before
+    its output. Not sent if there is no earlier conversation.
+    """
+
+    type: Literal["context.restored"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    how: Literal["loaded", "retold", "lost"]
+    """Source of the agent's knowledge about the conversation.
+    - `loaded`: the agent has reopened its former session, including its own work there.
+    - `retold`: the agent has a new session, and its prompt includes the newest messages of the conversation.
+    - `lost`: the agent does not know the conversation.
+    """
+    messages: Count
+    """Number of messages included in the prompt; 0 unless `how` is `retold`."""
+    leftOut: NotRequired[Count]
+    """Number of older messages that the agent did not receive because they exceed `retoldBytes`. Absent if `how` is
+    `loaded`, or if the log could not be read.
+    """
+    reason: NotRequired[ErrorMessage]
+    """Reason why the agent did not reopen its former session, or why the conversation is lost."""
+    isIntended: NotRequired[bool]
+    """True if `how` is `lost` because a user has asked for that: see `conversation.started`. Absent otherwise."""
+
+
+class McpServerFailed(TypedDict):
+    """An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. Also sent
+    later if the gateway cannot reconnect a server or renew its token. A model agent tries the server again in each turn, an agent program
+    at its next start.
+    """
+
+    type: Literal["mcp_server.failed"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    name: str
+    """Name of the server."""
+    reason: ErrorMessage
+    """Cause of the failure."""
+    needsConnection: NotRequired[bool]
+    """True if the session's creator has to connect the server by OAuth. Absent otherwise."""
+
+
+class FileRestored(TypedDict):
+    """A user restored a file to an earlier version, by itself or with the whole session. See `session_rewound`."""
+
+    type: Literal["file_restored"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    path: WorkspacePath
+    iteration: Iteration
+    """Number of the new version, which has the content of the earlier one. For a deleted file, its last version."""
+    size: Count
+    """Size in bytes; 0 for a deleted file."""
+    hash: ContentHash
+    """SHA-256 hash of this version. For a deleted file, that of its last version."""
+    mode: NotRequired[FileMode]
+    """Type of this version. Absent for a deleted file."""
+    change: Literal["created", "modified", "deleted"]
+    """Kind of change. A file is deleted if it did not exist at that time."""
+    baseline: NotRequired[FileBaseline]
+    """Version before this change. Present if no event has reported it."""
+    userId: UserId
+    """User who restored the file."""
+
+
+class FileSaved(TypedDict):
+    """A user saved a file of the workspace. The event belongs to no turn, but can occur during one."""
+
+    type: Literal["file_saved"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    path: WorkspacePath
+    iteration: Iteration
+    """Number of the new version."""
+    size: Count
+    """Size in bytes."""
+    hash: ContentHash
+    """SHA-256 hash of this version."""
+    mode: NotRequired[FileMode]
+    """Type of this version."""
+    change: Literal["created", "modified"]
+    """Kind of change."""
+    baseline: NotRequired[FileBaseline]
+    """Version before this change. Present if no event has reported it."""
+    userId: UserId
+    """User who saved the file."""
+
+
+class SessionRewound(TypedDict):
+    """A user rewound turns. The events after `afterSeq` and before this one no longer belong to the conversation, and `get_history` omits
+    them. A `file_restored` follows for each file that has changed since.
+    """
+
+    type: Literal["session_rewound"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    fromTurnId: TurnId
+    """First turn that was rewound."""
+    afterSeq: Count
+    """`seq` of the last event before that turn; 0 if there is none."""
+    filesLeft: NotRequired[int]
+    """Number of files that keep their content, because the earlier one is unknown or not stored. Absent if there are none."""
+    pathsLeft: NotRequired[list[WorkspacePath]]
+    """Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`."""
+    checkpoint: NotRequired[GitObjectId]
+    """Checkpoint that the repository of the workspace is restored to. Absent if the turn had none. If git fails, `checkpoint.failed` follows."""
+    userId: UserId
+    """User who rewound the turns."""
+
+
+ConversationSummary: TypeAlias = str
+"""Summary of the earlier work that the agent of a new conversation receives."""
+
+
+class ConversationStarted(TypedDict):
+    """A user started a new conversation. The agent knows none of the turns before this event, which `get_history` still returns. A rewind of
+    one of those turns continues its conversation, with the agent that the session has at the time of the rewind.
+    """
+
+    type: Literal["conversation.started"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    agentType: AgentType
+    """Agent type of the session from this event on."""
+    previousAgentType: NotRequired[AgentType]
+    """Agent type of the session before this event. Absent if it is the same."""
+    summary: NotRequired[ConversationSummary]
+    """Summary that the agent receives. Absent if there is none."""
+    userId: UserId
+    """User who started the conversation."""
+
+
+class SkippedPath(TypedDict):
+    """A path that a checkpoint does not contain."""
+
+    path: WorkspacePath
+    reason: Literal["size", "repository", "submodule"]
+    """`size`: the file exceeds `checkpointFileBytes`, or is `unreadable`. `repository`: the folder is a repository of its own, and no
+    submodule. `submodule`: the folder is a submodule with uncommitted changes, and the checkpoint has only its commit.
+    """
+    unreadable: NotRequired[Literal[True]]
+    """Present if the permissions of the file forbid reading it. Show this instead of `reason`."""
+
+
+class CheckpointCreated(TypedDict):
+    """The gateway has stored the state of the workspace's repository: HEAD, branch, index, and all files that git does not ignore. Only sent
+    for workspaces that are git repositories.
+    """
+
+    type: Literal["checkpoint.created"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: NotRequired[TurnId]
+    """Turn before or after which it was taken. Absent between turns."""
+    moment: Literal["before_turn", "after_turn", "other"]
+    """Occasion of the checkpoint. `other` is a new clone, a review, a commit or a rewind."""
+    checkpoint: GitObjectId
+    """ID of the checkpoint. Equal states have equal IDs."""
+    tree: GitObjectId
+    """Tree of the working files."""
+    head: Optional[GitObjectId]
+    """Commit that was checked out; null if the branch has no commit yet."""
+    branch: NotRequired[str]
+    """Branch that was checked out. Absent if HEAD was detached."""
+    skipped: NotRequired[list[SkippedPath]]
+    """Paths that it does not contain, at most `rewindPaths`. Absent if there are none."""
+    changedPaths: NotRequired[list[str]]
+    """Paths of the files that the running turn has changed since the previous checkpoint, up to `changedPathsBytes`. Absent if none is known."""
+
+
+class CheckpointFailed(TypedDict):
+    """A checkpoint could not be taken, or a rewind could not restore one. The turn is not affected. A rewind to this point restores the
+    versions of files only. Also sent if a rewind has replaced a damaged repository.
+    """
+
+    type: Literal["checkpoint.failed"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: NotRequired[TurnId]
+    """Turn before or after which it was to be taken. Absent between turns."""
+    message: ErrorMessage
+
+
+DiscardId: TypeAlias = str
+"""ID of a discard, assigned by the gateway."""
+
+
+class HunkRange(TypedDict):
+    """Position of a hunk in the two versions of a file."""
+
+    oldStart: Count
+    """Number of its first line in the earlier file."""
+    oldLines: Count
+    """Number of its lines in the earlier file."""
+    newStart: Count
+    """Number of its first line in the new file."""
+    newLines: Count
+    """Number of its lines in the new file."""
+
+
+class ChangesDiscarded(TypedDict):
+    """A user has discarded changes of a file."""
+
+    type: Literal["changes.discarded"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    discardId: DiscardId
+    path: WorkspacePath
+    """Path of the file in the review."""
+    oldPath: NotRequired[WorkspacePath]
+    """Path to which a renamed file has returned."""
+    hunk: NotRequired[HunkRange]
+    """Present if only this hunk was discarded."""
+    before: GitObjectId
+    """Checkpoint before the discard."""
+    after: GitObjectId
+    """Checkpoint after the discard."""
+    userId: UserId
+    """User who discarded the changes."""
+
+
+class ChangesRestored(TypedDict):
+    """A user has undone a discard."""
+
+    type: Literal["changes.restored"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    discardId: DiscardId
+    path: WorkspacePath
+    """Path of the file, as in `changes.discarded`."""
+    userId: UserId
+    """User who undid the discard."""
+
+
+class CommitCreated(TypedDict):
+    """A user has committed files of the workspace."""
+
+    type: Literal["commit.created"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    commit: GitObjectId
+    subject: str
+    """First line of the commit's message."""
+    userId: UserId
+    """User who made the commit."""
+
+
+class CommitDelivered(TypedDict):
+    """A user has brought a commit into the repository's folder, or pushed it. A rewind does not undo that."""
+
+    type: Literal["commit.delivered"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    commit: GitObjectId
+    how: Literal["branch", "merge", "apply", "push"]
+    """Way of the delivery; see `DeliveryKind`."""
+    branch: NotRequired[str]
+    """Branch that has the commit now. Absent for `apply`."""
+    userId: UserId
+    """User who delivered the commit."""
+
+
+class BranchUpdated(TypedDict):
+    """A user has updated the session's branch from another one, or has continued or aborted an unfinished operation of git."""
+
+    type: Literal["branch.updated"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    commit: GitObjectId
+    """Commit that is checked out afterwards."""
+    how: Literal["merge", "rebase", "continue", "abort"]
+    """Step that was taken."""
+    branch: NotRequired[str]
+    """The other branch, with the name of its remote if it has one. Absent for `continue` and `abort`."""
+    hasConflicts: bool
+    """Whether files have conflicts afterwards."""
+    userId: UserId
+    """User who made the update."""
+
+
+class PullRequestUpdated(TypedDict):
+    """The session's pull request was created or found, or one of its fields has changed."""
+
+    type: Literal["pull_request.updated"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    pullRequest: SessionPullRequest
+
+
+ComparisonId: TypeAlias = str
+"""ID of a comparison, assigned by the gateway."""
+
+ComparisonState: TypeAlias = Literal[
+    "running",
+    "testing",
+    "ready",
+    "stopped",
+    "kept",
+]
+"""State of a comparison.
+- `running`: at least one attempt has not ended.
+- `testing`: all attempts have ended, and test runs remain.
+- `ready`: the results are complete.
+- `stopped`: a user has stopped it.
+- `kept`: a user has kept one attempt.
+"""
+
+
+class ComparisonUpdated(TypedDict):
+    """A comparison that began in this session was started or has changed. Read the comparison for its results."""
+
+    type: Literal["comparison.updated"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    comparisonId: ComparisonId
+    state: ComparisonState
+
+
+ReviewId: TypeAlias = str
+"""ID of a review, assigned by the gateway."""
+
+ReviewState: TypeAlias = Literal[
+    "reviewing",
+    "waiting",
+    "testing",
+    "ready",
+    "fixing",
+    "confirming",
+    "stopped",
+    "failed",
+]
+"""State of a review.
+- `reviewing`: the reviewer works.
+- `waiting`: the reviewer needs a permission or an answer in its session.
+- `testing`: the gateway runs the tests of the findings.
+- `ready`: the results are complete.
+- `fixing`: the author has received findings, and its turn has not ended.
+- `confirming`: the gateway runs the reviewer's tests on the present files.
+- `stopped`: a user has stopped it before its findings were tested.
+- `failed`: it has no findings, and `message` has the reason.
+"""
+
+
+class ReviewUpdated(TypedDict):
+    """A review of this session was started or has changed. Read the review for its findings."""
+
+    type: Literal["review.updated"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    reviewId: ReviewId
+    state: ReviewState
+
+
+ProcessId: TypeAlias = str
+"""ID of a process that the gateway runs for a session."""
+
+
+class ProcessStarted(TypedDict):
+    """The gateway has started a command in the workspace."""
+
+    type: Literal["process.started"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    processId: ProcessId
+    purpose: Union[str, Literal["setup"]]
+    """`setup` is the `setupCommand` of the session's repository. The first turn waits for it."""
+    command: str
+    """The command line."""
+
+
+class ProcessOutput(TypedDict):
+    """Output of a running command, without secrets."""
+
+    type: Literal["process.output"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    processId: ProcessId
+    data: str
+    """Next part of the standard output and standard error."""
+
+
+class ProcessExited(TypedDict):
+    """A command of `process.started` has ended."""
+
+    type: Literal["process.exited"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    processId: ProcessId
+    exitCode: Optional[int]
+    """Exit code; null if the command was killed or could not be started."""
+    message: NotRequired[ErrorMessage]
+    """Reason why there is no exit code."""
+
+
+DurableEvent: TypeAlias = Union[
+    SessionState,
+    TurnStarted,
+    TextDelta,
+    TurnComplete,
+    TurnStopped,
+    TurnError,
+    Steered,
+    ThinkingStart,
+    ThinkingProgress,
+    ThinkingComplete,
+    ToolCallStart,
+    ToolCallDelta,
+    ToolCall,
+    ToolCallUpdate,
+    ToolResult,
+    ToolError,
+    QuestionRequested,
+    PermissionRequested,
+    QuestionAnswered,
+    ApprovalResolved,
+    TerminalStream,
+    TerminalComplete,
+    SandboxProvisioning,
+    SandboxInit,
+    SandboxRemoved,
+    SandboxLimitExceeded,
+    PlanUpdated,
+    CommandsUpdated,
+    SettingsUpdated,
+    UsageUpdated,
+    FileChanged,
+    AgentStarting,
+    AgentRetrying,
+    QueueUpdated,
+    FilesSkipped,
+    SubagentText,
+    AgentNotice,
+    ContextRestored,
+    McpServerFailed,
+    FileRestored,
+    FileSaved,
+    SessionRewound,
+    ConversationStarted,
+    CheckpointCreated,
+    CheckpointFailed,
+    ChangesDiscarded,
+    ChangesRestored,
+    CommitCreated,
+    CommitDelivered,
+    BranchUpdated,
+    PullRequestUpdated,
+    ComparisonUpdated,
+    ReviewUpdated,
+    ProcessStarted,
+    ProcessOutput,
+    ProcessExited,
+]
+"""Any event of a session's log."""
+
+
+class AgUiCustom(TypedDict):
+    """An event of the session for which AG-UI has no type."""
+
+    type: Literal["CUSTOM"]
+    """Type of the event."""
+    name: str
+    """Type of the event."""
+    value: DurableEvent
+    """The event."""
+
+
+class AgUiRunStarted(TypedDict):
+    """First event of a run."""
+
+    type: Literal["RUN_STARTED"]
+    """Type of the event."""
+    threadId: str
+    """Name that the client gives to the conversation. It selects the session, unless the path has one."""
+    runId: str
+    """Name that the client gives to the run."""
+    protocolVersion: str
+    """Version of AG-UI."""
+    metadata: NotRequired[dict[str, str]]
+    """Has the `sessionId`. Absent if the thread has no session yet."""
+
+
+class AgUiInterrupt(TypedDict):
+    """A question or permission request that ends a run."""
+
+    id: RequestId
+    """The `interruptId` of its answer."""
+    reason: Literal["input_required", "tool_call", "confirmation"]
+    """`input_required` for a question; otherwise a permission request, with or without a tool call."""
+    message: str
+    """The question, or the title of the request."""
+    toolCallId: NotRequired[str]
+    """Tool call that needs the permission."""
+    responseSchema: dict[str, Any]
+    """JSON Schema of the answer's `payload`."""
+    metadata: dict[str, Any]
+    """Has the event of the session as `request`, with its options and previews."""
+
+
+class AgUiOutcome(TypedDict):
+    """Reason why an AG-UI run has ended."""
+
+    type: Literal["success", "interrupt", "cancelled"]
+    """`cancelled` if the turn was stopped."""
+    interrupts: NotRequired[list[AgUiInterrupt]]
+    """With `interrupt`: the requests to answer in `resume`."""
+    pendingToolCallIds: NotRequired[list[str]]
+    """With `success`: calls of front-end tools whose results the turn waits for."""
+
+
+class AgUiUsage(TypedDict):
+    """Tokens of a turn."""
+
+    inputTokens: Count
+    """Input tokens, including cached ones; 0 if the agent reported none."""
+    outputTokens: Count
+    """Output tokens, including those of the agent's reasoning; 0 if the agent reported none."""
+
+
+class AgUiRunFinished(TypedDict):
+    """Last event of a run whose turn has completed, was stopped, or waits for the client."""
+
+    type: Literal["RUN_FINISHED"]
+    """Type of the event."""
+    threadId: str
+    """Name that the client gives to the conversation. It selects the session, unless the path has one."""
+    runId: str
+    """Name that the client gives to the run."""
+    outcome: AgUiOutcome
+    """Reason why the run has ended."""
+    result: NotRequired[dict[str, str]]
+    """Has `turnId` and `stopReason` if the turn has completed."""
+    usage: NotRequired[list[AgUiUsage]]
+    """Tokens of the turn, if it has ended."""
+
+
+class AgUiRunError(TypedDict):
+    """Last event of a run whose turn has failed, or whose stream cannot continue."""
+
+    type: Literal["RUN_ERROR"]
+    """Type of the event."""
+    code: ErrorCode
+    message: str
+    """Explanation for people."""
+    usage: NotRequired[list[AgUiUsage]]
+    """Tokens of the turn, if it has ended."""
+
+
 class AgUiMessage(TypedDict):
     """A message of an AG-UI thread."""
 
     id: str
-    """ID of the message. A session runs at most one turn for each value."""
+    """ID of the message. A prompt with a known ID and other content is an edit."""
     role: str
     """Author of the message, such as `user` or `assistant`."""
     content: NotRequired[Optional[Union[str, list[Any], dict[str, Any]]]]
-    """Content of the message. That of a prompt is a text, or a list of parts of the type `text`."""
+    """Content of the message. That of a prompt is a text, or a list of parts: text, images, audio, video and documents."""
+    toolCalls: NotRequired[Optional[list[Any]]]
+    """Tool calls of a message of the `assistant`."""
+    toolCallId: NotRequired[Optional[str]]
+    """Call that a message of the role `tool` answers."""
+    error: NotRequired[Optional[str]]
+    """Reason why that call has failed in the front end."""
+    metadata: NotRequired[Any]
+    """Has `failed: true` if that call has failed in the session."""
+
+
+class AgUiMessagesSnapshot(TypedDict):
+    """The conversation, which replaces the client's messages."""
+
+    type: Literal["MESSAGES_SNAPSHOT"]
+    """Type of the event."""
+    messages: list[AgUiMessage]
+    """The newest messages, oldest first."""
+
+
+class AgUiTextMessageStart(TypedDict):
+    """Start of a message."""
+
+    type: Literal["TEXT_MESSAGE_START"]
+    """Type of the event."""
+    messageId: str
+    """ID of the message."""
+    role: Literal["user", "assistant"]
+    """Author of the message."""
+
+
+class AgUiTextMessageContent(TypedDict):
+    """A piece of a message."""
+
+    type: Literal["TEXT_MESSAGE_CONTENT"]
+    """Type of the event."""
+    messageId: str
+    """ID of the message."""
+    delta: str
+    """Text to append."""
+
+
+class AgUiTextMessageEnd(TypedDict):
+    """End of a message."""
+
+    type: Literal["TEXT_MESSAGE_END"]
+    """Type of the event."""
+    messageId: str
+    """ID of the message."""
+
+
+class AgUiReasoningStart(TypedDict):
+    """Start of the agent's reasoning."""
+
+    type: Literal["REASONING_START"]
+    """Type of the event."""
+    messageId: str
+    """ID of the message."""
+
+
+class AgUiReasoningMessageStart(TypedDict):
+    """Start of the message with the reasoning."""
+
+    type: Literal["REASONING_MESSAGE_START"]
+    """Type of the event."""
+    messageId: str
+    """ID of the message."""
+    role: Literal["reasoning"]
+    """Kind of the message."""
+
+
+class AgUiReasoningMessageContent(TypedDict):
+    """A piece of the reasoning."""
+
+    type: Literal["REASONING_MESSAGE_CONTENT"]
+    """Type of the event."""
+    messageId: str
+    """ID of the message."""
+    delta: str
+    """Text to append."""
+
+
+class AgUiReasoningMessageEnd(TypedDict):
+    """End of the message with the reasoning."""
+
+    type: Literal["REASONING_MESSAGE_END"]
+    """Type of the event."""
+    messageId: str
+    """ID of the message."""
+
+
+class AgUiReasoningEnd(TypedDict):
+    """End of the agent's reasoning."""
+
+    type: Literal["REASONING_END"]
+    """Type of the event."""
+    messageId: str
+    """ID of the message."""
+
+
+class AgUiToolCallStart(TypedDict):
+    """Start of a tool call."""
+
+    type: Literal["TOOL_CALL_START"]
+    """Type of the event."""
+    toolCallId: str
+    """ID of the tool call, unique in the thread."""
+    toolCallName: str
+    """Name of the tool."""
+    parentMessageId: str
+    """ID of the message that holds the call."""
+
+
+class AgUiToolCallArgs(TypedDict):
+    """Input of a tool call."""
+
+    type: Literal["TOOL_CALL_ARGS"]
+    """Type of the event."""
+    toolCallId: str
+    """ID of the tool call, unique in the thread."""
+    delta: str
+    """The whole input, as JSON."""
+
+
+class AgUiToolCallEnd(TypedDict):
+    """End of the input of a tool call."""
+
+    type: Literal["TOOL_CALL_END"]
+    """Type of the event."""
+    toolCallId: str
+    """ID of the tool call, unique in the thread."""
+
+
+class AgUiToolCallResult(TypedDict):
+    """Result of a tool call."""
+
+    type: Literal["TOOL_CALL_RESULT"]
+    """Type of the event."""
+    messageId: str
+    """ID of the message."""
+    toolCallId: str
+    """ID of the tool call, unique in the thread."""
+    role: Literal["tool"]
+    """Kind of the message."""
+    content: str
+    """Output of the tool, or its error."""
+    metadata: NotRequired[dict[str, Any]]
+    """Has `failed: true` if the tool has failed."""
+
+
+AgUiEvent: TypeAlias = Union[
+    AgUiRunStarted,
+    AgUiRunFinished,
+    AgUiRunError,
+    AgUiMessagesSnapshot,
+    AgUiTextMessageStart,
+    AgUiTextMessageContent,
+    AgUiTextMessageEnd,
+    AgUiReasoningStart,
+    AgUiReasoningMessageStart,
+    AgUiReasoningMessageContent,
+    AgUiReasoningMessageEnd,
+    AgUiReasoningEnd,
+    AgUiToolCallStart,
+    AgUiToolCallArgs,
+    AgUiToolCallEnd,
+    AgUiToolCallResult,
+    AgUiCustom,
+]
+"""An event of an AG-UI run."""
 
 
 class AgUiOptions(TypedDict):
@@ -987,25 +2670,31 @@ class AgUiOptions(TypedDict):
 
     whenBusy: NotRequired[Literal["reject", "queue", "interrupt"]]
     """Behaviour if another turn is running or queued, as in `NewTurn`. By default `reject`, and `queue` for a run with `resume`."""
+    whenDisconnected: NotRequired[Literal["continue", "stop"]]
+    """Effect on the caller's turn if the client closes the stream, as a stop button does. By default `continue`."""
+    replacesMessageId: NotRequired[str]
+    """ID of a prompt that the last message replaces. Its turn and all later ones are rewound. The message's own ID regenerates the answer."""
+    confirmRewind: NotRequired[bool]
+    """Confirms an edit or regeneration that undoes work in the workspace, or prompts from elsewhere. Otherwise it fails with `CONFLICT`."""
 
 
 class AgUiRun(TypedDict):
     """Request body for a run: the `RunAgentInput` of AG-UI."""
 
     threadId: str
-    """Name that the client gives to the conversation. The path selects the session."""
+    """Name that the client gives to the conversation. It selects the session, unless the path has one."""
     runId: str
     """Name that the client gives to the run."""
     messages: list[AgUiMessage]
-    """Messages that the client has. The last one is the prompt, if it is a new one of the user. The session has the earlier ones."""
+    """Messages that the client has. The last one is the prompt, if it is a new or edited one of the user."""
     resume: NotRequired[list[AgUiAnswer]]
     """Answers to the interrupts of the previous run."""
     tools: NotRequired[list[Any]]
-    """Must be empty: agents cannot call tools of the front end."""
+    """Tools of the front end, each with `name`, `description` and a JSON Schema as `parameters`. Only model agents can call them."""
     context: NotRequired[list[Any]]
-    """Must be empty: agents get only the prompt."""
-    state: NotRequired[Optional[dict[str, Any]]]
-    """Must be null or an empty object: agents share no state with the front end."""
+    """Information about the page, as entries with `description` and `value`. The agent receives it after the prompt."""
+    state: NotRequired[Any]
+    """State of the application, which the agent receives after the prompt. It cannot change it."""
     forwardedProps: NotRequired[AgUiOptions]
     """Options of the run."""
 
@@ -1014,7 +2703,7 @@ class AgUiRunIds(TypedDict):
     """Names of an AG-UI run. Its first and last event repeat them."""
 
     threadId: str
-    """Name that the client gives to the conversation. The path selects the session."""
+    """Name that the client gives to the conversation. It selects the session, unless the path has one."""
     runId: str
     """Name that the client gives to the run."""
 
@@ -1176,20 +2865,6 @@ AgentValue: TypeAlias = str
 AgentTitle: TypeAlias = str
 """Display name of an agent."""
 
-OptionValue: TypeAlias = str
-"""Text value of an agent's option."""
-
-
-class SettingValues(TypedDict):
-    """Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other
-    fields here fails with `INVALID_MESSAGE`.
-    """
-
-    modeId: NotRequired[str]
-    """ID of the mode."""
-    options: NotRequired[dict[str, Union[OptionValue, bool]]]
-    """Values of options by option ID, for example `model`."""
-
 
 class AgentDefinition(TypedDict):
     """An agent that a tenant adds: a language model (`model`), a listed program (`programId`), or another program (`command`). It has exactly
@@ -1242,82 +2917,6 @@ class AgentDefinition(TypedDict):
     """Mode, model and other options of sessions for which neither a user nor a project has chosen them."""
     default: NotRequired[bool]
     """Whether this is the tenant's default agent. If several are marked, the one that was written last is used."""
-
-
-class SessionMode(TypedDict):
-    """A mode that an agent can work in."""
-
-    modeId: str
-    """ID of the mode."""
-    name: str
-    """Label of the mode."""
-    description: NotRequired[str]
-    """Explanation of the mode."""
-
-
-class SessionModes(TypedDict):
-    """The modes that an agent can work in, and the current one."""
-
-    currentModeId: str
-    """The `modeId` of the current mode."""
-    available: list[SessionMode]
-    """All modes of the agent."""
-
-
-class SessionOptionChoice(TypedDict):
-    """A value that an option can have."""
-
-    value: str
-    """Value to set the option to."""
-    name: str
-    """Label of the choice."""
-    description: NotRequired[str]
-    """Explanation of the choice."""
-    group: NotRequired[str]
-    """Group heading for this choice."""
-
-
-class SessionOption(TypedDict):
-    """A configurable option of an agent, for example its model."""
-
-    optionId: str
-    """ID of the option."""
-    name: str
-    """Label of the option."""
-    description: NotRequired[str]
-    """Explanation of the option."""
-    category: NotRequired[str]
-    """Purpose of the option: `mode`, `model`, `model_config`, `thought_level`, or a custom name that begins with `_`."""
-    kind: Literal["select", "boolean"]
-    """`select` for one of several `choices`, `boolean` for on or off."""
-    value: Union[str, bool]
-    """Current value: the `value` of a choice for a `select`, else a boolean."""
-    choices: NotRequired[list[SessionOptionChoice]]
-    """Possible values of a `select`."""
-
-
-class AgentCommand(TypedDict):
-    """A command that an agent understands. Send it as a prompt of the form `/name …`."""
-
-    name: str
-    """Name of the command, without the slash."""
-    description: str
-    """Explanation of the command."""
-    hint: NotRequired[str]
-    """Description of the text that the command expects after its name."""
-
-
-class AgentAccount(TypedDict):
-    """Sign-in state of an agent, as the agent reports it. A provider may still reject the key of an agent that is signed in."""
-
-    signedIn: bool
-    """False if the agent has neither a key nor a sign-in."""
-    method: NotRequired[str]
-    """The agent's name for its kind of sign-in, for example `ChatGPT Plus` or `Anthropic API key`."""
-    email: NotRequired[str]
-    """Email address of the account."""
-    organization: NotRequired[str]
-    """Organization of the account."""
 
 
 class AgentSettings(TypedDict):
@@ -1390,35 +2989,6 @@ class AgentCheck(TypedDict):
     """Duration of the test in milliseconds."""
 
 
-class AgentNotice(TypedDict):
-    """The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.
-    A notice from outside of a turn is sent in the next turn.
-    """
-
-    type: Literal["agent.notice"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    severity: Literal["info", "warning", "error"]
-    """Importance of the notice. An `error` does not end the turn."""
-    title: str
-    """Summary in plain text."""
-    description: NotRequired[str]
-    """Details or advice in plain text."""
-    code: NotRequired[str]
-    """Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-    connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
-    without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
-    the gateway's machine.
-    """
-    host: NotRequired[str]
-    """The destination of a rejected connection, as `host:port`."""
-    isGrantable: NotRequired[bool]
-    """True if members could permit `host` when it was rejected. The host grants of the session say whether the caller can do so now."""
-
-
 class AgentPage(TypedDict):
     """A page of the agent catalogue, sorted by agent type."""
 
@@ -1480,28 +3050,6 @@ class AgentProgramVersion(TypedDict):
 
     version: ProgramVersion
     """Version of the program's package."""
-
-
-class AgentRetrying(TypedDict):
-    """The agent waits before it sends a request to its model again. The session stays `running`, and the turn can be steered and stopped.
-    Sent before each wait. The turn fails if the endpoint has not answered the request within `modelRetryTime`.
-    """
-
-    type: Literal["agent.retrying"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    reason: Literal["overloaded", "rate_limited"]
-    """Cause of the wait.
-    - `overloaded`: the endpoint is overloaded or temporarily unavailable.
-    - `rate_limited`: the agent's key has reached a rate limit.
-    """
-    retryAt: UnixMillis
-    """Time at which the agent sends its request again, in Unix milliseconds."""
-    message: NotRequired[ErrorMessage]
-    """Explanation given by the endpoint. Absent if it gave none."""
 
 
 class AgentSettingsPatch(TypedDict):
@@ -1567,30 +3115,6 @@ class AgentSignInRequest(TypedDict):
     agentType: AgentType
     methodId: NotRequired[str]
     """One of the agent's methods; with another one the sign-in fails. Defaults to the first."""
-
-
-class AgentStarting(TypedDict):
-    """The agent is still starting. Sent about once a second while the agent's program writes to its standard error, less
-    often the longer the start takes, and occasionally while the program is silent.
-    """
-
-    type: Literal["agent.starting"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: NotRequired[TurnId]
-    """Turn that waits for the agent. Absent if none does."""
-    elapsedMs: Count
-    """Time since the start began, in milliseconds."""
-    output: NotRequired[ErrorMessage]
-    """Newest lines that the program has written to its standard error since the last event of this type, without secrets
-    and paths. Absent if it has written none. While the gateway installs the program, the progress of that.
-    """
-    isWaiting: NotRequired[bool]
-    """True if the start has not begun, because the gateway runs its maximum number of agents. `output` then says so. Another event of this
-    type follows when the start begins.
-    """
 
 
 StepName: TypeAlias = str
@@ -1775,27 +3299,6 @@ class ApiKeyWithSecret(TypedDict):
     """The key. Send it as a token: `Authorization: Bearer dim_…`."""
 
 
-class ApprovalResolved(TypedDict):
-    """A permission request was granted or rejected."""
-
-    type: Literal["approval_resolved"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    requestId: RequestId
-    """The permission request."""
-    optionId: NotRequired[OptionId]
-    """The chosen option. Absent if the request was dismissed."""
-    approved: bool
-    """True if the permission was granted."""
-    userId: UserId
-    """User who decided or stopped the turn; `system` if the request ended for another reason."""
-    byPolicy: NotRequired[bool]
-    """True if the policy of the turn, for example that of an automation, has decided in the name of the user."""
-
-
 class ApprovalStep(TypedDict):
     """Decision of a person. The step succeeds when somebody approves it."""
 
@@ -1826,10 +3329,6 @@ class ArchivedMember(TypedDict):
     email: NotRequired[str]
     """Email address. Absent if the gateway does not know it, or nobody has confirmed it."""
     role: RoleName
-
-
-ProcessId: TypeAlias = str
-"""ID of a process that the gateway runs for a session."""
 
 
 class AttachProcess(TypedDict):
@@ -1874,52 +3373,6 @@ Attachment: TypeAlias = Union[
     FileAttachment,
 ]
 """A file sent with a prompt."""
-
-
-class ModelUsage(TypedDict):
-    """Tokens that a turn has used with one model."""
-
-    model: str
-    """Name of the model, as the agent reports it."""
-    inputTokens: Count
-    """Input tokens, including cached ones."""
-    outputTokens: Count
-    """Output tokens, including those of reasoning."""
-    cachedInputTokens: NotRequired[Count]
-    """Number of the input tokens that were read from a cache. Absent if the agent does not report it."""
-    cacheWriteTokens: NotRequired[Count]
-    """Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none."""
-    credits: NotRequired[Decimal]
-    """Credits that these tokens were charged. Absent if they were not charged by themselves."""
-    unchargedCredits: NotRequired[Decimal]
-    """Price of these tokens in a turn that is not charged. Absent if they have no price by themselves."""
-
-
-class TurnUsage(TypedDict):
-    """Usage of a turn as reported by the agent."""
-
-    inputTokens: Count
-    """Input tokens, including cached ones; 0 if the agent reported none."""
-    outputTokens: Count
-    """Output tokens, including those of the agent's reasoning; 0 if the agent reported none."""
-    cachedInputTokens: NotRequired[Count]
-    """Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it."""
-    cacheWriteTokens: NotRequired[Count]
-    """Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none."""
-    models: NotRequired[list[ModelUsage]]
-    """Usage by model. Absent if the agent does not report it. May add up to more than the totals: some agents report the
-    requests of their subagents only here.
-    """
-    cost: NotRequired[Cost]
-    """Cost of the turn. Absent if the agent reported none."""
-    meteredByProxy: NotRequired[bool]
-    """True if the key proxy has counted the tokens in the provider's responses. False if it has counted only those of commands, in addition
-    to the agent's report. Absent if the agent has reported all of them.
-    """
-    credits: NotRequired[Decimal]
-    """Credits that the turn was charged. Absent if it is not charged."""
-    unchargedCredits: NotRequired[Decimal]
-    """Price of a turn that is not charged because the tenant was never granted credits. It counts against budgets and `maxCost`."""
 
 
 class TestChange(TypedDict):
@@ -2818,26 +4271,6 @@ class BranchUpdateReceipt(TypedDict):
     """A step that has failed or is left, for example a fetch or the hook `post-merge`."""
 
 
-class BranchUpdated(TypedDict):
-    """A user has updated the session's branch from another one, or has continued or aborted an unfinished operation of git."""
-
-    type: Literal["branch.updated"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    commit: GitObjectId
-    """Commit that is checked out afterwards."""
-    how: Literal["merge", "rebase", "continue", "abort"]
-    """Step that was taken."""
-    branch: NotRequired[str]
-    """The other branch, with the name of its remote if it has one. Absent for `continue` and `abort`."""
-    hasConflicts: bool
-    """Whether files have conflicts afterwards."""
-    userId: UserId
-    """User who made the update."""
-
-
 class SpendingLimit(TypedDict):
     """Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted."""
 
@@ -2871,10 +4304,6 @@ class Budget(TypedDict):
     """Whether the turns of uncovered agents fail with `BUDGET_EXCEEDED` for members to whom any limit applies. False if it is absent, also in
     a request.
     """
-
-
-Prompt: TypeAlias = str
-"""Text that a user sends to an agent."""
 
 
 class ChangeQueuedTurn(TypedDict):
@@ -2954,18 +4383,6 @@ class UnpushedCommits(TypedDict):
     """Files that they change, at most 100. The scope `push` has all of them."""
 
 
-class SkippedPath(TypedDict):
-    """A path that a checkpoint does not contain."""
-
-    path: WorkspacePath
-    reason: Literal["size", "repository", "submodule"]
-    """`size`: the file exceeds `checkpointFileBytes`, or is `unreadable`. `repository`: the folder is a repository of its own, and no
-    submodule. `submodule`: the folder is a submodule with uncommitted changes, and the checkpoint has only its commit.
-    """
-    unreadable: NotRequired[Literal[True]]
-    """Present if the permissions of the file forbid reading it. Show this instead of `reason`."""
-
-
 ChangedFilePage = TypedDict(
     "ChangedFilePage",
     {
@@ -2989,69 +4406,6 @@ ChangedFilePage = TypedDict(
 """A page of the files that differ between two trees, sorted by path."""
 
 
-class ChangedTurn(TypedDict):
-    """New text of a queued turn."""
-
-    turnId: TurnId
-    text: Prompt
-    """The new prompt."""
-
-
-DiscardId: TypeAlias = str
-"""ID of a discard, assigned by the gateway."""
-
-
-class HunkRange(TypedDict):
-    """Position of a hunk in the two versions of a file."""
-
-    oldStart: Count
-    """Number of its first line in the earlier file."""
-    oldLines: Count
-    """Number of its lines in the earlier file."""
-    newStart: Count
-    """Number of its first line in the new file."""
-    newLines: Count
-    """Number of its lines in the new file."""
-
-
-class ChangesDiscarded(TypedDict):
-    """A user has discarded changes of a file."""
-
-    type: Literal["changes.discarded"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    discardId: DiscardId
-    path: WorkspacePath
-    """Path of the file in the review."""
-    oldPath: NotRequired[WorkspacePath]
-    """Path to which a renamed file has returned."""
-    hunk: NotRequired[HunkRange]
-    """Present if only this hunk was discarded."""
-    before: GitObjectId
-    """Checkpoint before the discard."""
-    after: GitObjectId
-    """Checkpoint after the discard."""
-    userId: UserId
-    """User who discarded the changes."""
-
-
-class ChangesRestored(TypedDict):
-    """A user has undone a discard."""
-
-    type: Literal["changes.restored"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    discardId: DiscardId
-    path: WorkspacePath
-    """Path of the file, as in `changes.discarded`."""
-    userId: UserId
-    """User who undid the discard."""
-
-
 class Checkout(TypedDict):
     """State of the repository in a session's workspace."""
 
@@ -3063,49 +4417,6 @@ class Checkout(TypedDict):
     """Branch that is checked out. Absent if there is none."""
     commit: NotRequired[str]
     """Hash of the latest commit. Absent if there is none."""
-
-
-class CheckpointCreated(TypedDict):
-    """The gateway has stored the state of the workspace's repository: HEAD, branch, index, and all files that git does not ignore. Only sent
-    for workspaces that are git repositories.
-    """
-
-    type: Literal["checkpoint.created"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: NotRequired[TurnId]
-    """Turn before or after which it was taken. Absent between turns."""
-    moment: Literal["before_turn", "after_turn", "other"]
-    """Occasion of the checkpoint. `other` is a new clone, a review, a commit or a rewind."""
-    checkpoint: GitObjectId
-    """ID of the checkpoint. Equal states have equal IDs."""
-    tree: GitObjectId
-    """Tree of the working files."""
-    head: Optional[GitObjectId]
-    """Commit that was checked out; null if the branch has no commit yet."""
-    branch: NotRequired[str]
-    """Branch that was checked out. Absent if HEAD was detached."""
-    skipped: NotRequired[list[SkippedPath]]
-    """Paths that it does not contain, at most `rewindPaths`. Absent if there are none."""
-    changedPaths: NotRequired[list[str]]
-    """Paths of the files that the running turn has changed since the previous checkpoint, up to `changedPathsBytes`. Absent if none is known."""
-
-
-class CheckpointFailed(TypedDict):
-    """A checkpoint could not be taken, or a rewind could not restore one. The turn is not affected. A rewind to this point restores the
-    versions of files only. Also sent if a rewind has replaced a damaged repository.
-    """
-
-    type: Literal["checkpoint.failed"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: NotRequired[TurnId]
-    """Turn before or after which it was to be taken. Absent between turns."""
-    message: ErrorMessage
 
 
 class ClaimCount(TypedDict):
@@ -3122,53 +4433,6 @@ ClientEventId: TypeAlias = str
 
 ClientId: TypeAlias = str
 """ID by which an application is registered at an issuer."""
-
-ClientTurnId: TypeAlias = str
-"""Turn ID chosen by the client, to make a retry safe. A session runs at most one turn for each value."""
-
-
-class CommandsUpdated(TypedDict):
-    """The commands that the agent understands changed."""
-
-    type: Literal["commands.updated"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    commands: list[AgentCommand]
-    """All commands that the agent understands. They replace the earlier ones."""
-
-
-class CommitCreated(TypedDict):
-    """A user has committed files of the workspace."""
-
-    type: Literal["commit.created"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    commit: GitObjectId
-    subject: str
-    """First line of the commit's message."""
-    userId: UserId
-    """User who made the commit."""
-
-
-class CommitDelivered(TypedDict):
-    """A user has brought a commit into the repository's folder, or pushed it. A rewind does not undo that."""
-
-    type: Literal["commit.delivered"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    commit: GitObjectId
-    how: Literal["branch", "merge", "apply", "push"]
-    """Way of the delivery; see `DeliveryKind`."""
-    branch: NotRequired[str]
-    """Branch that has the commit now. Absent for `apply`."""
-    userId: UserId
-    """User who delivered the commit."""
 
 
 class CommitReceipt(TypedDict):
@@ -3197,24 +4461,6 @@ class ComparedFilePage(TypedDict):
     totals: ChangeTotals
     """Size of the changes of all pages."""
 
-
-ComparisonId: TypeAlias = str
-"""ID of a comparison, assigned by the gateway."""
-
-ComparisonState: TypeAlias = Literal[
-    "running",
-    "testing",
-    "ready",
-    "stopped",
-    "kept",
-]
-"""State of a comparison.
-- `running`: at least one attempt has not ended.
-- `testing`: all attempts have ended, and test runs remain.
-- `ready`: the results are complete.
-- `stopped`: a user has stopped it.
-- `kept`: a user has kept one attempt.
-"""
 
 SetupCommand: TypeAlias = str
 """Command for the shell."""
@@ -3298,18 +4544,6 @@ class ComparisonPage(TypedDict):
     """Items of this page."""
     nextCursor: Optional[Cursor]
     """Pass it as `cursor` to get the next page. Null on the last page."""
-
-
-class ComparisonUpdated(TypedDict):
-    """A comparison that began in this session was started or has changed. Read the comparison for its results."""
-
-    type: Literal["comparison.updated"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    comparisonId: ComparisonId
-    state: ComparisonState
 
 
 ConfigScope: TypeAlias = Literal[
@@ -3606,48 +4840,6 @@ class Connected(TypedDict):
     """Current time of the server, in Unix milliseconds."""
 
 
-ContentHash: TypeAlias = str
-"""SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits."""
-
-
-class ContextRestored(TypedDict):
-    """Reports whether a newly started agent knows the session's earlier conversation. Sent in the agent's first turn, before
-    its output. Not sent if there is no earlier conversation.
-    """
-
-    type: Literal["context.restored"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    how: Literal["loaded", "retold", "lost"]
-    """Source of the agent's knowledge about the conversation.
-    - `loaded`: the agent has reopened its former session, including its own work there.
-    - `retold`: the agent has a new session, and its prompt includes the newest messages of the conversation.
-    - `lost`: the agent does not know the conversation.
-    """
-    messages: Count
-    """Number of messages included in the prompt; 0 unless `how` is `retold`."""
-    leftOut: NotRequired[Count]
-    """Number of older messages that the agent did not receive because they exceed `retoldBytes`. Absent if `how` is
-    `loaded`, or if the log could not be read.
-    """
-    reason: NotRequired[ErrorMessage]
-    """Reason why the agent did not reopen its former session, or why the conversation is lost."""
-    isIntended: NotRequired[bool]
-    """True if `how` is `lost` because a user has asked for that: see `conversation.started`. Absent otherwise."""
-
-
-class ContextSize(TypedDict):
-    """Size of the conversation that an agent's model reads, in tokens."""
-
-    used: Count
-    """Tokens in the context after the latest request to the model. Decreases when the agent compacts the conversation."""
-    size: int
-    """Tokens that the context can hold."""
-
-
 class ConversationReference(TypedDict):
     """A conversation that was started."""
 
@@ -3655,30 +4847,6 @@ class ConversationReference(TypedDict):
     """`seq` of its `conversation.started`."""
     agentType: AgentType
     """Agent type of the conversation."""
-
-
-ConversationSummary: TypeAlias = str
-"""Summary of the earlier work that the agent of a new conversation receives."""
-
-
-class ConversationStarted(TypedDict):
-    """A user started a new conversation. The agent knows none of the turns before this event, which `get_history` still returns. A rewind of
-    one of those turns continues its conversation, with the agent that the session has at the time of the rewind.
-    """
-
-    type: Literal["conversation.started"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    agentType: AgentType
-    """Agent type of the session from this event on."""
-    previousAgentType: NotRequired[AgentType]
-    """Agent type of the session before this event. Absent if it is the same."""
-    summary: NotRequired[ConversationSummary]
-    """Summary that the agent receives. Absent if there is none."""
-    userId: UserId
-    """User who started the conversation."""
 
 
 CopyFilePattern: TypeAlias = str
@@ -4035,888 +5203,6 @@ class Draft(TypedDict):
     problem: NotRequired[DraftProblem]
     """Present if the agent could not be asked, or has failed. Absent for an agent that cannot draft."""
 
-
-class SessionState(TypedDict):
-    """The status of a session changed."""
-
-    type: Literal["session_state"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    status: SessionStatus
-    """The new status."""
-    previous: SessionStatus
-    """The status before the change."""
-    reason: NotRequired[str]
-    """Reason for the change: `gateway_restarted`, an error code, or another short identifier such as `idle`."""
-
-
-class TurnStarted(TypedDict):
-    """The first event of a turn."""
-
-    type: Literal["turn_started"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    clientTurnId: NotRequired[ClientTurnId]
-    """The `clientTurnId` of the `run_turn` message, if it had one."""
-    text: str
-    """The prompt. Empty if the agent started the turn."""
-    userId: UserId
-    """User who started the turn; `system` if the agent started it."""
-    startedBy: NotRequired[Literal["agent"]]
-    """`agent` if the agent became active without a prompt. Absent if a user started the turn."""
-    attachments: NotRequired[list[Media]]
-    """Files that were sent with the prompt."""
-    withdrawn: NotRequired[bool]
-    """True if the turn was withdrawn from the queue. `turn_stopped` follows at once, and clients SHOULD show neither."""
-
-
-class TextDelta(TypedDict):
-    """A chunk of text written by the agent."""
-
-    type: Literal["text_delta"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    text: str
-    """Text to append to the agent's answer."""
-    messageId: NotRequired[str]
-    """Message that the text belongs to, if the agent identifies its messages. The text of each further message in a turn
-    begins with a blank line, so that messages stay apart when texts are joined.
-    """
-    media: NotRequired[Media]
-    """Media that the agent shows at this point. `text` describes it for clients that cannot display it."""
-
-
-class TurnComplete(TypedDict):
-    """The agent ended the turn."""
-
-    type: Literal["turn_complete"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    finalText: str
-    """Everything that the agent wrote in the turn. Truncated with a note if it exceeds `eventBytes`; the `text_delta`
-    events contain the complete text.
-    """
-    stopReason: Literal["end_turn", "max_tokens", "max_turn_requests", "refusal"]
-    """Reason why the agent ended the turn.
-    - `end_turn`: the agent finished.
-    - `max_tokens`: the token limit was reached.
-    - `max_turn_requests`: the limit of model requests in one turn was reached.
-    - `refusal`: the agent declined to continue.
-    """
-    usage: TurnUsage
-
-
-class TurnStopped(TypedDict):
-    """The turn was stopped by a user, or cut off by forking the session."""
-
-    type: Literal["turn_stopped"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    partialText: str
-    """Everything that the agent wrote before the turn was stopped. Truncated like `finalText` of `turn_complete`."""
-    usage: TurnUsage
-    userId: NotRequired[UserId]
-    """User who stopped or withdrew the turn. Absent if nobody did, or if that is not known."""
-    withdrawn: NotRequired[bool]
-    """True if the turn was withdrawn from the queue before it could run."""
-
-
-class TurnError(TypedDict):
-    """The turn failed."""
-
-    type: Literal["turn_error"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    code: ErrorCode
-    """Machine-readable error code."""
-    message: ErrorMessage
-    retryable: bool
-    """True if the same turn may succeed when it is run again."""
-    usage: NotRequired[TurnUsage]
-    """Usage until the failure. Absent if the agent reported none. It has `credits` or `unchargedCredits` only if the turn ended because the
-    credits or the budget ran out, or if it has `meteredByProxy`; all other failed turns are free.
-    """
-
-
-class Steered(TypedDict):
-    """A user sent guidance to the agent during the turn."""
-
-    type: Literal["steered"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    content: str
-    """The guidance."""
-    userId: UserId
-    """User who sent the guidance."""
-
-
-class ThinkingStart(TypedDict):
-    """The agent started reasoning. Reasoning without any text produces no events."""
-
-    type: Literal["thinking.start"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-
-
-class ThinkingProgress(TypedDict):
-    """A chunk of the agent's reasoning text."""
-
-    type: Literal["thinking.progress"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    text: str
-    """Text to append to the reasoning."""
-
-
-class ThinkingComplete(TypedDict):
-    """The agent finished reasoning."""
-
-    type: Literal["thinking.complete"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    text: str
-    """The complete reasoning text since `thinking.start`."""
-
-
-class ToolCallStart(TypedDict):
-    """The agent announced a tool call. `tool_call` follows when the input is complete."""
-
-    type: Literal["tool_call_start"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    toolCallId: ToolCallId
-    toolName: str
-    """Name of the tool."""
-    title: NotRequired[str]
-    """Human-readable title of the tool call."""
-    kind: NotRequired[ToolKind]
-    parentToolCallId: NotRequired[ToolCallId]
-    """Tool call that started the sub-agent which makes this call. Absent for calls of the agent itself. If the sub-agent works in the
-    background, that tool call may have ended, also in an earlier turn.
-    """
-
-
-class ToolCallDelta(TypedDict):
-    """A chunk of a tool call's input, sent while the agent writes it."""
-
-    type: Literal["tool_call_delta"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    toolCallId: ToolCallId
-    delta: str
-    """Text to append to the input."""
-
-
-class ToolCall(TypedDict):
-    """The agent called a tool."""
-
-    type: Literal["tool_call"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    toolCallId: ToolCallId
-    toolName: str
-    """Name of the tool."""
-    input: Any
-    """Complete input of the tool."""
-    locations: NotRequired[list[ToolLocation]]
-    """Files that the tool call works on."""
-
-
-class ToolCallUpdate(TypedDict):
-    """Properties of a tool call changed before it ended. Each field that is present replaces the earlier value. If a tool
-    call changes faster than clients can read, fewer updates are sent; the latest state always follows.
-    """
-
-    type: Literal["tool_call_update"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    toolCallId: ToolCallId
-    title: NotRequired[str]
-    """Human-readable title of the tool call."""
-    kind: NotRequired[ToolKind]
-    status: NotRequired[Literal["pending", "in_progress"]]
-    """`pending` until the tool runs, then `in_progress`."""
-    input: NotRequired[Any]
-    """Input of the tool as known so far."""
-    locations: NotRequired[list[ToolLocation]]
-    """Files that the tool call works on."""
-    content: NotRequired[list[ToolContent]]
-    """Everything that the tool has produced for display so far."""
-    output: NotRequired[Any]
-    """Everything that the tool has returned so far."""
-    allowedByRule: NotRequired[bool]
-    """True if the gateway has allowed the tool call without a request, because a user chose earlier to always allow such calls."""
-
-
-class ToolResult(TypedDict):
-    """A tool call succeeded."""
-
-    type: Literal["tool_result"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    toolCallId: ToolCallId
-    output: Any
-    """Value returned by the tool; null if it returned none."""
-    content: NotRequired[list[ToolContent]]
-    """Output of the tool for display."""
-    durationMs: NotRequired[Count]
-    """Duration of the tool call in milliseconds."""
-
-
-class ToolError(TypedDict):
-    """A tool call failed, or the turn ended before it."""
-
-    type: Literal["tool_error"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    toolCallId: ToolCallId
-    message: str
-    """Human-readable reason for the failure."""
-    interrupted: NotRequired[bool]
-    """True if the turn ended before the tool call. The outcome of the tool call is then unknown."""
-
-
-class QuestionAnswered(TypedDict):
-    """A question was answered or dismissed."""
-
-    type: Literal["question_answered"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    requestId: RequestId
-    """The question."""
-    answers: NotRequired[dict[str, Any]]
-    """Answers by the names of the question's `fields`, or `{"optionId": …}` if an option was chosen. Absent if dismissed."""
-    dismissed: bool
-    """True if the question was declined, or ended without an answer."""
-    userId: UserId
-    """User who answered the question or stopped the turn; `system` if the question ended for another reason."""
-
-
-class TerminalStream(TypedDict):
-    """A chunk of terminal output."""
-
-    type: Literal["terminal.stream"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    terminalId: str
-    """ID of the terminal, unique within the session."""
-    toolCallId: NotRequired[ToolCallId]
-    """Tool call of this turn that started the terminal. Absent if there is none, or if the agent does not report it."""
-    stream: Literal["stdout", "stderr"]
-    """Output stream that the command wrote to."""
-    data: str
-    """Text to append to the output."""
-
-
-class TerminalComplete(TypedDict):
-    """The command of a terminal ended."""
-
-    type: Literal["terminal.complete"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    terminalId: str
-    """ID of the terminal, unique within the session."""
-    toolCallId: NotRequired[ToolCallId]
-    """Tool call of this turn that started the terminal, as in `terminal.stream`. Absent if the turn ended before the command."""
-    exitCode: NotRequired[int]
-    """Exit code of the command. Absent if a signal ended it, or if the turn ended first."""
-    signal: NotRequired[str]
-    """Name of the signal that ended the command, for example `SIGKILL`."""
-
-
-class SandboxProvisioning(TypedDict):
-    """A sandbox is being created for the agent."""
-
-    type: Literal["sandbox.provisioning"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: NotRequired[TurnId]
-    """Turn that needs the sandbox."""
-    sandboxId: str
-    """ID of the sandbox."""
-    message: NotRequired[str]
-    """Human-readable status message."""
-
-
-class SandboxInit(TypedDict):
-    """The sandbox is ready."""
-
-    type: Literal["sandbox.init"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: NotRequired[TurnId]
-    """Turn that needs the sandbox."""
-    sandboxId: str
-    """ID of the sandbox."""
-    message: NotRequired[str]
-    """Human-readable status message."""
-
-
-class SandboxRemoved(TypedDict):
-    """The sandbox was removed."""
-
-    type: Literal["sandbox.removed"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: NotRequired[TurnId]
-    """Turn during which the sandbox was removed."""
-    sandboxId: str
-    """ID of the sandbox."""
-    message: NotRequired[str]
-    """Human-readable status message."""
-
-
-class SandboxLimitExceeded(TypedDict):
-    """The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with
-    `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again.
-    """
-
-    type: Literal["sandbox.limit_exceeded"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: NotRequired[TurnId]
-    """The running turn. Absent if a program in the background has exceeded the limit between turns."""
-    resource: Literal["processes", "memory", "disk"]
-    """- `processes`: processes and threads.
-    - `memory`: memory of the processes, and temporary files.
-    - `disk`: the session has written to a disk whose free space is below the reserve.
-    """
-    limit: Count
-    """Maximum number of processes and threads, maximum bytes of memory, or bytes that must stay free on the disk."""
-    killed: Literal["program", "sandbox", "nothing"]
-    """- `program`: one program was killed, with those that it had started.
-    - `sandbox`: all programs were killed, including the agent, and the temporary files were deleted.
-    - `nothing`: the program that wrote to the disk had already finished.
-    """
-    program: NotRequired[str]
-    """Name that the killed program had given itself. Present if `killed` is `program`."""
-    setting: str
-    """Setting that changes the limit: a variable such as `SANDBOX_MEMORY`, or a field of the agent's entry such as `sandbox.memory`."""
-    message: ErrorMessage
-    """Explanation of all this for users."""
-
-
-class PlanEntry(TypedDict):
-    """A step of the agent's plan."""
-
-    content: str
-    """Description of the step."""
-    priority: Literal["high", "medium", "low"]
-    """Importance of the step."""
-    status: Literal["pending", "in_progress", "completed"]
-    """Progress of the step."""
-
-
-class PlanUpdated(TypedDict):
-    """The agent's plan changed."""
-
-    type: Literal["plan.updated"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    entries: list[PlanEntry]
-    """All steps of the plan. They replace the earlier plan."""
-
-
-class SettingsUpdated(TypedDict):
-    """The agent's modes, options or sign-in state changed. Always carries all of them. `set_mode` and `set_option` change them."""
-
-    type: Literal["settings.updated"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    modes: Optional[SessionModes]
-    """Available modes and the current one; null if the agent has no modes or has not reported any yet."""
-    options: list[SessionOption]
-    """All options with their current values."""
-    account: NotRequired[AgentAccount]
-    """Sign-in state. Absent if the agent reports none."""
-    userId: NotRequired[UserId]
-    """User who made the change. Absent if the agent made it, or if it is the default of a project."""
-    chosen: NotRequired[SettingValues]
-    """Values that were chosen with this event, also if the agent had them before. The log of a session that is created with settings begins
-    with such an event, before the agent has reported any.
-    """
-    isReset: NotRequired[bool]
-    """True if the user has discarded all values that were chosen before."""
-
-
-class UsageUpdated(TypedDict):
-    """Usage of the turn so far."""
-
-    type: Literal["usage.updated"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    inputTokens: Count
-    """Input tokens used so far, including cached ones."""
-    outputTokens: Count
-    """Output tokens used so far, including those of the agent's reasoning."""
-    cachedInputTokens: NotRequired[Count]
-    """Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it."""
-    cacheWriteTokens: NotRequired[Count]
-    """Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none."""
-    models: NotRequired[list[ModelUsage]]
-    """Usage so far by model, as in `TurnUsage`. Absent if the agent does not report it."""
-    cost: NotRequired[Cost]
-    """Cost so far. Absent if the agent reports none."""
-    context: NotRequired[ContextSize]
-    """Current size of the agent's context. Absent if the agent does not report it."""
-    meteredByProxy: NotRequired[bool]
-    """True if the key proxy has counted the tokens in the provider's responses. False if it has counted only those of commands, in addition
-    to the agent's report. Absent if the agent has reported all of them.
-    """
-    creditsReserved: NotRequired[Decimal]
-    """Credits reserved for the turn. Absent if the turn is not charged."""
-    creditsSpent: NotRequired[Decimal]
-    """Credits spent so far. Absent if the turn is not charged."""
-    unchargedCredits: NotRequired[Decimal]
-    """Price so far of a turn that is not charged, as in `TurnUsage`."""
-
-
-Iteration: TypeAlias = int
-"""Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file."""
-
-FileMode: TypeAlias = Literal[
-    "file",
-    "executable",
-    "link",
-]
-"""Type of a version of a file. Absent if the gateway has not recorded it; the version is then a regular file, executable or not.
-- `file`: a regular file that is not executable.
-- `executable`: a regular file that its owner may run.
-- `link`: a symbolic link. The content of the version is its target, which is never followed.
-"""
-
-
-class FileBaseline(TypedDict):
-    """Version of a file that no event of its own has reported, because the file was placed in the workspace outside of a turn. Its number is
-    one less than `iteration`, or `iteration` if the file was deleted.
-    """
-
-    size: Count
-    """Size in bytes."""
-    hash: ContentHash
-    """SHA-256 hash of the content."""
-    mode: NotRequired[FileMode]
-
-
-class FileChanged(TypedDict):
-    """A file of the workspace was created, modified or deleted. Not reported are files in the tool folders `.git`,
-    `node_modules`, `.venv`, `__pycache__` and `.cache`, and in folders that a `.gitignore` file excludes.
-    `files_skipped` counts the files whose versions could not be stored. Files that were in the workspace before the first turn,
-    for example those of a cloned repository, and files in a folder that is no longer excluded, are reported when a turn changes them.
-    """
-
-    type: Literal["file_changed"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    path: WorkspacePath
-    iteration: Iteration
-    """Version of the file. For a deleted file, its last version."""
-    size: Count
-    """Size in bytes; 0 for a deleted file."""
-    hash: ContentHash
-    """SHA-256 hash of this version. For a deleted file, that of its last version."""
-    mode: NotRequired[FileMode]
-    """Type of this version. Absent for a deleted file."""
-    change: Literal["created", "modified", "deleted"]
-    """Kind of change. A file is also modified if only its mode has changed."""
-    baseline: NotRequired[FileBaseline]
-    """Version before this change. Present if no event has reported it."""
-    earlier: NotRequired[Literal["absent", "unknown"]]
-    """State of a created file before the turn. Absent if the gateway has not recorded it.
-    - `absent`: the file did not exist. A rewind deletes it.
-    - `unknown`: the file may have existed without a version, for example in an ignored folder. A rewind keeps it.
-    """
-    formerPermissions: NotRequired[int]
-    """Permission bits that the file had before the turn, such as 384 for `0600`. Present if not everybody could read it. A rewind restores
-    them. Such a file is also modified if it has only become accessible to more users.
-    """
-
-
-class QueueUpdated(TypedDict):
-    """A user changed the text of a queued turn, moved it, or withdrew it."""
-
-    type: Literal["queue.updated"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    order: list[TurnId]
-    """IDs of the queued turns after the change, in the order in which they will run."""
-    changed: NotRequired[ChangedTurn]
-    """The turn whose text was changed. Absent if no text was changed."""
-    withdrawn: NotRequired[TurnId]
-    """The turn that was withdrawn. Absent if none was."""
-    userId: UserId
-    """User who made the change."""
-
-
-SkippedReason: TypeAlias = Union[
-    str,
-    Literal["files"],
-    Literal["bytes"],
-    Literal["unreadable"],
-    Literal["storage"],
-    Literal["stopped"],
-]
-"""Reason why versions of files were not stored.
-- `files`: the workspace has more than `workspaceFiles` files, or more than twice as many folders.
-- `bytes`: the turn changed more than `turnVersionBytes`.
-- `unreadable`: the gateway has no permission to read the files, or they are sparse files with more than 1 GiB of holes.
-- `storage`: the versions could not be written, for example because the disk is full.
-- `stopped`: the turn was stopped or the gateway shut down before all files were checked.
-"""
-
-
-class FilesSkipped(TypedDict):
-    """The turn changed files whose versions could not be stored. The next turn stores them if it can."""
-
-    type: Literal["files_skipped"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    count: int
-    """Number of files, as far as they were counted."""
-    reason: SkippedReason
-
-
-class SubagentText(TypedDict):
-    """A chunk of text written by a sub-agent. It is not part of the turn's answer: `finalText` and the history omit it."""
-
-    type: Literal["subagent.text"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    parentToolCallId: ToolCallId
-    """Tool call that started the sub-agent, as in `tool_call_start`."""
-    kind: Literal["message", "thought"]
-    """`message` for text that the sub-agent writes, `thought` for its reasoning."""
-    text: str
-    """Text to append to the sub-agent's message or reasoning."""
-
-
-class McpServerFailed(TypedDict):
-    """An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. Also sent
-    later if the gateway cannot reconnect a server or renew its token. A model agent tries the server again in each turn, an agent program
-    at its next start.
-    """
-
-    type: Literal["mcp_server.failed"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    name: str
-    """Name of the server."""
-    reason: ErrorMessage
-    """Cause of the failure."""
-    needsConnection: NotRequired[bool]
-    """True if the session's creator has to connect the server by OAuth. Absent otherwise."""
-
-
-class FileRestored(TypedDict):
-    """A user restored a file to an earlier version, by itself or with the whole session. See `session_rewound`."""
-
-    type: Literal["file_restored"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    path: WorkspacePath
-    iteration: Iteration
-    """Number of the new version, which has the content of the earlier one. For a deleted file, its last version."""
-    size: Count
-    """Size in bytes; 0 for a deleted file."""
-    hash: ContentHash
-    """SHA-256 hash of this version. For a deleted file, that of its last version."""
-    mode: NotRequired[FileMode]
-    """Type of this version. Absent for a deleted file."""
-    change: Literal["created", "modified", "deleted"]
-    """Kind of change. A file is deleted if it did not exist at that time."""
-    baseline: NotRequired[FileBaseline]
-    """Version before this change. Present if no event has reported it."""
-    userId: UserId
-    """User who restored the file."""
-
-
-class FileSaved(TypedDict):
-    """A user saved a file of the workspace. The event belongs to no turn, but can occur during one."""
-
-    type: Literal["file_saved"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    path: WorkspacePath
-    iteration: Iteration
-    """Number of the new version."""
-    size: Count
-    """Size in bytes."""
-    hash: ContentHash
-    """SHA-256 hash of this version."""
-    mode: NotRequired[FileMode]
-    """Type of this version."""
-    change: Literal["created", "modified"]
-    """Kind of change."""
-    baseline: NotRequired[FileBaseline]
-    """Version before this change. Present if no event has reported it."""
-    userId: UserId
-    """User who saved the file."""
-
-
-class SessionRewound(TypedDict):
-    """A user rewound turns. The events after `afterSeq` and before this one no longer belong to the conversation, and `get_history` omits
-    them. A `file_restored` follows for each file that has changed since.
-    """
-
-    type: Literal["session_rewound"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    fromTurnId: TurnId
-    """First turn that was rewound."""
-    afterSeq: Count
-    """`seq` of the last event before that turn; 0 if there is none."""
-    filesLeft: NotRequired[int]
-    """Number of files that keep their content, because the earlier one is unknown or not stored. Absent if there are none."""
-    pathsLeft: NotRequired[list[WorkspacePath]]
-    """Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`."""
-    checkpoint: NotRequired[GitObjectId]
-    """Checkpoint that the repository of the workspace is restored to. Absent if the turn had none. If git fails, `checkpoint.failed` follows."""
-    userId: UserId
-    """User who rewound the turns."""
-
-
-class PullRequestUpdated(TypedDict):
-    """The session's pull request was created or found, or one of its fields has changed."""
-
-    type: Literal["pull_request.updated"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    pullRequest: SessionPullRequest
-
-
-ReviewId: TypeAlias = str
-"""ID of a review, assigned by the gateway."""
-
-ReviewState: TypeAlias = Literal[
-    "reviewing",
-    "waiting",
-    "testing",
-    "ready",
-    "fixing",
-    "confirming",
-    "stopped",
-    "failed",
-]
-"""State of a review.
-- `reviewing`: the reviewer works.
-- `waiting`: the reviewer needs a permission or an answer in its session.
-- `testing`: the gateway runs the tests of the findings.
-- `ready`: the results are complete.
-- `fixing`: the author has received findings, and its turn has not ended.
-- `confirming`: the gateway runs the reviewer's tests on the present files.
-- `stopped`: a user has stopped it before its findings were tested.
-- `failed`: it has no findings, and `message` has the reason.
-"""
-
-
-class ReviewUpdated(TypedDict):
-    """A review of this session was started or has changed. Read the review for its findings."""
-
-    type: Literal["review.updated"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    reviewId: ReviewId
-    state: ReviewState
-
-
-class ProcessStarted(TypedDict):
-    """The gateway has started a command in the workspace."""
-
-    type: Literal["process.started"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    processId: ProcessId
-    purpose: Union[str, Literal["setup"]]
-    """`setup` is the `setupCommand` of the session's repository. The first turn waits for it."""
-    command: str
-    """The command line."""
-
-
-class ProcessOutput(TypedDict):
-    """Output of a running command, without secrets."""
-
-    type: Literal["process.output"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    processId: ProcessId
-    data: str
-    """Next part of the standard output and standard error."""
-
-
-class ProcessExited(TypedDict):
-    """A command of `process.started` has ended."""
-
-    type: Literal["process.exited"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    processId: ProcessId
-    exitCode: Optional[int]
-    """Exit code; null if the command was killed or could not be started."""
-    message: NotRequired[ErrorMessage]
-    """Reason why there is no exit code."""
-
-
-DurableEvent: TypeAlias = Union[
-    SessionState,
-    TurnStarted,
-    TextDelta,
-    TurnComplete,
-    TurnStopped,
-    TurnError,
-    Steered,
-    ThinkingStart,
-    ThinkingProgress,
-    ThinkingComplete,
-    ToolCallStart,
-    ToolCallDelta,
-    ToolCall,
-    ToolCallUpdate,
-    ToolResult,
-    ToolError,
-    QuestionRequested,
-    PermissionRequested,
-    QuestionAnswered,
-    ApprovalResolved,
-    TerminalStream,
-    TerminalComplete,
-    SandboxProvisioning,
-    SandboxInit,
-    SandboxRemoved,
-    SandboxLimitExceeded,
-    PlanUpdated,
-    CommandsUpdated,
-    SettingsUpdated,
-    UsageUpdated,
-    FileChanged,
-    AgentStarting,
-    AgentRetrying,
-    QueueUpdated,
-    FilesSkipped,
-    SubagentText,
-    AgentNotice,
-    ContextRestored,
-    McpServerFailed,
-    FileRestored,
-    FileSaved,
-    SessionRewound,
-    ConversationStarted,
-    CheckpointCreated,
-    CheckpointFailed,
-    ChangesDiscarded,
-    ChangesRestored,
-    CommitCreated,
-    CommitDelivered,
-    BranchUpdated,
-    PullRequestUpdated,
-    ComparisonUpdated,
-    ReviewUpdated,
-    ProcessStarted,
-    ProcessOutput,
-    ProcessExited,
-]
-"""Any event of a session's log."""
 
 EmailAddress: TypeAlias = str
 """Email address."""

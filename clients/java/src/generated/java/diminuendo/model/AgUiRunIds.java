@@ -6,7 +6,7 @@ import java.util.Objects;
 
 /**
  * Names of an AG-UI run. Its first and last event repeat them.
- * @param threadId Name that the client gives to the conversation. The path selects the session.
+ * @param threadId Name that the client gives to the conversation. It selects the session, unless the path has one.
  * @param runId Name that the client gives to the run.
  */
 public record AgUiRunIds(
@@ -20,7 +20,7 @@ public record AgUiRunIds(
 
     private Builder() {}
 
-    /** Name that the client gives to the conversation. The path selects the session. */
+    /** Name that the client gives to the conversation. It selects the session, unless the path has one. */
     public Builder threadId(String value) { this.threadId = value; return this; }
     /** Name that the client gives to the run. */
     public Builder runId(String value) { this.runId = value; return this; }

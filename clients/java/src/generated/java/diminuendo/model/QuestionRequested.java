@@ -16,6 +16,7 @@ import java.util.Map;
  * @param question Text of the question.
  * @param fields JSON Schema of the answer: an object with one property for each field to fill in. Optional.
  * @param options Answers to choose from. Optional.
+ * @param toolCallId Present if the question asks an AG-UI front end for the result of this call of one of its tools. Optional.
  */
 public record QuestionRequested(
     String sessionId,
@@ -25,7 +26,8 @@ public record QuestionRequested(
     String requestId,
     String question,
     Map<String, Object> fields,
-    List<QuestionOption> options) implements DurableEvent, PendingRequest, SessionStreamEvent {
+    List<QuestionOption> options,
+    String toolCallId) implements DurableEvent, PendingRequest, SessionStreamEvent {
   /** Always {@code question_requested}. */
   @JsonProperty("type") public String type() { return "question_requested"; }
 }

@@ -16,6 +16,7 @@ import java.util.List;
  * @param userId User who started the turn; {@code system} if the agent started it.
  * @param startedBy {@code agent} if the agent became active without a prompt. Absent if a user started the turn. Optional.
  * @param attachments Files that were sent with the prompt. Optional.
+ * @param frontEnd Present if the prompt comes from an AG-UI front end. Optional.
  * @param withdrawn True if the turn was withdrawn from the queue. {@code turn_stopped} follows at once, and clients SHOULD show neither. Optional.
  */
 public record TurnStarted(
@@ -28,6 +29,7 @@ public record TurnStarted(
     String userId,
     String startedBy,
     List<Media> attachments,
+    FrontEndPrompt frontEnd,
     Boolean withdrawn) implements DurableEvent, SessionStreamEvent {
   /** Always {@code turn_started}. */
   @JsonProperty("type") public String type() { return "turn_started"; }

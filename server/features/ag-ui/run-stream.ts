@@ -1,0 +1,113 @@
+import type { AgUiEvent, AgUiMessage, AgUiRun, DurableEvent, ErrorCode, SessionStreamEvent } from "../../../generated/gateway/types.ts";
+import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { readLinkedFile } from "../../files/workspace/kept-files.ts";
+import { stopTurn } from "../../sessions/runtime/stop-turns.ts";
+import type { SessionCall } from "../../sessions/session-call.ts";
+import type { Sessions } from "../../sessions/sessions-module.ts";
+import { storedId } from "./content.ts";
+import { MessageReader, readMessages, recentEvents } from "./messages.ts";
+import { Run } from "./run.ts";
+import { toolResults } from "./run-input.ts";
+import { toSnapshot } from "./snapshot.ts";
+
+export interface StreamServices extends Pick<Sessions, "history" | "streams"> {
+  readonly storage: Storage;
+}
+
+/** A turn that a run has asked for. */
+export interface SentTurn {
+  readonly turnId: string;
+  /** Undefined if the turn delivers the late result of a tool. */
+  readonly prompt: AgUiMessage | undefined;
+  readonly duplicate: boolean;
+  /** Whether the client has the whole conversation before it. */
+  readonly isNext: boolean;
+  /** Whether it stops the running turn, and so dismisses its requests. */
+  readonly interrupts: boolean;
+}
+
+/** Returns the stream of a run. It is a view of the event log, and has no state that outlasts its response. */
+export async function openRun(
+  { history, streams, storage }: StreamServices,
+  { threadId, runId, messages: given, forwardedProps }: AgUiRun,
+  sent: SentTurn | null,
+  call: SessionCall,
+): Promise<AsyncIterable<string>> {
+  const { session, membership } = call;
+  const sessionId = session.record.id;
+  const { lastSeq, epoch, activeTurn, queuedTurns, pendingRequests } = session.snapshot();
+  await session.log.whenCommitted(lastSeq);
+  const reader = new MessageReader();
+  const end = sent?.duplicate ? await history.turnEnd(session, sent.turnId) : null;
+  const awaited = end !== null && end.seq <= lastSeq ? null : sent;
+  const snapshots: AgUiMessage[][] = [];
+  if (!sent?.isNext) {
+    const logged = await readMessages(recentEvents(history, session, lastSeq), reader);
+    const messages = await toSnapshot(logged, given, reader.frontEndCalls, (url) => readLinkedFile(storage.layout, sessionId, url));
+    snapshots.push(messages);
+    // A prompt whose turn has not started is not in the log. In the first snapshot it would keep its place before messages that are new.
+    if (awaited?.prompt !== undefined && awaited.turnId !== activeTurn?.turnId) snapshots.push([...messages, awaited.prompt]);
+  }
+  const turnId = (awaited ?? queuedTurns.at(-1) ?? activeTurn)?.turnId ?? null;
+  const isOwn = (id: string) => session.turn.ownerOf(id) === membership.userId;
+  const pending = sent?.interrupts ? [] : pendingRequests;
+  const promptId = sent?.prompt && storedId(sent.prompt.id);
+  const run = new Run({ ids: { threadId, runId }, sessionId, turnId, promptId, results: toolResults(given), isOwn, pending, reader });
+  const stop = async () => {
+    if (!run.isOver && turnId !== null && isOwn(turnId)) await stopTurn(session, turnId, membership.userId);
+  };
+  const http = forwardedProps?.whenDisconnected === "stop" ? watchClient(call, stop) : call.http;
+  return follow(run, run.begin(snapshots), streams.open({ session, membership, http }, { afterSeq: lastSeq, epoch }), http.closed);
+}
+
+/** Returns the response of a call, which runs `stop` if the client closes it. The gateway also closes it, for example for a restart. */
+function watchClient(call: SessionCall, stop: () => Promise<void>): SessionCall["http"] {
+  const { closed, end, logger } = call.http;
+  let isEnded = false;
+  const onClosed = () => {
+    if (isEnded || closed.reason instanceof GatewayError) return;
+    stop().catch((error: unknown) => logger().warn({ error }, "stopping the turn of a closed run failed"));
+  };
+  // The turn begins after the reply.
+  if (closed.aborted) call.afterReply(onClosed);
+  else closed.addEventListener("abort", onClosed, { once: true });
+  return {
+    ...call.http,
+    end: () => {
+      isEnded = true;
+      return end();
+    },
+  };
+}
+
+/** Converts the stream of a session, whose chunks are whole server-sent events, to that of a run. */
+async function* follow(run: Run, first: readonly AgUiEvent[], chunks: AsyncIterable<string>, closed: AbortSignal): AsyncGenerator<string> {
+  yield toText(first);
+  if (run.isOver) return;
+  let failure: [ErrorCode, string] = ["SHUTTING_DOWN", "The stream has ended before the turn. Run again to continue it."];
+  for await (const chunk of chunks) {
+    const events = chunk
+      .split("\n")
+      .flatMap((line) => (line.startsWith("data: ") ? [JSON.parse(line.slice(6)) as SessionStreamEvent] : []));
+    for (const event of events) {
+      if (event.type === "error") failure = [event.code, event.message];
+      if (event.type === "session_deleted") failure = ["SESSION_NOT_FOUND", "The session was deleted."];
+    }
+    // A chunk without events is a heartbeat.
+    const text = events.length === 0 ? chunk : toText(run.next(events.filter(isDurable)));
+    if (text !== "") yield text;
+    if (run.isOver) return;
+  }
+  if (closed.reason instanceof GatewayError) failure = [closed.reason.code, closed.reason.message];
+  yield toText(run.fail(...failure));
+}
+
+function isDurable(event: SessionStreamEvent): event is DurableEvent {
+  return "seq" in event && "ts" in event;
+}
+
+export function toText(events: readonly AgUiEvent[]): string {
+  return events.map((event) => `data: ${wellFormedJson(JSON.stringify(event))}\n\n`).join("");
+}
