@@ -30,7 +30,7 @@ func (a answer) decode(result any) error {
 	if len(a.content) == 0 && a.StatusCode > http.StatusCreated {
 		return nil
 	}
-	if err := decode(a.content, result); err != nil {
+	if err := Unmarshal(a.content, result); err != nil {
 		return &UnexpectedResponseError{Status: a.StatusCode, detail: "a body that is not the expected JSON: " + err.Error()}
 	}
 	return nil

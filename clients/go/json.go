@@ -45,7 +45,7 @@ func (n Nullable[T]) MarshalJSON() ([]byte, error) { return encode(n.value) }
 // UnmarshalJSON implements [json.Unmarshaler].
 func (n *Nullable[T]) UnmarshalJSON(data []byte) error {
 	n.isPresent = true
-	return decode(data, &n.value)
+	return Unmarshal(data, &n.value)
 }
 
 // Unknown is a variant of any union that is newer than this SDK. It is sent back unchanged.
@@ -72,8 +72,8 @@ type variant struct {
 	pointer      any
 }
 
-// decode is [json.Unmarshal] for a target that may also be a union, or a slice or a map of one.
-func decode(data []byte, pointer any) error {
+// Unmarshal is [json.Unmarshal] for a target that may also be a union, such as the [DurableEvent] in a line of an export.
+func Unmarshal(data []byte, pointer any) error {
 	target := reflect.ValueOf(pointer).Elem()
 	if !holdsUnion(target.Type()) || string(data) == "null" {
 		return json.Unmarshal(data, pointer)
@@ -81,13 +81,13 @@ func decode(data []byte, pointer any) error {
 	switch target.Kind() {
 	case reflect.Pointer:
 		target.Set(reflect.New(target.Type().Elem()))
-		return decode(data, target.Interface())
+		return Unmarshal(data, target.Interface())
 	case reflect.Slice:
 		var items []json.RawMessage
 		err := json.Unmarshal(data, &items)
 		target.Set(reflect.MakeSlice(target.Type(), len(items), len(items)))
 		for index := 0; index < len(items) && err == nil; index++ {
-			err = decode(items[index], target.Index(index).Addr().Interface())
+			err = Unmarshal(items[index], target.Index(index).Addr().Interface())
 		}
 		return err
 	case reflect.Map:
@@ -112,7 +112,7 @@ func decodeMap(data []byte, target reflect.Value) error {
 	target.Set(reflect.MakeMap(target.Type()))
 	for key, member := range members {
 		value := reflect.New(target.Type().Elem())
-		if err := decode(member, value.Interface()); err != nil {
+		if err := Unmarshal(member, value.Interface()); err != nil {
 			return err
 		}
 		target.SetMapIndex(reflect.ValueOf(key), value.Elem())
@@ -148,7 +148,7 @@ func decodeFields(data []byte, pointer any) error {
 	for index := range target.NumField() {
 		name, _, _ := strings.Cut(target.Type().Field(index).Tag.Get("json"), ",")
 		if member, ok := members[name]; ok {
-			if err := decode(member, target.Field(index).Addr().Interface()); err != nil {
+			if err := Unmarshal(member, target.Field(index).Addr().Interface()); err != nil {
 				return fmt.Errorf("%s: %w", name, err)
 			}
 		}

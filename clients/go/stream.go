@@ -29,7 +29,7 @@ func events[Event any](ctx context.Context, c *Client, call *call) iter.Seq2[Eve
 				return err
 			}
 			var event Event
-			if err := decode(data, &event); err != nil {
+			if err := Unmarshal(data, &event); err != nil {
 				return &UnexpectedResponseError{Status: http.StatusOK, detail: "an event with invalid fields: " + err.Error()}
 			}
 			if !yield(event) {

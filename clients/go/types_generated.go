@@ -168,6 +168,25 @@ var unions = map[reflect.Type][]variant{
 		{"type", "server_shutdown", (*ServerShutdown)(nil)},
 		{"type", "error", (*ErrorEvent)(nil)},
 	},
+	reflect.TypeFor[AgUIEvent](): {
+		{"type", "RUN_STARTED", (*AgUIRunStarted)(nil)},
+		{"type", "RUN_FINISHED", (*AgUIRunFinished)(nil)},
+		{"type", "RUN_ERROR", (*AgUIRunError)(nil)},
+		{"type", "MESSAGES_SNAPSHOT", (*AgUIMessagesSnapshot)(nil)},
+		{"type", "TEXT_MESSAGE_START", (*AgUITextMessageStart)(nil)},
+		{"type", "TEXT_MESSAGE_CONTENT", (*AgUITextMessageContent)(nil)},
+		{"type", "TEXT_MESSAGE_END", (*AgUITextMessageEnd)(nil)},
+		{"type", "REASONING_START", (*AgUIReasoningStart)(nil)},
+		{"type", "REASONING_MESSAGE_START", (*AgUIReasoningMessageStart)(nil)},
+		{"type", "REASONING_MESSAGE_CONTENT", (*AgUIReasoningMessageContent)(nil)},
+		{"type", "REASONING_MESSAGE_END", (*AgUIReasoningMessageEnd)(nil)},
+		{"type", "REASONING_END", (*AgUIReasoningEnd)(nil)},
+		{"type", "TOOL_CALL_START", (*AgUIToolCallStart)(nil)},
+		{"type", "TOOL_CALL_ARGS", (*AgUIToolCallArgs)(nil)},
+		{"type", "TOOL_CALL_END", (*AgUIToolCallEnd)(nil)},
+		{"type", "TOOL_CALL_RESULT", (*AgUIToolCallResult)(nil)},
+		{"type", "CUSTOM", (*AgUICustom)(nil)},
+	},
 	reflect.TypeFor[RoomStreamEvent](): {
 		{"type", "room_joined", (*RoomJoined)(nil)},
 		{"type", "room_event", (*RoomEvent)(nil)},
@@ -1265,6 +1284,33 @@ func (*ServerShutdown) isActivityStreamEvent()    {}
 func (*ErrorEvent) isActivityStreamEvent()        {}
 func (*Unknown) isActivityStreamEvent()           {}
 
+// AgUIEvent: An event of an AG-UI run.
+//
+// It is one of [*AgUIRunStarted], [*AgUIRunFinished], [*AgUIRunError], [*AgUIMessagesSnapshot], [*AgUITextMessageStart], [*AgUITextMessageContent], [*AgUITextMessageEnd], [*AgUIReasoningStart], [*AgUIReasoningMessageStart], [*AgUIReasoningMessageContent], [*AgUIReasoningMessageEnd], [*AgUIReasoningEnd], [*AgUIToolCallStart], [*AgUIToolCallArgs], [*AgUIToolCallEnd], [*AgUIToolCallResult], [*AgUICustom], [*Unknown].
+type AgUIEvent interface {
+	GetType() string
+	isAgUIEvent()
+}
+
+func (*AgUIRunStarted) isAgUIEvent()              {}
+func (*AgUIRunFinished) isAgUIEvent()             {}
+func (*AgUIRunError) isAgUIEvent()                {}
+func (*AgUIMessagesSnapshot) isAgUIEvent()        {}
+func (*AgUITextMessageStart) isAgUIEvent()        {}
+func (*AgUITextMessageContent) isAgUIEvent()      {}
+func (*AgUITextMessageEnd) isAgUIEvent()          {}
+func (*AgUIReasoningStart) isAgUIEvent()          {}
+func (*AgUIReasoningMessageStart) isAgUIEvent()   {}
+func (*AgUIReasoningMessageContent) isAgUIEvent() {}
+func (*AgUIReasoningMessageEnd) isAgUIEvent()     {}
+func (*AgUIReasoningEnd) isAgUIEvent()            {}
+func (*AgUIToolCallStart) isAgUIEvent()           {}
+func (*AgUIToolCallArgs) isAgUIEvent()            {}
+func (*AgUIToolCallEnd) isAgUIEvent()             {}
+func (*AgUIToolCallResult) isAgUIEvent()          {}
+func (*AgUICustom) isAgUIEvent()                  {}
+func (*Unknown) isAgUIEvent()                     {}
+
 // RoomStreamEvent: Rooms carry the realtime events of people's own applications. Clients join them on `/ws`, by Socket.IO at `/socket.io`, or with a stream of
 // server-sent events. Definitions are configuration: a change applies at once, also to connected clients.An event of a room's stream.
 //
@@ -1522,6 +1568,18 @@ type PatchOperation struct {
 	Value json.RawMessage `json:"value,omitzero"`
 }
 
+// ServerShutdown: The gateway is shutting down and will close the connection with code 1001.
+type ServerShutdown struct {
+	// Always `server_shutdown`.
+	Type string `json:"type" zero:"server_shutdown"`
+	// Human-readable reason for the shutdown.
+	Reason string `json:"reason"`
+	// Time to wait before reconnecting, in milliseconds.
+	ReconnectAfterMs int64 `json:"reconnectAfterMs"`
+}
+
+func (v *ServerShutdown) GetType() string { return v.Type }
+
 // AuditListStreamParams: Parameters of `GET /api/v1/audit`.
 type AuditListStreamParams struct {
 	// Prefixes of entry types, separated by commas, for example `session.,turn.failed`.
@@ -1543,18 +1601,6 @@ type AuditListStreamParams struct {
 	// Continue a stream after this entry.
 	LastEventID *string `header:"last-event-id"`
 }
-
-// ServerShutdown: The gateway is shutting down and will close the connection with code 1001.
-type ServerShutdown struct {
-	// Always `server_shutdown`.
-	Type string `json:"type" zero:"server_shutdown"`
-	// Human-readable reason for the shutdown.
-	Reason string `json:"reason"`
-	// Time to wait before reconnecting, in milliseconds.
-	ReconnectAfterMs int64 `json:"reconnectAfterMs"`
-}
-
-func (v *ServerShutdown) GetType() string { return v.Type }
 
 // AuditExportParams: Parameters of `GET /api/v1/audit/export`.
 type AuditExportParams struct {
@@ -3903,17 +3949,6 @@ func (v *ProcessExited) GetType() string { return v.Type }
 
 func (v *ProcessExited) GetSeq() int64 { return v.Seq }
 
-// SessionsEventsStreamParams: Parameters of `GET /api/v1/sessions/{sessionId}/events`.
-type SessionsEventsStreamParams struct {
-	// Return only events after this sequence number. Ignored if `cursor` or `Last-Event-ID` is given.
-	AfterSeq *int64 `query:"afterSeq"`
-	// Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are
-	// returned.
-	Epoch *string `query:"epoch"`
-	// Sequence number of the last event that the client has received. An empty value is ignored.
-	LastEventID *int64 `header:"last-event-id"`
-}
-
 // StateSnapshot: State of a session as of `lastSeq`. Sent first when a client joins the session or opens its event stream.
 type StateSnapshot struct {
 	// Always `state_snapshot`.
@@ -4076,6 +4111,17 @@ type ErrorEvent struct {
 
 func (v *ErrorEvent) GetType() string { return v.Type }
 
+// SessionsEventsStreamParams: Parameters of `GET /api/v1/sessions/{sessionId}/events`.
+type SessionsEventsStreamParams struct {
+	// Return only events after this sequence number. Ignored if `cursor` or `Last-Event-ID` is given.
+	AfterSeq *int64 `query:"afterSeq"`
+	// Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are
+	// returned.
+	Epoch *string `query:"epoch"`
+	// Sequence number of the last event that the client has received. An empty value is ignored.
+	LastEventID *int64 `header:"last-event-id"`
+}
+
 // SessionsExportParams: Parameters of `GET /api/v1/sessions/{sessionId}/export`.
 type SessionsExportParams struct {
 	// File format: `jsonl` for the event log, `markdown` for the conversation. Default: `"jsonl"`.
@@ -4232,14 +4278,6 @@ type FailedTurn struct {
 	Message string `json:"message"`
 }
 
-// ActivityListStreamParams: Parameters of `GET /api/v1/activity`.
-type ActivityListStreamParams struct {
-	// If true, the page contains only sessions that wait for an answer. Ignored for streams. Default: `false`.
-	Waiting *bool `query:"waiting"`
-	// Number of most recently updated sessions that a stream reports at first, in addition to those at work. Ignored for pages. Default: `50`.
-	Recent *int64 `query:"recent"`
-}
-
 // ActivitySynced: The state requested by `watch_sessions` is complete. Further `session_activity` events report changes.
 type ActivitySynced struct {
 	// Always `activity_synced`.
@@ -4310,6 +4348,14 @@ type MemberUpdated struct {
 
 func (v *MemberUpdated) GetType() string { return v.Type }
 
+// ActivityListStreamParams: Parameters of `GET /api/v1/activity`.
+type ActivityListStreamParams struct {
+	// If true, the page contains only sessions that wait for an answer. Ignored for streams. Default: `false`.
+	Waiting *bool `query:"waiting"`
+	// Number of most recently updated sessions that a stream reports at first, in addition to those at work. Ignored for pages. Default: `50`.
+	Recent *int64 `query:"recent"`
+}
+
 // AgUIThreadsRunParams: Parameters of `POST /api/v1/ag-ui`.
 type AgUIThreadsRunParams struct {
 	// Agent type of the session. By default that of the project, or else the gateway's default agent.
@@ -4378,6 +4424,257 @@ type AgUIOptions struct {
 	ReplacesMessageID *string `json:"replacesMessageId,omitzero"`
 	// Confirms an edit or regeneration that undoes work in the workspace, or prompts from elsewhere. Otherwise it fails with `CONFLICT`.
 	ConfirmRewind *bool `json:"confirmRewind,omitzero"`
+}
+
+// AgUIRunStarted: First event of a run.
+type AgUIRunStarted struct {
+	// Always `RUN_STARTED`.
+	Type string `json:"type" zero:"RUN_STARTED"`
+	// Name that the client gives to the conversation. It selects the session, unless the path has one.
+	ThreadID string `json:"threadId"`
+	// Name that the client gives to the run.
+	RunID string `json:"runId"`
+	// Version of AG-UI.
+	ProtocolVersion string `json:"protocolVersion"`
+	// Has the `sessionId`. Absent if the thread has no session yet.
+	Metadata map[string]string `json:"metadata,omitzero"`
+}
+
+func (v *AgUIRunStarted) GetType() string { return v.Type }
+
+// AgUIRunFinished: Last event of a run whose turn has completed, was stopped, or waits for the client.
+type AgUIRunFinished struct {
+	// Always `RUN_FINISHED`.
+	Type string `json:"type" zero:"RUN_FINISHED"`
+	// Name that the client gives to the conversation. It selects the session, unless the path has one.
+	ThreadID string `json:"threadId"`
+	// Name that the client gives to the run.
+	RunID string `json:"runId"`
+	// Reason why the run has ended.
+	Outcome AgUIOutcome `json:"outcome"`
+	// Has `turnId` and `stopReason` if the turn has completed.
+	Result map[string]string `json:"result,omitzero"`
+	// Tokens of the turn, if it has ended.
+	Usage []AgUIUsage `json:"usage,omitzero"`
+}
+
+func (v *AgUIRunFinished) GetType() string { return v.Type }
+
+// AgUIOutcome: Reason why an AG-UI run has ended.
+type AgUIOutcome struct {
+	// `cancelled` if the turn was stopped. Values: `success`, `interrupt`, `cancelled`.
+	Type string `json:"type"`
+	// With `interrupt`: the requests to answer in `resume`.
+	Interrupts []AgUIInterrupt `json:"interrupts,omitzero"`
+	// With `success`: calls of front-end tools whose results the turn waits for.
+	PendingToolCallIDs []string `json:"pendingToolCallIds,omitzero"`
+}
+
+// AgUIInterrupt: A question or permission request that ends a run.
+type AgUIInterrupt struct {
+	// The `interruptId` of its answer.
+	ID string `json:"id"`
+	// `input_required` for a question; otherwise a permission request, with or without a tool call. Values: `input_required`, `tool_call`, `confirmation`.
+	Reason string `json:"reason"`
+	// The question, or the title of the request.
+	Message string `json:"message"`
+	// Tool call that needs the permission.
+	ToolCallID *string `json:"toolCallId,omitzero"`
+	// JSON Schema of the answer's `payload`.
+	ResponseSchema map[string]any `json:"responseSchema" zero:"{}"`
+	// Has the event of the session as `request`, with its options and previews.
+	Metadata map[string]any `json:"metadata" zero:"{}"`
+}
+
+// AgUIUsage: Tokens of a turn.
+type AgUIUsage struct {
+	// Input tokens, including cached ones; 0 if the agent reported none.
+	InputTokens int64 `json:"inputTokens"`
+	// Output tokens, including those of the agent's reasoning; 0 if the agent reported none.
+	OutputTokens int64 `json:"outputTokens"`
+}
+
+// AgUIRunError: Last event of a run whose turn has failed, or whose stream cannot continue.
+type AgUIRunError struct {
+	// Always `RUN_ERROR`.
+	Type string `json:"type" zero:"RUN_ERROR"`
+	// Error codes of the gateway: on `/ws`, over REST, on `/acp`, and for turns that fail. On `/acp`, `error.code` is the number
+	// and `error.data.code` the name. Several names may share a number.
+	Code ErrorCode `json:"code"`
+	// Explanation for people.
+	Message string `json:"message"`
+	// Tokens of the turn, if it has ended.
+	Usage []AgUIUsage `json:"usage,omitzero"`
+}
+
+func (v *AgUIRunError) GetType() string { return v.Type }
+
+// AgUIMessagesSnapshot: The conversation, which replaces the client's messages.
+type AgUIMessagesSnapshot struct {
+	// Always `MESSAGES_SNAPSHOT`.
+	Type string `json:"type" zero:"MESSAGES_SNAPSHOT"`
+	// The newest messages, oldest first.
+	Messages []AgUIMessage `json:"messages" zero:"[]"`
+}
+
+func (v *AgUIMessagesSnapshot) GetType() string { return v.Type }
+
+// AgUITextMessageStart: Start of a message.
+type AgUITextMessageStart struct {
+	// Always `TEXT_MESSAGE_START`.
+	Type string `json:"type" zero:"TEXT_MESSAGE_START"`
+	// ID of the message.
+	MessageID string `json:"messageId"`
+	// Author of the message. Values: `user`, `assistant`.
+	Role string `json:"role"`
+}
+
+func (v *AgUITextMessageStart) GetType() string { return v.Type }
+
+// AgUITextMessageContent: A piece of a message.
+type AgUITextMessageContent struct {
+	// Always `TEXT_MESSAGE_CONTENT`.
+	Type string `json:"type" zero:"TEXT_MESSAGE_CONTENT"`
+	// ID of the message.
+	MessageID string `json:"messageId"`
+	// Text to append.
+	Delta string `json:"delta"`
+}
+
+func (v *AgUITextMessageContent) GetType() string { return v.Type }
+
+// AgUITextMessageEnd: End of a message.
+type AgUITextMessageEnd struct {
+	// Always `TEXT_MESSAGE_END`.
+	Type string `json:"type" zero:"TEXT_MESSAGE_END"`
+	// ID of the message.
+	MessageID string `json:"messageId"`
+}
+
+func (v *AgUITextMessageEnd) GetType() string { return v.Type }
+
+// AgUIReasoningStart: Start of the agent's reasoning.
+type AgUIReasoningStart struct {
+	// Always `REASONING_START`.
+	Type string `json:"type" zero:"REASONING_START"`
+	// ID of the message.
+	MessageID string `json:"messageId"`
+}
+
+func (v *AgUIReasoningStart) GetType() string { return v.Type }
+
+// AgUIReasoningMessageStart: Start of the message with the reasoning.
+type AgUIReasoningMessageStart struct {
+	// Always `REASONING_MESSAGE_START`.
+	Type string `json:"type" zero:"REASONING_MESSAGE_START"`
+	// ID of the message.
+	MessageID string `json:"messageId"`
+	// Always `reasoning`.
+	Role string `json:"role" zero:"reasoning"`
+}
+
+func (v *AgUIReasoningMessageStart) GetType() string { return v.Type }
+
+// AgUIReasoningMessageContent: A piece of the reasoning.
+type AgUIReasoningMessageContent struct {
+	// Always `REASONING_MESSAGE_CONTENT`.
+	Type string `json:"type" zero:"REASONING_MESSAGE_CONTENT"`
+	// ID of the message.
+	MessageID string `json:"messageId"`
+	// Text to append.
+	Delta string `json:"delta"`
+}
+
+func (v *AgUIReasoningMessageContent) GetType() string { return v.Type }
+
+// AgUIReasoningMessageEnd: End of the message with the reasoning.
+type AgUIReasoningMessageEnd struct {
+	// Always `REASONING_MESSAGE_END`.
+	Type string `json:"type" zero:"REASONING_MESSAGE_END"`
+	// ID of the message.
+	MessageID string `json:"messageId"`
+}
+
+func (v *AgUIReasoningMessageEnd) GetType() string { return v.Type }
+
+// AgUIReasoningEnd: End of the agent's reasoning.
+type AgUIReasoningEnd struct {
+	// Always `REASONING_END`.
+	Type string `json:"type" zero:"REASONING_END"`
+	// ID of the message.
+	MessageID string `json:"messageId"`
+}
+
+func (v *AgUIReasoningEnd) GetType() string { return v.Type }
+
+// AgUIToolCallStart: Start of a tool call.
+type AgUIToolCallStart struct {
+	// Always `TOOL_CALL_START`.
+	Type string `json:"type" zero:"TOOL_CALL_START"`
+	// ID of the tool call, unique in the thread.
+	ToolCallID string `json:"toolCallId"`
+	// Name of the tool.
+	ToolCallName string `json:"toolCallName"`
+	// ID of the message that holds the call.
+	ParentMessageID string `json:"parentMessageId"`
+}
+
+func (v *AgUIToolCallStart) GetType() string { return v.Type }
+
+// AgUIToolCallArgs: Input of a tool call.
+type AgUIToolCallArgs struct {
+	// Always `TOOL_CALL_ARGS`.
+	Type string `json:"type" zero:"TOOL_CALL_ARGS"`
+	// ID of the tool call, unique in the thread.
+	ToolCallID string `json:"toolCallId"`
+	// The whole input, as JSON.
+	Delta string `json:"delta"`
+}
+
+func (v *AgUIToolCallArgs) GetType() string { return v.Type }
+
+// AgUIToolCallEnd: End of the input of a tool call.
+type AgUIToolCallEnd struct {
+	// Always `TOOL_CALL_END`.
+	Type string `json:"type" zero:"TOOL_CALL_END"`
+	// ID of the tool call, unique in the thread.
+	ToolCallID string `json:"toolCallId"`
+}
+
+func (v *AgUIToolCallEnd) GetType() string { return v.Type }
+
+// AgUIToolCallResult: Result of a tool call.
+type AgUIToolCallResult struct {
+	// Always `TOOL_CALL_RESULT`.
+	Type string `json:"type" zero:"TOOL_CALL_RESULT"`
+	// ID of the message.
+	MessageID string `json:"messageId"`
+	// ID of the tool call, unique in the thread.
+	ToolCallID string `json:"toolCallId"`
+	// Always `tool`.
+	Role string `json:"role" zero:"tool"`
+	// Output of the tool, or its error.
+	Content string `json:"content"`
+	// Has `failed: true` if the tool has failed.
+	Metadata map[string]any `json:"metadata,omitzero"`
+}
+
+func (v *AgUIToolCallResult) GetType() string { return v.Type }
+
+// AgUICustom: An event of the session for which AG-UI has no type.
+type AgUICustom struct {
+	// Always `CUSTOM`.
+	Type string `json:"type" zero:"CUSTOM"`
+	// Type of the event.
+	Name string `json:"name"`
+	// The event.
+	Value DurableEvent `json:"value"`
+}
+
+func (v *AgUICustom) GetType() string { return v.Type }
+
+func (v *AgUICustom) UnmarshalJSON(data []byte) error {
+	return decodeFields(data, v)
 }
 
 // AgUIRunIDs: Names of an AG-UI run. Its first and last event repeat them.
@@ -7517,21 +7814,6 @@ type RoomEvent struct {
 
 func (v *RoomEvent) GetType() string { return v.Type }
 
-// RoomsEventsStreamParams: Parameters of `GET /api/v1/rooms/{roomId}/events`.
-type RoomsEventsStreamParams struct {
-	// Names of the events to return, separated by commas; `*` for all. By default, pages have all events, and streams those of
-	// `defaultSubscriptions`.
-	Event *string `query:"event"`
-	// Order of the events in pages. Values: `oldest`, `newest`. Default: `"oldest"`.
-	Order *string `query:"order"`
-	// Return only events after this sequence number. Ignored if `Last-Event-ID` is given.
-	AfterSeq *int64 `query:"afterSeq"`
-	// Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are returned.
-	Epoch *string `query:"epoch"`
-	// Sequence number of the last event that the client has received. An empty value is ignored.
-	LastEventID *int64 `header:"last-event-id"`
-}
-
 // RoomJoined: The connection has joined a room.
 type RoomJoined struct {
 	// Always `room_joined`.
@@ -7604,6 +7886,21 @@ type RoomDeleted struct {
 }
 
 func (v *RoomDeleted) GetType() string { return v.Type }
+
+// RoomsEventsStreamParams: Parameters of `GET /api/v1/rooms/{roomId}/events`.
+type RoomsEventsStreamParams struct {
+	// Names of the events to return, separated by commas; `*` for all. By default, pages have all events, and streams those of
+	// `defaultSubscriptions`.
+	Event *string `query:"event"`
+	// Order of the events in pages. Values: `oldest`, `newest`. Default: `"oldest"`.
+	Order *string `query:"order"`
+	// Return only events after this sequence number. Ignored if `Last-Event-ID` is given.
+	AfterSeq *int64 `query:"afterSeq"`
+	// Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are returned.
+	Epoch *string `query:"epoch"`
+	// Sequence number of the last event that the client has received. An empty value is ignored.
+	LastEventID *int64 `header:"last-event-id"`
+}
 
 // NewRoomEvent: An event that a client sends to a room.
 type NewRoomEvent struct {

@@ -48,7 +48,7 @@ func (c *Client) complete(ctx context.Context, r *request, result any) error {
 // completeJob waits for the result of a turn. A caller who sets Prefer receives the first response.
 func (c *Client) completeJob(ctx context.Context, r *request, result any) error {
 	var job struct{ SessionID string }
-	_ = decode(r.content, &job)
+	_ = Unmarshal(r.content, &job)
 	waits := r.header.Get("Prefer") == ""
 	if waits {
 		// The first response comes at once, so that the session is known if the gateway goes away.

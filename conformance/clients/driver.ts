@@ -3,14 +3,14 @@ import { createInterface } from "node:readline";
 import type { ConditionWaiter } from "./condition-waiter.ts";
 import type { DeliveredItem, Json, Outcome, Ready, Report, StateReport } from "./protocol.ts";
 
-/** The program that drives an SDK during one scenario. */
+/** The program that drives an SDK. */
 export class Driver {
   /** Received items that have not been read, by `via name`. */
   readonly #heard = new Map<string, Json[]>();
   readonly #states: StateReport[] = [];
   readonly #outcomes = new Map<number, Outcome>();
   readonly #child: ChildProcess;
-  readonly #waiting: ConditionWaiter;
+  readonly waiting: ConditionWaiter;
   #ready: Ready["ready"] | null = null;
   #lastId = 0;
   #exit: string | null = null;
@@ -18,7 +18,7 @@ export class Driver {
 
   /** @param command the program and its arguments */
   constructor([program = "", ...parameters]: readonly string[], waiting: ConditionWaiter) {
-    this.#waiting = waiting;
+    this.waiting = waiting;
     this.#child = spawn(program, parameters, { stdio: ["pipe", "pipe", "pipe"] });
     this.#child.on("error", (error) => this.#ended(error.message));
     this.#child.on("close", (code, signal) => this.#ended(`${code ?? signal}`));
@@ -33,6 +33,15 @@ export class Driver {
   /** Ways in which the SDK delivers the events of a session, such as listeners or loops. */
   get via(): readonly string[] {
     return this.#ready?.via ?? [];
+  }
+
+  get isReusable(): boolean {
+    return this.#ready?.reusable === true;
+  }
+
+  /** Whether the SDK has a command of scenarios, or an action of the table. */
+  has(action: string): boolean {
+    return this.#ready?.actions?.includes(action) ?? true;
   }
 
   /** Received items that no step has read. */
@@ -67,7 +76,7 @@ export class Driver {
   /** Returns the next items of a stream; fewer on a timeout. */
   async take(name: string, via: string, count: number): Promise<Json[]> {
     const items = this.#stream(name, via);
-    await this.#waiting.until(() => (items.length >= count || this.#exit !== null ? true : null));
+    await this.waiting.until(() => (items.length >= count || this.#exit !== null ? true : null));
     return items.splice(0, count);
   }
 
@@ -79,10 +88,19 @@ export class Driver {
     });
   }
 
+  /** Ends a scenario, and the driver unless it is reusable. Returns a description of the failure, or null. */
+  async finish(): Promise<string | null> {
+    if (!this.isReusable) return this.end();
+    await this.outcomeOf(this.send("close", {}), "close");
+    this.#heard.clear();
+    this.#states.length = 0;
+    return null;
+  }
+
   /** Closes the driver's stdin and waits for its exit. Returns a description of the failure, or null if it exited with 0. */
   async end(): Promise<string | null> {
     this.#child.stdin?.end();
-    const exit = await this.#waiting.until(() => this.#exit);
+    const exit = await this.waiting.until(() => this.#exit);
     if (exit === null) return "the driver did not exit after its stdin was closed";
     return exit === "0" ? null : `the driver exited with ${exit}: ${this.#stderr}`;
   }
@@ -92,7 +110,7 @@ export class Driver {
   }
 
   async #until<Value>(what: string, look: () => Value | null): Promise<Value> {
-    const found = await this.#waiting.until(() => {
+    const found = await this.waiting.until(() => {
       const value = look();
       if (value !== null) return { value };
       return this.#exit === null ? null : { value };
@@ -116,7 +134,7 @@ export class Driver {
     else if ("heard" in report) this.#receive(report as DeliveredItem);
     else if ("id" in report) this.#outcomes.set(report.id as number, report as Outcome);
     else this.#states.push(report as StateReport);
-    this.#waiting.look();
+    this.waiting.look();
   }
 
   #receive({ heard, via, item }: DeliveredItem): void {
@@ -125,7 +143,7 @@ export class Driver {
 
   #ended(how: string): void {
     this.#exit ??= how;
-    this.#waiting.look();
+    this.waiting.look();
   }
 }
 

@@ -1,17 +1,9 @@
 import { parseArgs } from "node:util";
-import { runScenario } from "./run-scenario.ts";
-import { readScenarios, type Scenario } from "./scenario.ts";
-import { readFailures, type TransportFailure } from "./transport/failure-table.ts";
+import { DriverPool } from "./driver-pool.ts";
+import { judge, type ScenarioResult } from "./judge.ts";
+import { readScenarios } from "./scenario.ts";
+import { readFailures } from "./transport/failure-table.ts";
 import { RealGateway } from "./transport/real-gateway.ts";
-import { runFailure } from "./transport/run-failure.ts";
-
-/** Result of a scenario. */
-interface ScenarioResult {
-  readonly name: string;
-  readonly title: string;
-  readonly ok: boolean;
-  readonly failure?: string;
-}
 
 const USAGE = "node conformance/clients/main.ts --client COMMAND [--only GLOB]… [--jobs N] [--timeout-ms N] [--report text|json]";
 
@@ -27,36 +19,31 @@ async function main(parameters: string[]): Promise<number> {
   const verdicts: ScenarioResult[] = [];
   const remaining = [...scenarios];
   const gateway = new RealGateway();
+  const drivers = new DriverPool(options.client, options.timeoutMs);
   const work = async () => {
     for (let scenario = remaining.shift(); scenario !== undefined; scenario = remaining.shift()) {
-      const verdict = await judge(scenario, gateway, options.client, options.timeoutMs);
+      const verdict = await judge(scenario, gateway, drivers);
       verdicts.push(verdict);
       if (options.report === "text") process.stdout.write(resultLine(verdict));
     }
   };
-  await Promise.all(Array.from({ length: options.jobs }, work)).finally(() => gateway.stop());
+  await Promise.all(Array.from({ length: options.jobs }, work)).finally(() => Promise.all([gateway.stop(), drivers.close()]));
   const failed = verdicts.filter(({ ok }) => !ok).length;
-  const passed = verdicts.length - failed;
+  const skipped = verdicts.filter((verdict) => verdict.skipped).length;
+  const passed = verdicts.length - failed - skipped;
   verdicts.sort((one, other) => one.name.localeCompare(other.name));
-  const report = options.report === "json" ? JSON.stringify({ passed, failed, scenarios: verdicts }) : `${passed} passed, ${failed} failed`;
+  const report =
+    options.report === "json"
+      ? JSON.stringify({ passed, failed, skipped, scenarios: verdicts })
+      : `${passed} passed, ${failed} failed, ${skipped} skipped`;
   process.stdout.write(`${report}\n`);
   return failed === 0 ? 0 : 1;
 }
 
-async function judge(
-  scenario: Scenario | TransportFailure,
-  gateway: RealGateway,
-  client: readonly string[],
-  timeoutMs: number,
-): Promise<ScenarioResult> {
-  const failure =
-    "steps" in scenario ? await runScenario(scenario, client, timeoutMs) : await runFailure(scenario, gateway, client, timeoutMs);
-  const { name, title } = scenario;
-  return { name, title, ok: failure === null, ...(failure === null ? {} : { failure }) };
-}
-
-function resultLine({ name, title, failure }: ScenarioResult): string {
-  return failure === undefined ? `ok      ${name}: ${title}\n` : `FAILED  ${name}: ${title}\n        ${failure}\n`;
+function resultLine({ name, title, failure, skipped, lacks }: ScenarioResult): string {
+  if (failure !== undefined) return `FAILED  ${name}: ${title}\n        ${failure}\n`;
+  if (skipped) return `skipped ${name}: needs ${lacks?.join(", ")}\n`;
+  return `ok      ${name}: ${title}${lacks === undefined ? "" : ` (skipped: ${lacks.join(", ")})`}\n`;
 }
 
 /** Parses the command line; returns null if it is invalid. */

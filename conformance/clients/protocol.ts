@@ -29,7 +29,14 @@ export interface StateReport extends Json {
 
 /** First line written by a driver. */
 export interface Ready {
-  readonly ready: { readonly sdk: string; readonly via: readonly string[] };
+  readonly ready: {
+    readonly sdk: string;
+    readonly via: readonly string[];
+    /** Commands of scenarios and actions of the table that the SDK has. All by default. */
+    readonly actions?: readonly string[];
+    /** Whether the driver can play another scenario after `close`. */
+    readonly reusable?: boolean;
+  };
 }
 
 /** A line written by a driver. */

@@ -1,28 +1,24 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { ConditionWaiter } from "./condition-waiter.ts";
-import { Driver } from "./driver.ts";
+import type { Driver } from "./driver.ts";
 import { SESSION_ID, TURN_ID } from "./events.ts";
 import { runGatewayStep } from "./gateway-steps.ts";
-import { runJournalStep } from "./journal-steps.ts";
 import type { Json } from "./protocol.ts";
 import type { Scenario, Step } from "./scenario.ts";
 import { ScenarioRun } from "./scenario-run.ts";
+import { runStreamStep } from "./stream-steps.ts";
 import { runUserStep } from "./user-steps.ts";
 
 /** Default reconnect delays of the client. */
 const DELAYS: Json = { minDelayMs: 1, maxDelayMs: 20 };
 
 /** Runs a scenario. Returns a description of the first failure, or null on success. */
-export async function runScenario(scenario: Scenario, command: readonly string[], timeoutMs: number): Promise<string | null> {
-  const waiting = new ConditionWaiter(timeoutMs);
-  const driver = new Driver(command, waiting);
-  const run = new ScenarioRun(driver, waiting);
+export async function runScenario(scenario: Scenario, driver: Driver): Promise<string | null> {
+  const run = new ScenarioRun(driver, driver.waiting);
   run.names.set("session", SESSION_ID);
   run.names.set("turn", TURN_ID);
   let step = "the beginning";
   try {
     const url = await run.gateway.listen();
-    await driver.ready();
     const { token, tokens, ...options } = scenario.options;
     driver.send("open", {
       url,
@@ -37,18 +33,17 @@ export async function runScenario(scenario: Scenario, command: readonly string[]
     step = "the end";
     await findUnexpected(run);
     driver.send("close", {});
-    return (await driver.end()) ?? null;
+    return await driver.finish();
   } catch (error) {
     return `${step}: ${(error as Error).message}`;
   } finally {
-    driver.kill();
     run.gateway.close();
   }
 }
 
 async function runStep(run: ScenarioRun, step: Step): Promise<void> {
   if ("quiet" in step) await quiet(run, step.quiet);
-  else if (!(await runUserStep(run, step)) && !(await runGatewayStep(run, step)) && !(await runJournalStep(run, step))) {
+  else if (!(await runUserStep(run, step)) && !(await runGatewayStep(run, step)) && !(await runStreamStep(run, step))) {
     throw new Error("unknown step");
   }
 }

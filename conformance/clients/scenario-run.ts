@@ -38,7 +38,7 @@ export class ScenarioRun {
     this.#connection = connection;
   }
 
-  /** The current stream of the journal. */
+  /** The current stream of server-sent events. */
   get stream(): ScriptedStream {
     if (this.#stream === null) throw new Error("no stream has begun yet");
     return this.#stream;

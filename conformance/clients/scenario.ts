@@ -28,6 +28,7 @@ export type Step =
   | { readonly stream: unknown }
   | { readonly problem: { readonly status: number; readonly code: string } }
   | { readonly entries: readonly (number | Json)[] }
+  | { readonly events: readonly unknown[] }
   | { readonly position: number }
   | { readonly sse: string }
   | { readonly end: true }

@@ -9,7 +9,7 @@ import type { ConditionWaiter } from "./condition-waiter.ts";
 import type { Json } from "./protocol.ts";
 import type { ServedLog } from "./served-log.ts";
 
-const JOURNAL_PATH = "/api/v1/journal";
+const STREAM_PATH = /^\/api\/v1\/(journal|sessions\/[^/]+\/events)(\?|$)/;
 
 /** A message with the time of its arrival. */
 export interface Received {
@@ -28,7 +28,7 @@ export interface Upgrade {
 export class ScriptedGateway {
   /** Answers messages that concern the log; null if the scenario answers everything. */
   log: ServedLog | null = null;
-  /** Requests for streams of the journal. */
+  /** Requests for server-sent events. */
   readonly streams: ScriptedStreams;
   readonly #server: Server = createServer((request, response) => {
     if (!this.streams.take(request, response)) response.writeHead(404).end();
@@ -167,7 +167,7 @@ export class ScriptedConnection {
   }
 }
 
-/** Requests for streams of the journal, which wait until a step answers them. */
+/** Requests for server-sent events, which wait until a step answers them. */
 class ScriptedStreams {
   readonly #requests: ScriptedStream[] = [];
   readonly #waiting: ConditionWaiter;
@@ -184,7 +184,7 @@ class ScriptedStreams {
   /** Takes a request. Returns false if it is not for such a stream. */
   take(request: IncomingMessage, response: ServerResponse): boolean {
     const isStream = request.headers.accept?.includes("text/event-stream") === true;
-    if (!isStream || request.url?.split("?")[0] !== JOURNAL_PATH) return false;
+    if (!isStream || !STREAM_PATH.test(request.url ?? "")) return false;
     const stream = new ScriptedStream(request, response, this.#waiting);
     this.#requests.push(stream);
     response.on("close", () => {
@@ -197,7 +197,7 @@ class ScriptedStreams {
 
   async next(): Promise<ScriptedStream> {
     const stream = await this.#waiting.until(() => this.#requests.shift() ?? null);
-    if (stream === null) throw new Error("timed out waiting for a request for the journal");
+    if (stream === null) throw new Error("timed out waiting for a request for a stream");
     return stream;
   }
 }

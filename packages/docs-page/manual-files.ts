@@ -2,6 +2,8 @@
 export const PACKAGE_PAGES: Readonly<Record<string, string>> = {
   typescript: "clients/typescript/README.md",
   python: "clients/python/README.md",
+  go: "clients/go/README.md",
+  java: "clients/java/README.md",
   rooms: "packages/rooms/README.md",
   concordance: "concordance/README.md",
   "concordance-client": "clients/concordance/README.md",

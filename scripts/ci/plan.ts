@@ -22,6 +22,7 @@ const PRODUCTS = [
   ["spec/protocol/"],
   ["packages/rooms/"],
   ["clients/python/"],
+  ["clients/go/"],
   ["spec/rest/", "server/test/resource-rules.", "server/test/ignored-fields."],
 ];
 /** CPU-seconds of `npm test` that no row has: its workers, the loading of modules, and the cheap files. */

@@ -11,14 +11,19 @@ import { runStep, type Step } from "./steps.ts";
 const DEBIAN: Readonly<Record<string, string>> = {
   bubblewrap: "command -v bwrap",
   "build-essential": "command -v cc",
+  checkstyle: "command -v checkstyle",
   chromium: "command -v chromium",
   "chromium-headless-shell": "command -v chromium-headless-shell",
   curl: "command -v curl",
+  "default-jdk-headless": "command -v javac",
   "etcd-server": "command -v etcd",
   fish: "command -v fish",
   "git-lfs": "command -v git-lfs",
   iproute2: "command -v ip",
   jq: "command -v jq",
+  junit4: "ls /usr/share/java/junit4.jar",
+  "libjackson2-databind-java": "ls /usr/share/java/jackson-databind.jar",
+  maven: "command -v mvn",
   pgbouncer: "command -v pgbouncer",
   postgresql: "ls /usr/lib/postgresql/*/bin/initdb || command -v initdb",
   procps: "command -v ps",
@@ -33,6 +38,7 @@ const CONDA_FORGE = {
   SEAWEEDFS: { packages: ["seaweedfs=4.18"], path: "bin/weed", mention: /seaweedfs|s3-server/i },
   GITEA: { packages: ["gitea"], path: "bin/gitea", mention: /gitea/i },
   POSTGRES_WITH_PGVECTOR: { packages: ["postgresql", "pgvector"], path: "bin", mention: /pgvector/i },
+  STATICCHECK: { packages: ["staticcheck=2026.1"], path: "bin/staticcheck", mention: /STATICCHECK/ },
 };
 
 /** Packages with large tools that the root's `npm ci` leaves out, by the suite that uses them. */
@@ -65,23 +71,19 @@ export async function installPrograms(files: readonly string[], folder: string):
   }
 
   const sources = slow.map((path) => readFileSync(join(ROOT, path), "utf8"));
+  const fromCondaForge = async (name: string, packages: readonly string[]) => {
+    const command = ["micromamba", "create", "-y", "-q", "-p", join(folder, name), "-c", "conda-forge", ...packages];
+    steps.push(await runStep(`installation of ${packages.join(" and ")}`, command));
+    return join(folder, name);
+  };
+  const isWanted = (mention: RegExp) => sources.some((source) => mention.test(source)) && succeeds("command -v micromamba");
   for (const [variable, { packages, path, mention }] of Object.entries(CONDA_FORGE)) {
-    if (variable in process.env || !sources.some((source) => mention.test(source)) || !succeeds("command -v micromamba")) continue;
-    const prefix = join(folder, variable.toLowerCase());
-    steps.push(
-      await runStep(`installation of ${packages.join(" and ")}`, [
-        "micromamba",
-        "create",
-        "-y",
-        "-q",
-        "-p",
-        prefix,
-        "-c",
-        "conda-forge",
-        ...packages,
-      ]),
-    );
-    process.env[variable] = join(prefix, path);
+    if (!(variable in process.env) && isWanted(mention))
+      process.env[variable] = join(await fromCondaForge(variable.toLowerCase(), packages), path);
+  }
+  // Debian's Go is too old. The package `weak` is new in 1.24.
+  if (isWanted(/testWith\("Go"/) && !succeeds("go list weak")) {
+    process.env["PATH"] = `${await fromCondaForge("go", ["go-nocgo=1.26"])}/bin:${process.env["PATH"]}`;
   }
 
   for (const [suite, args] of Object.entries(PACKAGES)) {

@@ -9,6 +9,7 @@ test("all packages have the version of the gateway", () => {
   const { packages } = JSON.parse(read("package-lock.json"));
   for (const folder of workspaces) expect(JSON.parse(read(`${folder}/package.json`)).version, folder).toBe(version);
   for (const folder of ["", ...workspaces]) expect(packages[folder].version, `"${folder}" in package-lock.json`).toBe(version);
+  for (const file of ["pom.xml", "README.md"]) expect(read(`clients/java/${file}`)).toContain(`<version>${version}</version>`);
   expect(read("clients/python/pyproject.toml")).toContain(`\nversion = "${version}"\n`);
 });
 

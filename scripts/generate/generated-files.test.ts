@@ -11,7 +11,7 @@ import { documented } from "./client-parts.ts";
 import { generatedFiles, ROOT } from "./test/repository-copy.ts";
 
 const FILES = await generatedFiles(ROOT);
-const SOURCES = FILES.filter((path) => /\.([jt]s|py)$/.test(path));
+const SOURCES = FILES.filter((path) => /\.([jt]s|py|go|java)$/.test(path));
 const read = (path: string) => readFileSync(join(ROOT, path), "utf8");
 const READABLE = FILES.filter((path) => path.endsWith(".md"));
 const BANNER =

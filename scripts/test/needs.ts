@@ -1,4 +1,5 @@
 import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
 import { type TestAPI, test } from "vitest";
 import { oldNode } from "../../clients/cli/testing/old-node.ts";
 import { onPath } from "./find-programs.ts";
@@ -13,6 +14,7 @@ type Program =
   | "etcd"
   | "fish"
   | "jq"
+  | "mvn"
   | "prlimit"
   | "ps"
   | "python3"
@@ -32,6 +34,10 @@ const CHECKS = {
   "git-lfs": () => succeeds("git", "lfs", "version"),
   "Node.js before 22": () => oldNode(22) !== null,
   "Node.js before 24": () => oldNode(24) !== null,
+  Go: () => isOnPath("go"),
+  Java: () =>
+    ["javac", "checkstyle"].every(isOnPath) && ["jackson-databind", "junit4"].every((name) => existsSync(`/usr/share/java/${name}.jar`)),
+  STATICCHECK: () => isSet("STATICCHECK") || isOnPath("staticcheck"),
   GITEA: () => isSet("GITEA"),
   POSTGRES_WITH_PGVECTOR: () => isSet("POSTGRES_WITH_PGVECTOR"),
   SEAWEEDFS: () => isSet("SEAWEEDFS") || isOnPath("weed"),

@@ -1,31 +1,40 @@
-import { homedir } from "node:os";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { ROOT } from "../build/bundles.ts";
 
-/** Steps that generate, compile and run a client in an empty folder. */
+/** Steps that install or generate a client in an empty folder, and run a program with it. */
 export interface Language {
   /** Programs that have to be installed. */
   needs: readonly string[];
-  /** Example program in `programs/`, with its place in the folder. */
-  program: readonly [name: string, place: string];
-  /** OpenAPI document that the generator understands best. */
-  document: "gateway.json" | "gateway-3.0.json" | "gateway-basic.json";
-  /** Commands that generate and compile. The document is `openapi.json`. */
+  /** Contents of the program's files, by their places in the folder. */
+  files: Readonly<Record<string, string>>;
+  /** OpenAPI document that the generator understands best. It becomes `openapi.json`. */
+  document?: "gateway.json" | "gateway-basic.json";
   build: readonly (readonly string[])[];
   /** Command that runs the program. The address of the gateway is added. */
   run: readonly string[];
 }
 
-const OPENAPI_GENERATOR = "7.27.0";
-const JAR = `org/openapitools/openapi-generator-cli/${OPENAPI_GENERATOR}/openapi-generator-cli-${OPENAPI_GENERATOR}.jar`;
-const JAVA_OPTIONS = "disallowAdditionalPropertiesIfNotPresent=false,containerDefaultToNull=true";
-const OAPI_CODEGEN = "github.com/oapi-codegen/oapi-codegen/v2/cmd/oapi-codegen@v2.9.0";
+export const PROMPT = "Hello";
+
+const program = (name: string): string => readFileSync(join(import.meta.dirname, "programs", name), "utf8");
+
+/** Returns the first block of a kind in the README of an SDK. */
+function fromReadme(sdk: string, kind: string): string {
+  return (
+    readFileSync(join(ROOT, "clients", sdk, "README.md"), "utf8")
+      .split(`\`\`\`${kind}\n`)[1]
+      ?.split("```")[0] ?? ""
+  );
+}
+
 const PROGENITOR = "progenitor@0.16.1";
 const RUST_FEATURES = ["reqwest/json", "reqwest/query", "reqwest/stream", "serde/derive", "chrono/serde", "uuid/serde", "tokio/full"];
 
 export const LANGUAGES: Readonly<Record<string, Language>> = {
   python: {
     needs: ["python3"],
-    program: ["client.py", "client.py"],
+    files: { "client.py": program("client.py") },
     document: "gateway.json",
     build: [
       ["python3", "-m", "venv", "venv"],
@@ -36,36 +45,27 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
   },
   go: {
     needs: ["go"],
-    program: ["main.go", "main.go"],
-    document: "gateway.json",
+    files: { "main.go": fromReadme("go", "go") },
     build: [
       ["go", "mod", "init", "example"],
-      ["go", "run", OAPI_CODEGEN, "-config", join(import.meta.dirname, "programs/oapi-codegen.yaml"), "openapi.json"],
+      ["go", "mod", "edit", "-replace", `diminuendo=${join(ROOT, "clients/go")}`],
       ["go", "mod", "tidy"],
-      ["go", "build", "-o", "client", "."],
     ],
-    run: ["./client"],
+    run: ["go", "run", ".", "echo", PROMPT],
   },
   java: {
     needs: ["java", "mvn"],
-    program: ["Main.java", "src/main/java/Main.java"],
-    document: "gateway-3.0.json",
+    files: { "pom.xml": fromReadme("java", "xml"), "src/main/java/Main.java": fromReadme("java", "java") },
     build: [
-      [
-        ...["mvn", "--quiet", "--batch-mode", "dependency:get", "-Dtransitive=false"],
-        `-Dartifact=org.openapitools:openapi-generator-cli:${OPENAPI_GENERATOR}`,
-      ],
-      [
-        ...["java", "-jar", join(homedir(), ".m2/repository", JAR), "generate", "-i", "openapi.json", "-o", "."],
-        ...["-g", "java", "--library", "native", "--additional-properties", JAVA_OPTIONS],
-      ],
-      ["mvn", "--quiet", "--batch-mode", "compile", "dependency:copy-dependencies", "-DoutputDirectory=target/libraries"],
+      // With the unit tests, which otherwise run only with the oldest Jackson.
+      ["mvn", "-q", "-f", join(ROOT, "clients/java"), "install"],
+      ["mvn", "-q", "compile", "dependency:copy-dependencies"],
     ],
-    run: ["java", "-cp", "target/classes:target/libraries/*", "Main"],
+    run: ["java", "-cp", "target/classes:target/dependency/*", "Main", "echo", PROMPT],
   },
   rust: {
     needs: ["cargo"],
-    program: ["main.rs", "src/main.rs"],
+    files: { "src/main.rs": program("main.rs") },
     document: "gateway-basic.json",
     build: [
       ["cargo", "init", "--quiet", "--name", "client", "--vcs", "none"],

@@ -1,20 +1,17 @@
 import { spawnSync } from "node:child_process";
-import { copyFile, mkdir, writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { startGateway } from "../bench/gateway-process.ts";
 import { inTemporaryFolder } from "../bench/processes.ts";
 import { onPath } from "../test/find-programs.ts";
-import { LANGUAGES, type Language } from "./languages.ts";
+import { LANGUAGES, type Language, PROMPT } from "./languages.ts";
 
 /*
- * Generates clients from the OpenAPI document with generators of other projects, compiles them, and runs a turn with each: `npm run
+ * Installs the Go and Java SDKs as users do, generates other clients from the OpenAPI document, and runs a turn with each: `npm run
  * verify:clients [-- LANGUAGE…]`. Without arguments, it tries all languages whose tools are installed.
  */
 
 const TIME_LIMIT_MS = 30 * 60_000;
-const PROGRAMS = fileURLToPath(new URL("programs/", import.meta.url));
-const PROMPT = "Hello";
 
 /** Runs a command, and returns its output. @throws Error with the output if it fails */
 function output(folder: string, [command = "", ...args]: readonly string[]): string {
@@ -24,11 +21,13 @@ function output(folder: string, [command = "", ...args]: readonly string[]): str
   return stdout;
 }
 
-/** Generates, compiles and runs a client. Returns what it prints. */
-async function answerTo({ program: [name, place], document, build, run }: Language, folder: string, url: string): Promise<string> {
-  await mkdir(dirname(join(folder, place)), { recursive: true });
-  await writeFile(join(folder, "openapi.json"), await (await fetch(`${url}/docs/openapi/${document}`)).text());
-  await copyFile(join(PROGRAMS, name), join(folder, place));
+/** Builds and runs a client. Returns what it prints. */
+async function answerTo({ files, document, build, run }: Language, folder: string, url: string): Promise<string> {
+  for (const [place, content] of Object.entries(files)) {
+    await mkdir(dirname(join(folder, place)), { recursive: true });
+    await writeFile(join(folder, place), content.replaceAll("http://127.0.0.1:8080", url));
+  }
+  if (document !== undefined) await writeFile(join(folder, "openapi.json"), await (await fetch(`${url}/docs/openapi/${document}`)).text());
   for (const command of build) output(folder, command);
   return output(folder, [...run, url]);
 }

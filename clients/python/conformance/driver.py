@@ -51,6 +51,8 @@ class User:
                 return self._follow(command["as"], self._sessions[command["session"]].events(), command.get("items"))
             case "follow_journal":
                 return self._follow_journal(command)
+            case "follow_session":
+                return self._follow_session(command)
             case "run_turn":
                 return await self._run_turn(command)
             case "turn_end":
@@ -130,6 +132,12 @@ class User:
             raise ValueError("There is no client yet.")
         entries = self._rest.follow_journal(after=command.get("after"), type=command.get("type"))
         self._follow(command["as"], entries, command.get("items"))
+
+    def _follow_session(self, command: Mapping[str, Any]) -> None:
+        if self._rest is None:
+            raise ValueError("There is no client yet.")
+        events = self._rest.sessions.events_stream(session_id=command["sessionId"], after_seq=command.get("afterSeq"))
+        self._follow(command["as"], (event.data async for event in events))
 
     def _changed(self, change: StateChange) -> None:
         retry_in_ms = None if change.retry_in is None else change.retry_in * 1000

@@ -9,6 +9,7 @@ import {
   type JournalItem,
   RestClient,
   type SessionItem,
+  type StreamItem,
   type TokenSource,
   type Turn,
   type TurnOptions,
@@ -90,6 +91,8 @@ export class User {
         return this.#read(parameters as unknown as ReadParameters);
       case "follow_journal":
         return this.#followJournal(parameters as unknown as JournalParameters);
+      case "follow_session":
+        return this.#followSession(parameters as unknown as JoinParameters);
       case "run_turn":
         return this.#runTurn(parameters as unknown as TurnParameters);
       case "turn_end":
@@ -153,6 +156,11 @@ export class User {
     void this.#loop(as, this.#rest.followJournal(input, { signal: this.#closing.signal }), items);
   }
 
+  #followSession({ as, sessionId, afterSeq }: JoinParameters): void {
+    if (this.#rest === null) throw new TypeError("There is no client yet.");
+    void this.#loop(as, this.#rest.follow(sessionId, afterSeq === undefined ? {} : { afterSeq }, { signal: this.#closing.signal }));
+  }
+
   async #join({ sessionId, as, also = [], reads = true, afterSeq, epoch }: JoinParameters): Promise<unknown> {
     const cursor = { ...(afterSeq === undefined ? {} : { afterSeq }), ...(epoch === undefined ? {} : { epoch }) };
     const session = await this.#connected.join(sessionId, cursor);
@@ -184,7 +192,7 @@ export class User {
     return { turnId: turn.id, clientTurnId: turn.clientTurnId, duplicate, queued };
   }
 
-  async #loop(name: string, items: AsyncIterable<SessionItem | JournalItem>, count = Number.POSITIVE_INFINITY): Promise<void> {
+  async #loop(name: string, items: AsyncIterable<SessionItem | JournalItem | StreamItem>, count = Number.POSITIVE_INFINITY): Promise<void> {
     let failure: Error | null = null;
     let taken = 0;
     try {
@@ -203,7 +211,7 @@ export class User {
   }
 }
 
-function itemOf(item: SessionItem | JournalItem): object {
+function itemOf(item: SessionItem | JournalItem | StreamItem): object {
   return item.type === "reset" ? { type: "reset", epoch: item.snapshot.epoch } : item;
 }
 

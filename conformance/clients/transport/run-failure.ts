@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { ConditionWaiter } from "../condition-waiter.ts";
-import { Driver } from "../driver.ts";
+import type { Driver } from "../driver.ts";
 import { show } from "../pattern.ts";
 import type { Outcome } from "../protocol.ts";
 import type { Expectation, TransportFailure } from "./failure-table.ts";
@@ -24,21 +23,15 @@ interface Cell {
 }
 
 /** Runs a row. Returns a description of the actions that went wrong, or null on success. */
-export async function runFailure(
-  row: TransportFailure,
-  gateway: RealGateway,
-  command: readonly string[],
-  timeoutMs: number,
-): Promise<string | null> {
-  const driver = new Driver(command, new ConditionWaiter(timeoutMs));
+export async function runFailure(row: TransportFailure, gateway: Pick<RealGateway, "session">, driver: Driver): Promise<string | null> {
   const cells: Cell[] = [];
   try {
-    const [{ port, sessionId }] = await Promise.all([gateway.session(), driver.ready()]);
+    const { port, sessionId } = await gateway.session();
     const { path = "", tokenHangs, buffers, handshakeTimeoutMs } = row;
     for (const expected of row.expect) {
       const limits = expected.timeLimitMs === undefined ? LONG_TIMEOUTS : { requestTimeoutMs: expected.timeLimitMs };
       const options = { ...DELAYS, ...limits, ...(handshakeTimeoutMs === undefined ? {} : { handshakeTimeoutMs }) };
-      for (const action of expected.actions) {
+      for (const action of expected.actions.filter((one) => driver.has(one))) {
         const proxy = new FaultyProxy(port, row.proxy, action === "resume");
         cells.push({ action, expected, proxy });
         driver.send("application", { as: action, url: `${await proxy.listen()}${path}`, options, tokenHangs, buffers });
@@ -55,18 +48,17 @@ export async function runFailure(
     const found = await Promise.all(untimed.map(judge));
     if (timed.length > 0) found.push(...(await runOnStoppedClock(timed, driver, judge)));
     const problems = found.flat();
-    return problems.length > 0 ? problems.join("\n        ") : await driver.end();
+    return problems.length > 0 ? problems.join("\n        ") : await driver.finish();
   } catch (error) {
     return (error as Error).message;
   } finally {
-    driver.kill();
     for (const { proxy } of cells) proxy.close();
   }
 }
 
 /** Runs actions whose time limit passes only when each has met its fault, so that the speed of the machine does not matter. */
 async function runOnStoppedClock(cells: readonly Cell[], driver: Driver, judge: (cell: Cell) => Promise<string[]>): Promise<string[][]> {
-  await driver.outcomeOf(driver.send("stop_clock", {}), "stop_clock");
+  if ("error" in (await driver.outcomeOf(driver.send("stop_clock", {}), "stop_clock"))) return Promise.all(cells.map(judge));
   const advance = (ms: number) => driver.outcomeOf(driver.send("advance_clock", { ms }), "advance_clock");
   const results = cells.map(judge);
   await Promise.all(

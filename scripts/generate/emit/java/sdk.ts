@@ -44,7 +44,8 @@ function union({ name, doc, variants, shared }: UnionType): string {
 
 function unknown(unions: readonly string[]): string {
   const doc = javadoc("A variant that is newer than this SDK. It is sent back unchanged.", "@param json The whole value.");
-  return block(`${doc}public record Unknown(@JsonValue JsonNode json) implements ${unions.join(", ")}`, [
+  return block(`${doc}public record Unknown(JsonNode json) implements ${unions.join(", ")}`, [
+    "@JsonValue @Override public JsonNode json() { return json; }",
     '/** Name of the variant; empty if it has none. */\npublic String type() { return json.path("type").asText(); }',
     '/** Position in the log; 0 if it has none. */\npublic long seq() { return json.path("seq").asLong(); }',
   ]);

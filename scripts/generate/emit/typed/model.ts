@@ -125,6 +125,8 @@ function methodsOf(operation: OperationModel, types: TypeTable): Method[] {
     const doc = `Iterates over the items of all pages of ${endpoint}, and loads the pages on demand.`;
     methods.push({ ...method, name: `${name}All`, doc, result: { kind: "items", type: items.item } });
   }
+  // Callers decode the events of exports, and of responses to POST, themselves.
+  for (const { events } of responses) if (events !== undefined) types.typeOf(events, `${owner}Event`);
   const events = responses.find(({ content }) => "text/event-stream" in content)?.events;
   if (operation.method === "GET" && events !== undefined) {
     methods.push({

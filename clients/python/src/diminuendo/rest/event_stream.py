@@ -130,7 +130,7 @@ class EventStream:
                 raise
             except httpx.RequestError as error:
                 self._failure = connection_error(error)
-            except NoTokenError as error:
+            except (NoTokenError, ConnectionLostError) as error:
                 self._failure = error
             except TimeoutError:
                 # An attempt that the time limit has cut short shows less than the one before.
@@ -147,7 +147,7 @@ class EventStream:
     async def _read(self, response: httpx.Response) -> AsyncIterator[ServerSentEvent]:
         parser = EventParser()
         pieces = response.aiter_bytes()
-        while (piece := await self._next(pieces)) is not None:
+        while not self._is_over and (piece := await self._next(pieces)) is not None:
             for kind, text, event_id in parser.feed(piece):
                 event = ServerSentEvent(kind, _parse(text, response.status_code), event_id)
                 if self._take(event):
@@ -208,6 +208,9 @@ class EventStream:
         elif "seq" in event.data and "ts" in event.data:
             if self._last_id is not None and event.data["seq"] <= self._last_id:
                 return False
+            # A room filters its events, so only the numbers of a session have no gaps.
+            if self.session_id is not None and self._last_id is not None and event.data["seq"] > self._last_id + 1:
+                raise ConnectionLostError("The event stream has skipped an event.")
             self._works()
             self._go_on_from(event.data["seq"], None)
         return True

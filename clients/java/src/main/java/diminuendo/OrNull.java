@@ -9,7 +9,13 @@ import com.fasterxml.jackson.annotation.JsonValue;
  * @param <T> The type of the value.
  * @param value The value, or null.
  */
-public record OrNull<T>(@JsonValue T value) {
+public record OrNull<T>(T value) {
+  @JsonValue
+  @Override
+  public T value() {
+    return value;
+  }
+
   /** Wraps a value, but takes null for an absent field. */
   public static <T> OrNull<T> unlessAbsent(T value) {
     return value == null ? null : new OrNull<>(value);

@@ -9,7 +9,9 @@ import com.fasterxml.jackson.databind.JsonNode;
  * A variant that is newer than this SDK. It is sent back unchanged.
  * @param json The whole value.
  */
-public record Unknown(@JsonValue JsonNode json) implements AuditStreamEvent, JournalStreamEvent, Attachment, ToolContent, DurableEvent, PendingRequest, SessionStreamEvent, ActivityStreamEvent, RoomStreamEvent, AutomationStep, AutomationTrigger {
+public record Unknown(JsonNode json) implements AuditStreamEvent, JournalStreamEvent, Attachment, ToolContent, DurableEvent, PendingRequest, SessionStreamEvent, ActivityStreamEvent, AgUiEvent, RoomStreamEvent, AutomationStep, AutomationTrigger {
+  @JsonValue @Override public JsonNode json() { return json; }
+
   /** Name of the variant; empty if it has none. */
   public String type() { return json.path("type").asText(); }
 

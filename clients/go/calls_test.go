@@ -1,0 +1,85 @@
+package diminuendo
+
+import (
+	"context"
+	"errors"
+	"io"
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestInvalidArgumentsSendNothing(t *testing.T) {
+	for _, address := range []string{"", "localhost:8080", "ws://host", "http://host?a", "http://user:secret@host"} {
+		_, err := NewClient(address)
+		equal(t, err != nil, true)
+	}
+	client, requests := scripted(t)
+	for _, id := range []string{"", ".", ".."} {
+		equal(t, client.Sessions.Delete(t.Context(), id) != nil, true)
+	}
+	WithToken("secret\n")(client)
+	equal(t, strings.Contains(client.Sessions.Delete(t.Context(), "s").Error(), "secret"), false)
+	equal(t, len(requests), 0)
+}
+
+func TestPagesAreLoadedOnDemand(t *testing.T) {
+	client, requests := scripted(t,
+		success(200, `{"items":[],"nextCursor":"a+"}`),
+		success(200, `{"items":[{"type":"text_delta"},{"type":"newer"}],"nextCursor":null}`))
+	all := client.Sessions.EventsAll(t.Context(), "a/b", SessionsEventsParams{AfterSeq: Ptr[int64](0)})
+	equal(t, len(requests), 0)
+	equal(t, typesOf(all), []string{"text_delta", "newer"})
+	<-requests
+	equal(t, (<-requests).RequestURI, "/prefix/api/v1/sessions/a%2Fb/events?afterSeq=0&cursor=a%2B")
+}
+
+func TestRepeatedUploadKeepsItsKeyAndContent(t *testing.T) {
+	client, requests := scripted(t, drop, problem(409, `{"code":"CONFLICT"}`), success(201, `{}`))
+	_, err := client.Files.Create(t.Context(), []FileUpload{{Name: "a", Content: strings.NewReader("Hello")}}, FilesCreateParams{})
+	equal(t, err, nil)
+	first, _, last := <-requests, <-requests, <-requests
+	equal(t, first.Header.Get(idempotencyKey) != "", true)
+	equal(t, last.Header, first.Header)
+}
+
+func TestSilentDownloadFails(t *testing.T) {
+	client, _ := scripted(t, thenSilence(respond(200, "text/plain", "Hel")))
+	WithSilenceTimeout(time.Millisecond)(client)
+	content, err := client.Files.Content(t.Context(), "f", FilesContentParams{})
+	equal(t, err, nil)
+	defer content.Close()
+	_, err = io.ReadAll(content)
+	equal(t, errors.Is(err, errSilent), true)
+}
+
+func TestSlowRequestReportsItsProgress(t *testing.T) {
+	client, _ := scripted(t, respond(202, progressType, `{"step":"Copying"}`), success(201, `{"id":"fork"}`))
+	var step string
+	session, err := client.Sessions.Fork(t.Context(), "s", Fork{}, WithProgress(func(progress RequestProgress) { step = progress.Step }))
+	equal(t, err, nil)
+	equal(t, step+" "+session.ID, "Copying fork")
+}
+
+func TestRunWaitsThroughARestartAndNamesItsTurn(t *testing.T) {
+	client, requests := scripted(t, success(202, `{"sessionId":"s"}`), drop, problem(409, `{"code":"CONFLICT","retryAfterMs":1}`),
+		problem(503, `{"code":"SHUTTING_DOWN","detail":"Failed.","turn":{"sessionId":"s"}}`))
+	_, err := client.Turns.Run(t.Context(), TurnRequest{}, WithIdempotencyKey("k"))
+	equal(t, err.Error(), "SHUTTING_DOWN: Failed. (session s, idempotency key k)")
+	equal(t, HasCode(err, ErrorCodeShuttingDown), true)
+	equal(t, (<-requests).Header.Get("Prefer")+" "+(<-requests).Header.Get("Prefer"), "wait=0 wait=20")
+}
+
+func TestRunEndsWithItsPatienceOrItsContext(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	for _, option := range []Option{WithPatience(0), WithRetryHook(func(Retry) { cancel() })} {
+		client, requests := scripted(t, success(202, `{"sessionId":"s"}`), drop)
+		option(client)
+		_, err := client.Turns.Run(ctx, TurnRequest{})
+		var failure *CallError
+		equal(t, errors.As(err, &failure), true)
+		equal(t, failure.SessionID+failure.IdempotencyKey, "s"+(<-requests).Header.Get(idempotencyKey))
+		equal(t, errors.As(err, new(*TimeoutError)), !errors.Is(err, context.Canceled))
+	}
+}

@@ -1,0 +1,73 @@
+package diminuendo
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"reflect"
+	"strings"
+	"testing"
+)
+
+func TestEncodeSendsOnlyWhatIsSet(t *testing.T) {
+	for want, value := range map[string]any{
+		`{"name":""}`:                          SessionPatch{Name: Ptr("")},
+		`{"projectId":null}`:                   SessionPatch{ProjectID: Null[string]()},
+		`{"metadata":{},"projectId":"p"}`:      SessionPatch{ProjectID: Value("p"), Metadata: map[string]any{}},
+		`{"items":[]}`:                         TurnQueue{},
+		`[{"text":"a","type":"text"},{"x":1}]`: []ToolContent{&TextBlock{Text: "a"}, &Unknown{JSON: []byte(`{"x":1}`)}},
+	} {
+		got, err := encode(value)
+		equal(t, err, nil)
+		equal(t, string(got), want)
+	}
+}
+
+func TestExamplesOfTheSpecSurviveARoundTrip(t *testing.T) {
+	types := map[reflect.Type]bool{}
+	collectTypes(reflect.TypeFor[Services](), types)
+	byName := map[string]reflect.Type{}
+	for found := range types {
+		byName[strings.ToLower(found.String())] = found
+	}
+	paths, _ := filepath.Glob("../../spec/examples/*/valid-*l.json")
+	if len(paths) == 0 {
+		t.Skip("needs a checkout")
+	}
+	count := 0
+	for _, path := range paths {
+		if found := byName["diminuendo."+strings.ToLower(filepath.Base(filepath.Dir(path)))]; found != nil {
+			count++
+			t.Run(path, func(t *testing.T) {
+				example, _ := os.ReadFile(path)
+				value := reflect.New(found).Interface()
+				equal(t, Unmarshal(example, value), nil)
+				encoded, _ := encode(value)
+				var got, want any
+				_, _ = json.Unmarshal(encoded, &got), json.Unmarshal(example, &want)
+				equal(t, got, want)
+			})
+		}
+	}
+	equal(t, count > 300, true)
+}
+
+// collectTypes finds the arguments and results of the methods of services, and the variants of unions.
+func collectTypes(services reflect.Type, types map[reflect.Type]bool) {
+	for _, field := range reflect.VisibleFields(services) {
+		for index := range field.Type.NumMethod() {
+			method := field.Type.Method(index).Type
+			for argument := range method.NumIn() {
+				types[method.In(argument)] = true
+			}
+			if result := method.Out(0); result.Kind() == reflect.Pointer {
+				types[result.Elem()] = true
+			}
+		}
+	}
+	for _, variants := range unions {
+		for _, v := range variants {
+			types[reflect.TypeOf(v.pointer).Elem()] = true
+		}
+	}
+}

@@ -1,0 +1,16 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * The conversation, which replaces the client's messages.
+ * @param messages The newest messages, oldest first.
+ */
+public record AgUiMessagesSnapshot(
+    List<AgUiMessage> messages) implements AgUiEvent {
+  /** Always {@code MESSAGES_SNAPSHOT}. */
+  @JsonProperty("type") public String type() { return "MESSAGES_SNAPSHOT"; }
+}

@@ -1,0 +1,15 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * End of the message with the reasoning.
+ * @param messageId ID of the message.
+ */
+public record AgUiReasoningMessageEnd(
+    String messageId) implements AgUiEvent {
+  /** Always {@code REASONING_MESSAGE_END}. */
+  @JsonProperty("type") public String type() { return "REASONING_MESSAGE_END"; }
+}

@@ -1,0 +1,22 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Map;
+
+/**
+ * First event of a run.
+ * @param threadId Name that the client gives to the conversation. It selects the session, unless the path has one.
+ * @param runId Name that the client gives to the run.
+ * @param protocolVersion Version of AG-UI.
+ * @param metadata Has the {@code sessionId}. Absent if the thread has no session yet. Optional.
+ */
+public record AgUiRunStarted(
+    String threadId,
+    String runId,
+    String protocolVersion,
+    Map<String, String> metadata) implements AgUiEvent {
+  /** Always {@code RUN_STARTED}. */
+  @JsonProperty("type") public String type() { return "RUN_STARTED"; }
+}

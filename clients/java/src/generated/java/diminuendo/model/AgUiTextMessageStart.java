@@ -1,0 +1,17 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * Start of a message.
+ * @param messageId ID of the message.
+ * @param role Author of the message. Values: {@code user}, {@code assistant}.
+ */
+public record AgUiTextMessageStart(
+    String messageId,
+    String role) implements AgUiEvent {
+  /** Always {@code TEXT_MESSAGE_START}. */
+  @JsonProperty("type") public String type() { return "TEXT_MESSAGE_START"; }
+}

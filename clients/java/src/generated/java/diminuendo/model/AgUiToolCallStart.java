@@ -1,0 +1,19 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * Start of a tool call.
+ * @param toolCallId ID of the tool call, unique in the thread.
+ * @param toolCallName Name of the tool.
+ * @param parentMessageId ID of the message that holds the call.
+ */
+public record AgUiToolCallStart(
+    String toolCallId,
+    String toolCallName,
+    String parentMessageId) implements AgUiEvent {
+  /** Always {@code TOOL_CALL_START}. */
+  @JsonProperty("type") public String type() { return "TOOL_CALL_START"; }
+}

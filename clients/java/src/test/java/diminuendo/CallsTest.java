@@ -1,0 +1,95 @@
+package diminuendo;
+
+import static diminuendo.ScriptedGateway.DROP;
+import static diminuendo.ScriptedGateway.json;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNotNull;
+import static org.junit.Assert.assertThrows;
+
+import diminuendo.model.Fork;
+import diminuendo.model.TextDelta;
+import diminuendo.model.TurnRequest;
+import diminuendo.model.Unknown;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.Rule;
+import org.junit.Test;
+
+/** Requests, beyond the table of transport failures. */
+public class CallsTest {
+  private static final TurnRequest TURN = TurnRequest.builder().text("Hello").build();
+
+  @Rule public final ScriptedGateway gateway = new ScriptedGateway();
+
+  @Test
+  public void invalidArgumentsSendNothing() {
+    for (var url : List.of("", "localhost:8080", "ws://host", "http://host?a", "http://user:secret@host")) {
+      assertThrows(IllegalArgumentException.class, DiminuendoClient.builder(url)::build);
+    }
+    var redirecting = HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build();
+    assertThrows(IllegalArgumentException.class, gateway.replying().httpClient(redirecting)::build);
+    for (var id : Arrays.asList(null, "", ".", "..")) {
+      assertThrows(IllegalArgumentException.class, () -> gateway.replying().build().sessions().delete(id));
+    }
+    var client = gateway.replying().token("secret\n").build();
+    assertFalse(assertThrows(IllegalArgumentException.class, () -> client.sessions().delete("s")).getMessage().contains("secret"));
+    assertEquals(List.of(), gateway.requests);
+  }
+
+  @Test
+  public void pagesAreLoadedOnDemand() {
+    var last = json(200, "{'items':[{'type':'text_delta'},{'type':'newer'}],'nextCursor':null}");
+    var all = gateway.replying(json(200, "{'items':[],'nextCursor':'a+'}"), last).build().sessions().eventsAll("a/b");
+    assertEquals(List.of(), gateway.requests);
+    assertEquals(List.of(TextDelta.class, Unknown.class), all.stream().map(Object::getClass).toList());
+    assertEquals("/prefix/api/v1/sessions/a%2Fb/events?cursor=a%2B", gateway.requests.get(1).getRequestURI().toString());
+  }
+
+  @Test
+  public void repeatedUploadKeepsItsKeyAndContent() {
+    var client = gateway.replying(DROP, json(409, "{'code':'CONFLICT'}"), json(201, "{}")).build();
+    client.files().create(List.of(FileUpload.of("a", new byte[100_000])));
+    assertNotNull(gateway.headers("Idempotency-Key").get(0));
+    assertEquals(Map.copyOf(gateway.requests.get(0).getRequestHeaders()), Map.copyOf(gateway.requests.get(2).getRequestHeaders()));
+  }
+
+  @Test
+  public void silentDownloadFails() throws IOException {
+    var client = gateway.replying(json(200, "{").thenSilence()).silenceTimeout(Duration.ofMillis(1)).build();
+    try (var content = client.files().content("f")) {
+      assertThrows(IOException.class, content::readAllBytes);
+    }
+  }
+
+  @Test
+  public void slowRequestReportsItsProgress() {
+    var progress = new ScriptedGateway.Reply(202, "application/vnd.diminuendo.progress+json", "{'step':'Copying'}", true);
+    var client = gateway.replying(progress, json(201, "{'id':'fork'}")).build();
+    var seen = new ArrayList<String>();
+    seen.add(client.sessions().fork("s", Fork.builder().build(), CallOption.onProgress(state -> seen.add(state.step()))).id());
+    assertEquals(List.of("Copying", "fork"), seen);
+  }
+
+  @Test
+  public void runWaitsThroughARestartAndNamesItsTurn() {
+    var client = gateway.replying(json(202, "{'sessionId':'s'}"), DROP, json(409, "{'code':'CONFLICT','retryAfterMs':1}"),
+        json(503, "{'code':'SHUTTING_DOWN','detail':'Failed.','turn':{'sessionId':'s'}}")).build();
+    var error = assertThrows(ApiException.class, () -> client.turns().run(TURN, CallOption.idempotencyKey("k")));
+    assertEquals("SHUTTING_DOWN: Failed. (session s, idempotency key k)", error.getMessage());
+    assertEquals(List.of("wait=0", "wait=20", "wait=20", "wait=20"), gateway.headers("Prefer"));
+  }
+
+  @Test
+  public void runEndsWithItsPatience() {
+    var client = gateway.replying(json(202, "{'sessionId':'s'}"), DROP).patience(Duration.ZERO).build();
+    var error = assertThrows(RequestTimeoutException.class, () -> client.turns().run(TURN));
+    assertEquals("s", error.sessionId().orElseThrow());
+    assertEquals(gateway.headers("Idempotency-Key").get(0), error.idempotencyKey().orElseThrow());
+  }
+}
