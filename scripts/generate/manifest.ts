@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { filesBelow, hashOfSources } from "./files.ts";
 
 /** Examples that appear in generated documents. */
-export const SHOWN_EXAMPLES = /^spec\/examples\/(concordance\/|JournalData\/)?\w+\/valid-(full|minimal)\.json$/;
+export const SHOWN_EXAMPLES = /^spec\/examples\/(concordance\/|JournalData\/)?\w+\/valid-(full|minimal|request)\.json$/;
 
 /** Returns the hashes of the generator's inputs and of its output, which show the cause of a difference. */
 export function buildManifest(root: string, generated: ReadonlyMap<string, string>): Record<string, unknown> {
