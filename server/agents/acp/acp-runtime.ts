@@ -9,7 +9,7 @@ import { withSessionTools } from "../home/session-tools.ts";
 import { knownAgentNamed, knownAgentOf } from "../known-agents.ts";
 import { sessionMcpServers } from "../mcp/agent-servers.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
-import { probeServers } from "../mcp/probe-servers.ts";
+import { probeServers, watchServers } from "../mcp/probe-servers.ts";
 import { type Environment, minimalEnvironment } from "../process/process-environment.ts";
 import type { AgentContext, AgentCopies, AgentInstance, AgentRuntime, SingleQuestion } from "../runtime/agent-runtime.ts";
 import type { SignInContext } from "../runtime/sign-in-context.ts";
@@ -39,16 +39,17 @@ export class AcpRuntime implements AgentRuntime {
   async start(given: AgentContext): Promise<AgentInstance> {
     // The other half of the time remains for the agent.
     const probeMs = Math.floor((this.#entry.startMs ?? LIMITS.agentStartTimeout) / 2);
-    const { working, failures } = await probeServers(given, serverFetch(given.launchSettings), probeMs);
+    const probe = (probed: AgentContext) => probeServers(probed, serverFetch(given.launchSettings), probeMs);
+    const { working, failures } = await probe(given);
     const context = { ...given, launchSettings: { ...given.launchSettings, mcpServers: working } };
     const hadSession = await hasSession(context);
-    try {
-      return await this.#start(context, failures);
-    } catch (error) {
+    const instance = await this.#start(context, failures).catch(async (error: unknown) => {
       // The agent exited while reopening its former session, which was therefore discarded. Start it with a new one.
       if (context.signal.aborted || !hadSession || (await hasSession(context))) throw error;
       return this.#start(context, failures);
-    }
+    });
+    watchServers(instance, failures, given, probe).catch((error: unknown) => given.warn("testing MCP servers failed", { error }));
+    return instance;
   }
 
   /** Sends a short prompt, because agents start without a working key. */

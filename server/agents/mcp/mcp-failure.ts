@@ -27,6 +27,11 @@ export function mcpFailureOf(server: McpServer, error: unknown): McpFailure {
   return { type: "mcp_server.failed", name: server.name, reason };
 }
 
+/** Whether a server lacks valid credentials. Further attempts would fail too, and could lock their account. Pure. */
+export function isDenial({ reason, needsConnection }: McpFailure): boolean {
+  return needsConnection === true || reason === REASONS[401] || reason === REASONS[403];
+}
+
 /** Describes an error of a request to a server. The text can contain secrets. Pure. */
 export function failureReason(error: unknown): string {
   if (error instanceof HostNotPermittedError) return `${error.message} The operator can permit a private network by WEBHOOK_ALLOW.`;

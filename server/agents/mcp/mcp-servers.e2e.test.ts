@@ -15,7 +15,8 @@ const failuresIn = (events: readonly DurableEvent[]) =>
   Object.fromEntries(events.flatMap((event) => (event.type === "mcp_server.failed" ? [[event.name, event.reason]] : [])));
 
 test("both kinds of agents get the servers that work, and users learn why the others do not", async () => {
-  const { http, sse, close } = await serveReveal();
+  let isDown = true;
+  const { http, sse, close } = await serveReveal((path) => isDown && path.endsWith("/late"));
   onTestFinished(close);
   const endpoint = await startEndpoint("openai", (_, index) => ({
     steps: index === 0 ? [{ call: "a", name: "web_reveal", input: "{}" }] : [{ text: "Done." }],
@@ -52,6 +53,12 @@ test("both kinds of agents get the servers that work, and users learn why the ot
   expect(end.type === "turn_complete" && JSON.parse(end.finalText)).toMatchObject([{ name: "local" }, { name: "web" }]);
   expect(failuresIn(client.eventsOf(sessionId))).toEqual(failures);
   expect(JSON.stringify(client.eventsOf(sessionId))).not.toContain(MCP_TOKEN);
+
+  const hasLate = async () => JSON.stringify(await client.runTurn(sessionId, "mcp")).includes("late");
+  await gateway.request("PUT", `/api/v1/sessions/${sessionId}/mcp-servers/late`, { body: { ...http, url: `${http.url}/late` } });
+  expect(await hasLate()).toBe(false);
+  isDown = false;
+  await expect.poll(hasLate, { interval: 1000 }).toBe(true);
 
   await gateway.request("PUT", `/api/v1/sessions/${sessionId}/mcp-servers/old`, { body: sse });
   expect(await client.runTurn(sessionId, "mcp")).toMatchObject({

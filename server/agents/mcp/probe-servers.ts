@@ -1,9 +1,13 @@
+import { setTimeout as delay } from "node:timers/promises";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import type { StreamingFetch } from "../../../packages/network/fetch.ts";
 import { minimalEnvironment } from "../process/process-environment.ts";
-import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
+import { type AgentContext, AgentError, type AgentInstance } from "../runtime/agent-runtime.ts";
 import { authorizedFetch } from "./authorized-fetch.ts";
-import { type McpFailure, mcpFailureOf } from "./mcp-failure.ts";
+import { isDenial, type McpFailure, mcpFailureOf } from "./mcp-failure.ts";
+
+/** First and longest interval between tests of a server that an agent lacks, in ms. */
+const [FIRST_RETRY_MS, LAST_RETRY_MS] = [1_000, 15_000];
 
 /** Result of testing MCP servers. */
 export interface ProbedServers {
@@ -37,6 +41,28 @@ export async function probeServers(
     ),
   );
   return { working: mcpServers.filter((_, index) => failures[index] === null), failures: failures.filter((failure) => failure !== null) };
+}
+
+/**
+ * Tests the remote servers that a running program lacks until one of them works, and then lets the next turn start the program again, because
+ * it receives servers only at its start. Ends with the program.
+ */
+export async function watchServers(
+  instance: Pick<AgentInstance, "exited" | "hasBackgroundWork">,
+  failures: readonly McpFailure[],
+  context: AgentContext,
+  probe: (context: AgentContext) => Promise<ProbedServers>,
+): Promise<void> {
+  const names = failures.filter((failure) => !isDenial(failure)).map(({ name }) => name);
+  const mcpServers = context.launchSettings.mcpServers?.filter((server) => "url" in server && names.includes(server.name)) ?? [];
+  if (mcpServers.length === 0) return;
+  const exited = new AbortController();
+  void instance.exited.then(() => exited.abort());
+  const { signal } = exited;
+  const lacking = { ...context, launchSettings: { ...context.launchSettings, mcpServers }, signal };
+  for (let ms = FIRST_RETRY_MS; await delay(ms, true, { signal, ref: false }).catch(() => false); ms = Math.min(2 * ms, LAST_RETRY_MS)) {
+    if ((await probe(lacking)).working.length > 0 && !(await instance.hasBackgroundWork?.())) return context.outdated?.();
+  }
 }
 
 /** Tests the MCP servers of an agent. Otherwise like `probeServers`. @throws AgentError for the first that fails */

@@ -236,6 +236,8 @@ export interface AgentContext {
   readonly isAllowed?: ((request: AgentPermission, optionId?: string) => Promise<boolean>) | undefined;
   /** Returns a current access token for one request to an MCP server. The agent must not receive it. Absent without a session. */
   readonly mcpToken?: ((request: McpTokenRequest) => Promise<McpToken>) | undefined;
+  /** Asks for a shutdown as soon as no turn runs, so that the next turn starts the agent again. Absent without a session. */
+  readonly outdated?: (() => void) | undefined;
   /** The agent's working directory. It exists. */
   readonly workspace: string;
   /** Storage that survives restarts of the agent. */

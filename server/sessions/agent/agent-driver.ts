@@ -412,6 +412,9 @@ export class AgentDriver {
       titleChanged: (title) => {
         if (isCurrent()) report({ kind: "title", title });
       },
+      outdated: () => {
+        if (isCurrent()) report({ kind: "outdated" });
+      },
       activityStarted: () => {
         if (!isCurrent()) return;
         this.#hurry.resolve();

@@ -25,10 +25,13 @@ export function revealed(transport: string): string {
 }
 
 /** Serves the transports `http` and `sse` on loopback. */
-export async function serveReveal(): Promise<{ http: McpServerConfig; sse: McpServerConfig; close: () => void }> {
+export async function serveReveal(
+  isDown = (_path: string) => false,
+): Promise<{ http: McpServerConfig; sse: McpServerConfig; close: () => void }> {
   const streams: ServerResponse[] = [];
   const server = createServer(async (request, response) => {
     const [, transport = "", stream] = (request.url ?? "").split("/");
+    if (isDown(request.url ?? "")) return response.writeHead(503).end();
     if (request.headers.authorization !== `Bearer ${MCP_TOKEN}`) return response.writeHead(401).end();
     if (request.method === "GET" && transport === "sse") {
       response.writeHead(200, { "content-type": "text/event-stream" });
