@@ -41,7 +41,8 @@ export class Driver {
 
   /** Whether the SDK has a command of scenarios, or an action of the table. */
   has(action: string): boolean {
-    return this.#ready?.actions?.includes(action) ?? true;
+    const actions = this.#ready?.actions;
+    return actions === "all" || (actions?.includes(action) ?? action !== "follow_session");
   }
 
   /** Received items that no step has read. */

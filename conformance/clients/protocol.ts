@@ -32,8 +32,8 @@ export interface Ready {
   readonly ready: {
     readonly sdk: string;
     readonly via: readonly string[];
-    /** Commands of scenarios and actions of the table that the SDK has. All by default. */
-    readonly actions?: readonly string[];
+    /** Commands of scenarios and actions of the table that the SDK has. By default, all except `follow_session`. */
+    readonly actions?: readonly string[] | "all";
     /** Whether the driver can play another scenario after `close`. */
     readonly reusable?: boolean;
   };

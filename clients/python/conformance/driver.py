@@ -236,7 +236,7 @@ async def main() -> None:
     await asyncio.get_running_loop().connect_read_pipe(lambda: asyncio.StreamReaderProtocol(lines), sys.stdin)
     user = User(write)
     running: set[asyncio.Task[None]] = set()
-    write({"ready": {"sdk": "python", "via": ["loop", "listener"]}})
+    write({"ready": {"sdk": "python", "via": ["loop", "listener"], "actions": "all"}})
     while line := await lines.readline():
         task = asyncio.create_task(carry_out(json.loads(line)))
         running.add(task)

@@ -14,7 +14,7 @@ interface Command {
 const write = (report: object) => process.stdout.write(`${JSON.stringify(report)}\n`);
 const user = new User(write);
 
-write({ ready: { sdk: "typescript", via: ["loop", "listener"] } });
+write({ ready: { sdk: "typescript", via: ["loop", "listener"], actions: "all" } });
 for await (const line of createInterface({ input: process.stdin })) {
   const command = JSON.parse(line) as Command;
   void user.obey(command.do, command as never).then(
