@@ -127,7 +127,7 @@ func WithIdempotencyKey(key string) CallOption {
 	return WithHeader(idempotencyKey, key)
 }
 
-// WithIfMatch makes a change fail with PRECONDITION_FAILED unless the resource still has this ETag.
+// WithIfMatch makes a change fail with VERSION_CONFLICT unless the resource still has this ETag.
 func WithIfMatch(etag string) CallOption {
 	return WithHeader("If-Match", etag)
 }

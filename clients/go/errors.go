@@ -24,7 +24,13 @@ type APIError struct {
 	ProblemDetails
 }
 
-func (e *APIError) Error() string { return e.Code + ": " + e.Detail }
+func (e *APIError) Error() string {
+	text := e.Code + ": " + e.Detail
+	for _, field := range e.Details {
+		text += " (" + field.Path + " " + field.Message + ")"
+	}
+	return text
+}
 
 // Retryable reports whether the same request may succeed later.
 func (e *APIError) Retryable() bool { return slices.Contains(retryableCodes, e.Code) }

@@ -11,8 +11,16 @@ public final class ApiException extends DiminuendoException {
   private final ObjectNode problem;
 
   ApiException(ObjectNode problem) {
-    super(problem.path("code").asText() + ": " + problem.path("detail").asText(), null);
+    super(describe(problem), null);
     this.problem = problem;
+  }
+
+  private static String describe(ObjectNode problem) {
+    var text = new StringBuilder(problem.path("code").asText() + ": " + problem.path("detail").asText());
+    for (var field : problem.path("details")) {
+      text.append(" (" + field.path("path").asText() + " " + field.path("message").asText() + ")");
+    }
+    return text.toString();
   }
 
   /** Returns one of {@link diminuendo.model.ErrorCode}, or a newer code. */

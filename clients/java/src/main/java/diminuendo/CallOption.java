@@ -24,7 +24,7 @@ public final class CallOption {
     return header(Call.IDEMPOTENCY_KEY, key);
   }
 
-  /** Makes a change fail with {@code PRECONDITION_FAILED} unless the resource still has this {@code ETag}. */
+  /** Makes a change fail with {@code VERSION_CONFLICT} unless the resource still has this {@code ETag}. */
   public static CallOption ifMatch(String etag) {
     return header("If-Match", etag);
   }
