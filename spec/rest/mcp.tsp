@@ -123,7 +123,11 @@ enum McpToolRules {
 
   /** A tool call that its endpoint would reject, as for lack of a permission, has a result with `isError` and the problem details. */
   `REST-TOOL-2`,
+}
 
+/** Long results and the sign-in of the MCP server. */
+@requirements("rest-v3")
+enum McpClientRules {
   /** A result beyond `mcpResultBytes` lists its shortened values in `truncated`, and the argument `range` returns any part of them. */
   `REST-TOOL-3`,
 
