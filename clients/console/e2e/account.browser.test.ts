@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
+import { apiOf } from "../../../server/features/tenants/testing/test-tenants.ts";
 import { IdentityGateway, PASSWORD, Person } from "../../../server/test/fixtures/identity-gateway.ts";
 import { OauthApplication } from "../../../server/test/fixtures/oauth-application.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { addAuthenticator, DESK, expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
-test("the first owner joins by the printed link, adds a passkey, signs in with it, and connects an application", async () => {
-  const gateway = await IdentityGateway.start();
+test("the first owner joins by the printed link, adds a passkey, signs in with it, and connects an application and a server", async () => {
+  const gateway = await IdentityGateway.start({ WEBHOOK_ALLOW: "127.0.0.1,::1" });
   const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, `${gateway.url}/join#${gateway.ownerToken}`);
   const checkLayout = async () => {
@@ -48,4 +49,22 @@ test("the first owner joins by the printed link, adds a passkey, signs in with i
   const stored = await page.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }, document.cookie]));
   expect(stored).not.toMatch(/eyJ|session/);
   expect(complaints).toEqual([]);
+
+  // The gateway is its own hosted MCP server. The sign-in ends before the browser returns from the consent.
+  const ada = new Person(gateway.url);
+  await ada.signIn("ada@example.com");
+  await apiOf(gateway.url, await ada.token())("PUT", "mcp-servers/own", { url: `${gateway.url}/api/v1/mcp`, oauth: {} });
+  await page.route(
+    "**/settings/mcp-servers/own?*",
+    (route) =>
+      page
+        .context()
+        .clearCookies()
+        .then(() => route.continue()),
+    { times: 1 },
+  );
+  await page.goto(`${gateway.url}/settings/mcp-servers`);
+  for (const name of ["Connect own", "Allow", "Sign in with a passkey"]) await page.getByRole("button", { name }).click();
+  await page.getByRole("button", { name: "Reconnect own" }).waitFor();
+  await page.waitForURL(`${gateway.url}/settings/mcp-servers`);
 });

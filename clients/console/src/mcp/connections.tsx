@@ -72,15 +72,17 @@ export function ReturnedSignIn({ onConnected }: { onConnected: () => void }): JS
     if (!("serverName" in route.value)) return;
     const name = route.value.serverName;
     const { code, state, iss, error } = Object.fromEntries(new URLSearchParams(location.search));
-    open({ page: "mcpServers" }, true);
-    if (state === undefined && error === undefined) return;
-    run(async () => {
+    const clearAddress = () => "serverName" in route.value && open({ page: "mcpServers" }, true);
+    if (state === undefined && error === undefined) return void clearAddress();
+    const complete = async () => {
       // Anybody can write the address, so the page shows no free text of it.
       if (!code || !state) throw new Error(`The sign-in was not completed (${/^[a-z_]{1,40}$/.exec(error ?? "")?.[0] ?? "no code"}).`);
       await requested(() => rest.mcpConnections.complete({ name, body: { code, state, ...(iss !== undefined && { iss }) } }));
       setSessionId(readFromTab(SESSION_KEY));
       onConnected();
-    });
+    };
+    // A member who is signed out returns to this address after signing in.
+    run(() => complete().finally(clearAddress));
   }, []);
   if (isBusy) return <p role="status">Connecting …</p>;
   if (sessionId === null) return <Problem message={problem} />;

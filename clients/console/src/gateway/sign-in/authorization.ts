@@ -37,7 +37,9 @@ export const hasAccounts = SIGN_IN?.hasAccounts === true;
 
 /** Opens the sign-in page of the gateway, which returns to this one. */
 export function leaveToAccount(): void {
-  location.assign(new URL(`sign-in#${location.pathname.slice(ROOT.pathname.length)}${location.search}`, ROOT));
+  const page = location.pathname.slice(ROOT.pathname.length) + location.search;
+  // The sign-in page decodes its fragment.
+  location.assign(new URL(`sign-in#${page.replaceAll("%", "%25")}`, ROOT));
 }
 
 /** Returns a token for the tenant of this tab; null if the person has to sign in. @throws Error if the gateway cannot be reached */
