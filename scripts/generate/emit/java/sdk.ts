@@ -148,7 +148,7 @@ function serviceMethod({ operation, name, doc, path, params, body, result, statu
     none: ["void", "caller.perform("],
     bytes: ["InputStream", "return caller.download("],
     json: [type, `return caller.fetch(${type}.class, `],
-    items: [`Items<${type}>`, `return new Items<>(caller, ${type}.class, `],
+    items: [`Items<${type}>`, `return new Items<>(caller, ${type}.class, () -> `],
     events: [`EventStream<${type}>`, `return caller.follow(${type}.class, `],
   }[result.kind];
   const head = `public ${returned} ${javaName(name)}(${declared.filter(Boolean).join(", ")})`;

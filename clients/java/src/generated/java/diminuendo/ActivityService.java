@@ -38,12 +38,12 @@ public final class ActivityService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/activity}, and loads the pages on demand. */
   public Items<SessionActivity> listAll(ActivityListParams params, CallOption... options) {
-    return new Items<>(caller, SessionActivity.class, new Call("GET", "/api/v1/activity", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("waiting", params.waiting()).query("recent", params.recent()));
+    return new Items<>(caller, SessionActivity.class, () -> new Call("GET", "/api/v1/activity", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("waiting", params.waiting()).query("recent", params.recent()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/activity}, and loads the pages on demand. */
   public Items<SessionActivity> listAll(CallOption... options) {
-    return new Items<>(caller, SessionActivity.class, new Call("GET", "/api/v1/activity", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, SessionActivity.class, () -> new Call("GET", "/api/v1/activity", Call.Mode.PLAIN, options, 200));
   }
 
   /** Follows the server-sent events of {@code GET /api/v1/activity}. After a lost connection, it reconnects and resumes. */

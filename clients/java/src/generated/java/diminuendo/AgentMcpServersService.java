@@ -28,12 +28,12 @@ public final class AgentMcpServersService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/agents/{agentType}/mcp-servers</code>, and loads the pages on demand. */
   public Items<McpServer> listAll(String agentType, AgentMcpServersListParams params, CallOption... options) {
-    return new Items<>(caller, McpServer.class, new Call("GET", "/api/v1/agents/{agentType}/mcp-servers", Call.Mode.PLAIN, options, 200).path("agentType", agentType).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, McpServer.class, () -> new Call("GET", "/api/v1/agents/{agentType}/mcp-servers", Call.Mode.PLAIN, options, 200).path("agentType", agentType).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/agents/{agentType}/mcp-servers</code>, and loads the pages on demand. */
   public Items<McpServer> listAll(String agentType, CallOption... options) {
-    return new Items<>(caller, McpServer.class, new Call("GET", "/api/v1/agents/{agentType}/mcp-servers", Call.Mode.PLAIN, options, 200).path("agentType", agentType));
+    return new Items<>(caller, McpServer.class, () -> new Call("GET", "/api/v1/agents/{agentType}/mcp-servers", Call.Mode.PLAIN, options, 200).path("agentType", agentType));
   }
 
   /**

@@ -28,12 +28,12 @@ public final class AgentProgramsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/agent-programs}, and loads the pages on demand. */
   public Items<AgentProgram> listAll(AgentProgramsListParams params, CallOption... options) {
-    return new Items<>(caller, AgentProgram.class, new Call("GET", "/api/v1/agent-programs", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, AgentProgram.class, () -> new Call("GET", "/api/v1/agent-programs", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/agent-programs}, and loads the pages on demand. */
   public Items<AgentProgram> listAll(CallOption... options) {
-    return new Items<>(caller, AgentProgram.class, new Call("GET", "/api/v1/agent-programs", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, AgentProgram.class, () -> new Call("GET", "/api/v1/agent-programs", Call.Mode.PLAIN, options, 200));
   }
 
   /**

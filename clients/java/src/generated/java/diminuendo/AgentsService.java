@@ -28,12 +28,12 @@ public final class AgentsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/agents}, and loads the pages on demand. */
   public Items<Agent> listAll(AgentsListParams params, CallOption... options) {
-    return new Items<>(caller, Agent.class, new Call("GET", "/api/v1/agents", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, Agent.class, () -> new Call("GET", "/api/v1/agents", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/agents}, and loads the pages on demand. */
   public Items<Agent> listAll(CallOption... options) {
-    return new Items<>(caller, Agent.class, new Call("GET", "/api/v1/agents", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Agent.class, () -> new Call("GET", "/api/v1/agents", Call.Mode.PLAIN, options, 200));
   }
 
   /**

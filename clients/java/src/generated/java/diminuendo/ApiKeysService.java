@@ -28,12 +28,12 @@ public final class ApiKeysService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/api-keys}, and loads the pages on demand. */
   public Items<ApiKey> listAll(ApiKeysListParams params, CallOption... options) {
-    return new Items<>(caller, ApiKey.class, new Call("GET", "/api/v1/api-keys", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, ApiKey.class, () -> new Call("GET", "/api/v1/api-keys", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/api-keys}, and loads the pages on demand. */
   public Items<ApiKey> listAll(CallOption... options) {
-    return new Items<>(caller, ApiKey.class, new Call("GET", "/api/v1/api-keys", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, ApiKey.class, () -> new Call("GET", "/api/v1/api-keys", Call.Mode.PLAIN, options, 200));
   }
 
   /**

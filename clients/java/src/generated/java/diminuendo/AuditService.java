@@ -33,12 +33,12 @@ public final class AuditService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/audit}, and loads the pages on demand. */
   public Items<AuditEntry> listAll(AuditListParams params, CallOption... options) {
-    return new Items<>(caller, AuditEntry.class, new Call("GET", "/api/v1/audit", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("type", params.type()).query("subject", params.subject()).query("actor", params.actor()).query("from", params.from()).query("to", params.to()).query("search", params.search()).query("order", params.order()).query("diff", params.diff()));
+    return new Items<>(caller, AuditEntry.class, () -> new Call("GET", "/api/v1/audit", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("type", params.type()).query("subject", params.subject()).query("actor", params.actor()).query("from", params.from()).query("to", params.to()).query("search", params.search()).query("order", params.order()).query("diff", params.diff()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/audit}, and loads the pages on demand. */
   public Items<AuditEntry> listAll(CallOption... options) {
-    return new Items<>(caller, AuditEntry.class, new Call("GET", "/api/v1/audit", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, AuditEntry.class, () -> new Call("GET", "/api/v1/audit", Call.Mode.PLAIN, options, 200));
   }
 
   /** Follows the server-sent events of {@code GET /api/v1/audit}. After a lost connection, it reconnects and resumes. */

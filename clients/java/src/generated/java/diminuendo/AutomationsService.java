@@ -28,12 +28,12 @@ public final class AutomationsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/automations}, and loads the pages on demand. */
   public Items<Automation> listAll(AutomationsListParams params, CallOption... options) {
-    return new Items<>(caller, Automation.class, new Call("GET", "/api/v1/automations", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, Automation.class, () -> new Call("GET", "/api/v1/automations", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/automations}, and loads the pages on demand. */
   public Items<Automation> listAll(CallOption... options) {
-    return new Items<>(caller, Automation.class, new Call("GET", "/api/v1/automations", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Automation.class, () -> new Call("GET", "/api/v1/automations", Call.Mode.PLAIN, options, 200));
   }
 
   /**
@@ -145,11 +145,11 @@ public final class AutomationsService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/automations/{automationId}/runs</code>, and loads the pages on demand. */
   public Items<RecordedRun> runsAll(String automationId, AutomationsRunsParams params, CallOption... options) {
-    return new Items<>(caller, RecordedRun.class, new Call("GET", "/api/v1/automations/{automationId}/runs", Call.Mode.PLAIN, options, 200).path("automationId", automationId).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, RecordedRun.class, () -> new Call("GET", "/api/v1/automations/{automationId}/runs", Call.Mode.PLAIN, options, 200).path("automationId", automationId).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/automations/{automationId}/runs</code>, and loads the pages on demand. */
   public Items<RecordedRun> runsAll(String automationId, CallOption... options) {
-    return new Items<>(caller, RecordedRun.class, new Call("GET", "/api/v1/automations/{automationId}/runs", Call.Mode.PLAIN, options, 200).path("automationId", automationId));
+    return new Items<>(caller, RecordedRun.class, () -> new Call("GET", "/api/v1/automations/{automationId}/runs", Call.Mode.PLAIN, options, 200).path("automationId", automationId));
   }
 }

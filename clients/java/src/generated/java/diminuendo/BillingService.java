@@ -37,12 +37,12 @@ public final class BillingService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/billing/ledger}, and loads the pages on demand. */
   public Items<LedgerEntry> ledgerAll(BillingLedgerParams params, CallOption... options) {
-    return new Items<>(caller, LedgerEntry.class, new Call("GET", "/api/v1/billing/ledger", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("kind", params.kind()).query("sessionId", params.sessionId()).query("userId", params.userId()).query("from", params.from()).query("to", params.to()));
+    return new Items<>(caller, LedgerEntry.class, () -> new Call("GET", "/api/v1/billing/ledger", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("kind", params.kind()).query("sessionId", params.sessionId()).query("userId", params.userId()).query("from", params.from()).query("to", params.to()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/billing/ledger}, and loads the pages on demand. */
   public Items<LedgerEntry> ledgerAll(CallOption... options) {
-    return new Items<>(caller, LedgerEntry.class, new Call("GET", "/api/v1/billing/ledger", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, LedgerEntry.class, () -> new Call("GET", "/api/v1/billing/ledger", Call.Mode.PLAIN, options, 200));
   }
 
   /**
@@ -81,12 +81,12 @@ public final class BillingService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/billing/usage}, and loads the pages on demand. */
   public Items<UsageItem> usageAll(BillingUsageParams params, CallOption... options) {
-    return new Items<>(caller, UsageItem.class, new Call("GET", "/api/v1/billing/usage", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("by", params.by()).query("from", params.from()).query("to", params.to()));
+    return new Items<>(caller, UsageItem.class, () -> new Call("GET", "/api/v1/billing/usage", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("by", params.by()).query("from", params.from()).query("to", params.to()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/billing/usage}, and loads the pages on demand. */
   public Items<UsageItem> usageAll(CallOption... options) {
-    return new Items<>(caller, UsageItem.class, new Call("GET", "/api/v1/billing/usage", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, UsageItem.class, () -> new Call("GET", "/api/v1/billing/usage", Call.Mode.PLAIN, options, 200));
   }
 
   /**
@@ -107,12 +107,12 @@ public final class BillingService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/billing/usage/own}, and loads the pages on demand. */
   public Items<UsageItem> ownUsageAll(BillingOwnUsageParams params, CallOption... options) {
-    return new Items<>(caller, UsageItem.class, new Call("GET", "/api/v1/billing/usage/own", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("by", params.by()).query("from", params.from()).query("to", params.to()));
+    return new Items<>(caller, UsageItem.class, () -> new Call("GET", "/api/v1/billing/usage/own", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("by", params.by()).query("from", params.from()).query("to", params.to()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/billing/usage/own}, and loads the pages on demand. */
   public Items<UsageItem> ownUsageAll(CallOption... options) {
-    return new Items<>(caller, UsageItem.class, new Call("GET", "/api/v1/billing/usage/own", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, UsageItem.class, () -> new Call("GET", "/api/v1/billing/usage/own", Call.Mode.PLAIN, options, 200));
   }
 
   /**

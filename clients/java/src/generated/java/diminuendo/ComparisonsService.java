@@ -45,12 +45,12 @@ public final class ComparisonsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/comparisons}, and loads the pages on demand. */
   public Items<Comparison> listAll(ComparisonsListParams params, CallOption... options) {
-    return new Items<>(caller, Comparison.class, new Call("GET", "/api/v1/comparisons", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("sessionId", params.sessionId()).query("state", params.state()));
+    return new Items<>(caller, Comparison.class, () -> new Call("GET", "/api/v1/comparisons", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("sessionId", params.sessionId()).query("state", params.state()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/comparisons}, and loads the pages on demand. */
   public Items<Comparison> listAll(CallOption... options) {
-    return new Items<>(caller, Comparison.class, new Call("GET", "/api/v1/comparisons", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Comparison.class, () -> new Call("GET", "/api/v1/comparisons", Call.Mode.PLAIN, options, 200));
   }
 
   /**
@@ -79,7 +79,7 @@ public final class ComparisonsService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/comparisons/{comparisonId}/changes</code>, and loads the pages on demand. */
   public Items<ChangedFile> changesAll(String comparisonId, ComparisonsChangesParams params, CallOption... options) {
-    return new Items<>(caller, ChangedFile.class, new Call("GET", "/api/v1/comparisons/{comparisonId}/changes", Call.Mode.PLAIN, options, 200).path("comparisonId", comparisonId).query("from", params.from()).query("to", params.to()).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, ChangedFile.class, () -> new Call("GET", "/api/v1/comparisons/{comparisonId}/changes", Call.Mode.PLAIN, options, 200).path("comparisonId", comparisonId).query("from", params.from()).query("to", params.to()).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /**

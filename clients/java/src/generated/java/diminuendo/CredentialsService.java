@@ -28,12 +28,12 @@ public final class CredentialsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/credentials}, and loads the pages on demand. */
   public Items<Credential> listAll(CredentialsListParams params, CallOption... options) {
-    return new Items<>(caller, Credential.class, new Call("GET", "/api/v1/credentials", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, Credential.class, () -> new Call("GET", "/api/v1/credentials", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/credentials}, and loads the pages on demand. */
   public Items<Credential> listAll(CallOption... options) {
-    return new Items<>(caller, Credential.class, new Call("GET", "/api/v1/credentials", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Credential.class, () -> new Call("GET", "/api/v1/credentials", Call.Mode.PLAIN, options, 200));
   }
 
   /**

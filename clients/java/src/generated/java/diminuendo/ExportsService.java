@@ -28,12 +28,12 @@ public final class ExportsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/exports}, and loads the pages on demand. */
   public Items<Export> listAll(ExportsListParams params, CallOption... options) {
-    return new Items<>(caller, Export.class, new Call("GET", "/api/v1/exports", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, Export.class, () -> new Call("GET", "/api/v1/exports", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/exports}, and loads the pages on demand. */
   public Items<Export> listAll(CallOption... options) {
-    return new Items<>(caller, Export.class, new Call("GET", "/api/v1/exports", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Export.class, () -> new Call("GET", "/api/v1/exports", Call.Mode.PLAIN, options, 200));
   }
 
   /**
@@ -71,11 +71,11 @@ public final class ExportsService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/exports/{exportId}/problems</code>, and loads the pages on demand. */
   public Items<TransferProblem> problemsAll(String exportId, ExportsProblemsParams params, CallOption... options) {
-    return new Items<>(caller, TransferProblem.class, new Call("GET", "/api/v1/exports/{exportId}/problems", Call.Mode.PLAIN, options, 200).path("exportId", exportId).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, TransferProblem.class, () -> new Call("GET", "/api/v1/exports/{exportId}/problems", Call.Mode.PLAIN, options, 200).path("exportId", exportId).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/exports/{exportId}/problems</code>, and loads the pages on demand. */
   public Items<TransferProblem> problemsAll(String exportId, CallOption... options) {
-    return new Items<>(caller, TransferProblem.class, new Call("GET", "/api/v1/exports/{exportId}/problems", Call.Mode.PLAIN, options, 200).path("exportId", exportId));
+    return new Items<>(caller, TransferProblem.class, () -> new Call("GET", "/api/v1/exports/{exportId}/problems", Call.Mode.PLAIN, options, 200).path("exportId", exportId));
   }
 }

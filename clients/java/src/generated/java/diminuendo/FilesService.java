@@ -30,12 +30,12 @@ public final class FilesService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/files}, and loads the pages on demand. */
   public Items<UploadedFile> listAll(FilesListParams params, CallOption... options) {
-    return new Items<>(caller, UploadedFile.class, new Call("GET", "/api/v1/files", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("deleted", params.deleted()));
+    return new Items<>(caller, UploadedFile.class, () -> new Call("GET", "/api/v1/files", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("deleted", params.deleted()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/files}, and loads the pages on demand. */
   public Items<UploadedFile> listAll(CallOption... options) {
-    return new Items<>(caller, UploadedFile.class, new Call("GET", "/api/v1/files", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, UploadedFile.class, () -> new Call("GET", "/api/v1/files", Call.Mode.PLAIN, options, 200));
   }
 
   /**

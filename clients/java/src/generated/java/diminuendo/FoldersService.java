@@ -28,11 +28,11 @@ public final class FoldersService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/folders}, and loads the pages on demand. */
   public Items<Folder> listAll(FoldersListParams params, CallOption... options) {
-    return new Items<>(caller, Folder.class, new Call("GET", "/api/v1/folders", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("path", params.path()));
+    return new Items<>(caller, Folder.class, () -> new Call("GET", "/api/v1/folders", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("path", params.path()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/folders}, and loads the pages on demand. */
   public Items<Folder> listAll(CallOption... options) {
-    return new Items<>(caller, Folder.class, new Call("GET", "/api/v1/folders", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Folder.class, () -> new Call("GET", "/api/v1/folders", Call.Mode.PLAIN, options, 200));
   }
 }

@@ -28,12 +28,12 @@ public final class GatewaysService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/gateways}, and loads the pages on demand. */
   public Items<GatewayStatus> listAll(GatewaysListParams params, CallOption... options) {
-    return new Items<>(caller, GatewayStatus.class, new Call("GET", "/api/v1/gateways", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, GatewayStatus.class, () -> new Call("GET", "/api/v1/gateways", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/gateways}, and loads the pages on demand. */
   public Items<GatewayStatus> listAll(CallOption... options) {
-    return new Items<>(caller, GatewayStatus.class, new Call("GET", "/api/v1/gateways", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, GatewayStatus.class, () -> new Call("GET", "/api/v1/gateways", Call.Mode.PLAIN, options, 200));
   }
 
   /**
@@ -72,12 +72,12 @@ public final class GatewaysService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/claims}, and loads the pages on demand. */
   public Items<GatewayClaim> listClaimsAll(GatewaysListClaimsParams params, CallOption... options) {
-    return new Items<>(caller, GatewayClaim.class, new Call("GET", "/api/v1/claims", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("gatewayId", params.gatewayId()).query("kind", params.kind()));
+    return new Items<>(caller, GatewayClaim.class, () -> new Call("GET", "/api/v1/claims", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("gatewayId", params.gatewayId()).query("kind", params.kind()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/claims}, and loads the pages on demand. */
   public Items<GatewayClaim> listClaimsAll(CallOption... options) {
-    return new Items<>(caller, GatewayClaim.class, new Call("GET", "/api/v1/claims", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, GatewayClaim.class, () -> new Call("GET", "/api/v1/claims", Call.Mode.PLAIN, options, 200));
   }
 
   /**
@@ -98,12 +98,12 @@ public final class GatewaysService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/takeovers}, and loads the pages on demand. */
   public Items<Takeover> listTakeoversAll(GatewaysListTakeoversParams params, CallOption... options) {
-    return new Items<>(caller, Takeover.class, new Call("GET", "/api/v1/takeovers", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, Takeover.class, () -> new Call("GET", "/api/v1/takeovers", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/takeovers}, and loads the pages on demand. */
   public Items<Takeover> listTakeoversAll(CallOption... options) {
-    return new Items<>(caller, Takeover.class, new Call("GET", "/api/v1/takeovers", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Takeover.class, () -> new Call("GET", "/api/v1/takeovers", Call.Mode.PLAIN, options, 200));
   }
 
   /**
@@ -124,11 +124,11 @@ public final class GatewaysService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/takeovers/{gatewayId}/moves</code>, and loads the pages on demand. */
   public Items<TakeoverMove> listMovesAll(String gatewayId, GatewaysListMovesParams params, CallOption... options) {
-    return new Items<>(caller, TakeoverMove.class, new Call("GET", "/api/v1/takeovers/{gatewayId}/moves", Call.Mode.PLAIN, options, 200).path("gatewayId", gatewayId).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, TakeoverMove.class, () -> new Call("GET", "/api/v1/takeovers/{gatewayId}/moves", Call.Mode.PLAIN, options, 200).path("gatewayId", gatewayId).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/takeovers/{gatewayId}/moves</code>, and loads the pages on demand. */
   public Items<TakeoverMove> listMovesAll(String gatewayId, CallOption... options) {
-    return new Items<>(caller, TakeoverMove.class, new Call("GET", "/api/v1/takeovers/{gatewayId}/moves", Call.Mode.PLAIN, options, 200).path("gatewayId", gatewayId));
+    return new Items<>(caller, TakeoverMove.class, () -> new Call("GET", "/api/v1/takeovers/{gatewayId}/moves", Call.Mode.PLAIN, options, 200).path("gatewayId", gatewayId));
   }
 }

@@ -28,12 +28,12 @@ public final class GithubService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/github/repositories}, and loads the pages on demand. */
   public Items<GithubRepository> repositoriesAll(GithubRepositoriesParams params, CallOption... options) {
-    return new Items<>(caller, GithubRepository.class, new Call("GET", "/api/v1/github/repositories", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("query", params.query()));
+    return new Items<>(caller, GithubRepository.class, () -> new Call("GET", "/api/v1/github/repositories", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("query", params.query()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/github/repositories}, and loads the pages on demand. */
   public Items<GithubRepository> repositoriesAll(CallOption... options) {
-    return new Items<>(caller, GithubRepository.class, new Call("GET", "/api/v1/github/repositories", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, GithubRepository.class, () -> new Call("GET", "/api/v1/github/repositories", Call.Mode.PLAIN, options, 200));
   }
 
   /**
@@ -54,12 +54,12 @@ public final class GithubService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/github/repositories/{owner}/{repository}/branches</code>, and loads the pages on demand. */
   public Items<GithubBranch> branchesAll(String owner, String repository, GithubBranchesParams params, CallOption... options) {
-    return new Items<>(caller, GithubBranch.class, new Call("GET", "/api/v1/github/repositories/{owner}/{repository}/branches", Call.Mode.PLAIN, options, 200).path("owner", owner).path("repository", repository).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, GithubBranch.class, () -> new Call("GET", "/api/v1/github/repositories/{owner}/{repository}/branches", Call.Mode.PLAIN, options, 200).path("owner", owner).path("repository", repository).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/github/repositories/{owner}/{repository}/branches</code>, and loads the pages on demand. */
   public Items<GithubBranch> branchesAll(String owner, String repository, CallOption... options) {
-    return new Items<>(caller, GithubBranch.class, new Call("GET", "/api/v1/github/repositories/{owner}/{repository}/branches", Call.Mode.PLAIN, options, 200).path("owner", owner).path("repository", repository));
+    return new Items<>(caller, GithubBranch.class, () -> new Call("GET", "/api/v1/github/repositories/{owner}/{repository}/branches", Call.Mode.PLAIN, options, 200).path("owner", owner).path("repository", repository));
   }
 
   /**
@@ -80,12 +80,12 @@ public final class GithubService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/github/repositories/{owner}/{repository}/issues</code>, and loads the pages on demand. */
   public Items<GithubIssue> issuesAll(String owner, String repository, GithubIssuesParams params, CallOption... options) {
-    return new Items<>(caller, GithubIssue.class, new Call("GET", "/api/v1/github/repositories/{owner}/{repository}/issues", Call.Mode.PLAIN, options, 200).path("owner", owner).path("repository", repository).query("limit", params.limit()).query("cursor", params.cursor()).query("state", params.state()));
+    return new Items<>(caller, GithubIssue.class, () -> new Call("GET", "/api/v1/github/repositories/{owner}/{repository}/issues", Call.Mode.PLAIN, options, 200).path("owner", owner).path("repository", repository).query("limit", params.limit()).query("cursor", params.cursor()).query("state", params.state()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/github/repositories/{owner}/{repository}/issues</code>, and loads the pages on demand. */
   public Items<GithubIssue> issuesAll(String owner, String repository, CallOption... options) {
-    return new Items<>(caller, GithubIssue.class, new Call("GET", "/api/v1/github/repositories/{owner}/{repository}/issues", Call.Mode.PLAIN, options, 200).path("owner", owner).path("repository", repository));
+    return new Items<>(caller, GithubIssue.class, () -> new Call("GET", "/api/v1/github/repositories/{owner}/{repository}/issues", Call.Mode.PLAIN, options, 200).path("owner", owner).path("repository", repository));
   }
 
   /**
@@ -122,12 +122,12 @@ public final class GithubService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/github/repositories/{owner}/{repository}/issues/{number}/comments</code>, and loads the pages on demand. */
   public Items<GithubComment> commentsAll(String owner, String repository, long number, GithubCommentsParams params, CallOption... options) {
-    return new Items<>(caller, GithubComment.class, new Call("GET", "/api/v1/github/repositories/{owner}/{repository}/issues/{number}/comments", Call.Mode.PLAIN, options, 200).path("owner", owner).path("repository", repository).path("number", number).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, GithubComment.class, () -> new Call("GET", "/api/v1/github/repositories/{owner}/{repository}/issues/{number}/comments", Call.Mode.PLAIN, options, 200).path("owner", owner).path("repository", repository).path("number", number).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/github/repositories/{owner}/{repository}/issues/{number}/comments</code>, and loads the pages on demand. */
   public Items<GithubComment> commentsAll(String owner, String repository, long number, CallOption... options) {
-    return new Items<>(caller, GithubComment.class, new Call("GET", "/api/v1/github/repositories/{owner}/{repository}/issues/{number}/comments", Call.Mode.PLAIN, options, 200).path("owner", owner).path("repository", repository).path("number", number));
+    return new Items<>(caller, GithubComment.class, () -> new Call("GET", "/api/v1/github/repositories/{owner}/{repository}/issues/{number}/comments", Call.Mode.PLAIN, options, 200).path("owner", owner).path("repository", repository).path("number", number));
   }
 
   /**
@@ -156,12 +156,12 @@ public final class GithubService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/github/repositories/{owner}/{repository}/pull-requests</code>, and loads the pages on demand. */
   public Items<GithubPullRequest> pullRequestsAll(String owner, String repository, GithubPullRequestsParams params, CallOption... options) {
-    return new Items<>(caller, GithubPullRequest.class, new Call("GET", "/api/v1/github/repositories/{owner}/{repository}/pull-requests", Call.Mode.PLAIN, options, 200).path("owner", owner).path("repository", repository).query("limit", params.limit()).query("cursor", params.cursor()).query("state", params.state()));
+    return new Items<>(caller, GithubPullRequest.class, () -> new Call("GET", "/api/v1/github/repositories/{owner}/{repository}/pull-requests", Call.Mode.PLAIN, options, 200).path("owner", owner).path("repository", repository).query("limit", params.limit()).query("cursor", params.cursor()).query("state", params.state()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/github/repositories/{owner}/{repository}/pull-requests</code>, and loads the pages on demand. */
   public Items<GithubPullRequest> pullRequestsAll(String owner, String repository, CallOption... options) {
-    return new Items<>(caller, GithubPullRequest.class, new Call("GET", "/api/v1/github/repositories/{owner}/{repository}/pull-requests", Call.Mode.PLAIN, options, 200).path("owner", owner).path("repository", repository));
+    return new Items<>(caller, GithubPullRequest.class, () -> new Call("GET", "/api/v1/github/repositories/{owner}/{repository}/pull-requests", Call.Mode.PLAIN, options, 200).path("owner", owner).path("repository", repository));
   }
 
   /**

@@ -28,12 +28,12 @@ public final class HostGrantsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/host-grants}, and loads the pages on demand. */
   public Items<HostGrant> listAll(HostGrantsListParams params, CallOption... options) {
-    return new Items<>(caller, HostGrant.class, new Call("GET", "/api/v1/host-grants", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, HostGrant.class, () -> new Call("GET", "/api/v1/host-grants", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/host-grants}, and loads the pages on demand. */
   public Items<HostGrant> listAll(CallOption... options) {
-    return new Items<>(caller, HostGrant.class, new Call("GET", "/api/v1/host-grants", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, HostGrant.class, () -> new Call("GET", "/api/v1/host-grants", Call.Mode.PLAIN, options, 200));
   }
 
   /**

@@ -28,12 +28,12 @@ public final class ImportsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/imports}, and loads the pages on demand. */
   public Items<Import> listAll(ImportsListParams params, CallOption... options) {
-    return new Items<>(caller, Import.class, new Call("GET", "/api/v1/imports", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, Import.class, () -> new Call("GET", "/api/v1/imports", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/imports}, and loads the pages on demand. */
   public Items<Import> listAll(CallOption... options) {
-    return new Items<>(caller, Import.class, new Call("GET", "/api/v1/imports", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Import.class, () -> new Call("GET", "/api/v1/imports", Call.Mode.PLAIN, options, 200));
   }
 
   /**
@@ -73,11 +73,11 @@ public final class ImportsService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/imports/{importId}/problems</code>, and loads the pages on demand. */
   public Items<TransferProblem> problemsAll(String importId, ImportsProblemsParams params, CallOption... options) {
-    return new Items<>(caller, TransferProblem.class, new Call("GET", "/api/v1/imports/{importId}/problems", Call.Mode.PLAIN, options, 200).path("importId", importId).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, TransferProblem.class, () -> new Call("GET", "/api/v1/imports/{importId}/problems", Call.Mode.PLAIN, options, 200).path("importId", importId).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/imports/{importId}/problems</code>, and loads the pages on demand. */
   public Items<TransferProblem> problemsAll(String importId, CallOption... options) {
-    return new Items<>(caller, TransferProblem.class, new Call("GET", "/api/v1/imports/{importId}/problems", Call.Mode.PLAIN, options, 200).path("importId", importId));
+    return new Items<>(caller, TransferProblem.class, () -> new Call("GET", "/api/v1/imports/{importId}/problems", Call.Mode.PLAIN, options, 200).path("importId", importId));
   }
 }

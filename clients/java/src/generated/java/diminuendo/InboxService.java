@@ -28,12 +28,12 @@ public final class InboxService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/inbox}, and loads the pages on demand. */
   public Items<InboxEntry> listAll(InboxListParams params, CallOption... options) {
-    return new Items<>(caller, InboxEntry.class, new Call("GET", "/api/v1/inbox", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("archived", params.archived()));
+    return new Items<>(caller, InboxEntry.class, () -> new Call("GET", "/api/v1/inbox", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("archived", params.archived()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/inbox}, and loads the pages on demand. */
   public Items<InboxEntry> listAll(CallOption... options) {
-    return new Items<>(caller, InboxEntry.class, new Call("GET", "/api/v1/inbox", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, InboxEntry.class, () -> new Call("GET", "/api/v1/inbox", Call.Mode.PLAIN, options, 200));
   }
 
   /**

@@ -28,12 +28,12 @@ public final class IntegrationsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/integrations}, and loads the pages on demand. */
   public Items<Integration> listAll(IntegrationsListParams params, CallOption... options) {
-    return new Items<>(caller, Integration.class, new Call("GET", "/api/v1/integrations", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, Integration.class, () -> new Call("GET", "/api/v1/integrations", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/integrations}, and loads the pages on demand. */
   public Items<Integration> listAll(CallOption... options) {
-    return new Items<>(caller, Integration.class, new Call("GET", "/api/v1/integrations", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Integration.class, () -> new Call("GET", "/api/v1/integrations", Call.Mode.PLAIN, options, 200));
   }
 
   /**

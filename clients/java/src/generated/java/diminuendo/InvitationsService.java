@@ -28,12 +28,12 @@ public final class InvitationsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/invitations}, and loads the pages on demand. */
   public Items<Invitation> listAll(InvitationsListParams params, CallOption... options) {
-    return new Items<>(caller, Invitation.class, new Call("GET", "/api/v1/invitations", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, Invitation.class, () -> new Call("GET", "/api/v1/invitations", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/invitations}, and loads the pages on demand. */
   public Items<Invitation> listAll(CallOption... options) {
-    return new Items<>(caller, Invitation.class, new Call("GET", "/api/v1/invitations", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Invitation.class, () -> new Call("GET", "/api/v1/invitations", Call.Mode.PLAIN, options, 200));
   }
 
   /**

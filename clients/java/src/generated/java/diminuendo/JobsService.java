@@ -28,12 +28,12 @@ public final class JobsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/jobs}, and loads the pages on demand. */
   public Items<Job> listAll(JobsListParams params, CallOption... options) {
-    return new Items<>(caller, Job.class, new Call("GET", "/api/v1/jobs", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("state", params.state()).query("type", params.type()));
+    return new Items<>(caller, Job.class, () -> new Call("GET", "/api/v1/jobs", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("state", params.state()).query("type", params.type()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/jobs}, and loads the pages on demand. */
   public Items<Job> listAll(CallOption... options) {
-    return new Items<>(caller, Job.class, new Call("GET", "/api/v1/jobs", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Job.class, () -> new Call("GET", "/api/v1/jobs", Call.Mode.PLAIN, options, 200));
   }
 
   /**

@@ -40,12 +40,12 @@ public final class JournalService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/journal}, and loads the pages on demand. */
   public Items<JournalEntry> listAll(JournalListParams params, CallOption... options) {
-    return new Items<>(caller, JournalEntry.class, new Call("GET", "/api/v1/journal", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("type", params.type()).query("subject", params.subject()).query("actor", params.actor()).query("from", params.from()).query("to", params.to()).query("order", params.order()));
+    return new Items<>(caller, JournalEntry.class, () -> new Call("GET", "/api/v1/journal", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("type", params.type()).query("subject", params.subject()).query("actor", params.actor()).query("from", params.from()).query("to", params.to()).query("order", params.order()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/journal}, and loads the pages on demand. */
   public Items<JournalEntry> listAll(CallOption... options) {
-    return new Items<>(caller, JournalEntry.class, new Call("GET", "/api/v1/journal", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, JournalEntry.class, () -> new Call("GET", "/api/v1/journal", Call.Mode.PLAIN, options, 200));
   }
 
   /** Follows the server-sent events of {@code GET /api/v1/journal}. After a lost connection, it reconnects and resumes. */

@@ -28,12 +28,12 @@ public final class McpConnectionsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/me/mcp-connections}, and loads the pages on demand. */
   public Items<McpConnection> listAll(McpConnectionsListParams params, CallOption... options) {
-    return new Items<>(caller, McpConnection.class, new Call("GET", "/api/v1/me/mcp-connections", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, McpConnection.class, () -> new Call("GET", "/api/v1/me/mcp-connections", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/me/mcp-connections}, and loads the pages on demand. */
   public Items<McpConnection> listAll(CallOption... options) {
-    return new Items<>(caller, McpConnection.class, new Call("GET", "/api/v1/me/mcp-connections", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, McpConnection.class, () -> new Call("GET", "/api/v1/me/mcp-connections", Call.Mode.PLAIN, options, 200));
   }
 
   /**

@@ -28,12 +28,12 @@ public final class McpServersService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/mcp-servers}, and loads the pages on demand. */
   public Items<TenantMcpServer> listAll(McpServersListParams params, CallOption... options) {
-    return new Items<>(caller, TenantMcpServer.class, new Call("GET", "/api/v1/mcp-servers", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, TenantMcpServer.class, () -> new Call("GET", "/api/v1/mcp-servers", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/mcp-servers}, and loads the pages on demand. */
   public Items<TenantMcpServer> listAll(CallOption... options) {
-    return new Items<>(caller, TenantMcpServer.class, new Call("GET", "/api/v1/mcp-servers", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, TenantMcpServer.class, () -> new Call("GET", "/api/v1/mcp-servers", Call.Mode.PLAIN, options, 200));
   }
 
   /**

@@ -55,12 +55,12 @@ public final class MeService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/me/devices}, and loads the pages on demand. */
   public Items<Device> listDevicesAll(MeListDevicesParams params, CallOption... options) {
-    return new Items<>(caller, Device.class, new Call("GET", "/api/v1/me/devices", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, Device.class, () -> new Call("GET", "/api/v1/me/devices", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/me/devices}, and loads the pages on demand. */
   public Items<Device> listDevicesAll(CallOption... options) {
-    return new Items<>(caller, Device.class, new Call("GET", "/api/v1/me/devices", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Device.class, () -> new Call("GET", "/api/v1/me/devices", Call.Mode.PLAIN, options, 200));
   }
 
   /**

@@ -28,12 +28,12 @@ public final class MembersService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/members}, and loads the pages on demand. */
   public Items<Member> listAll(MembersListParams params, CallOption... options) {
-    return new Items<>(caller, Member.class, new Call("GET", "/api/v1/members", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, Member.class, () -> new Call("GET", "/api/v1/members", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/members}, and loads the pages on demand. */
   public Items<Member> listAll(CallOption... options) {
-    return new Items<>(caller, Member.class, new Call("GET", "/api/v1/members", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Member.class, () -> new Call("GET", "/api/v1/members", Call.Mode.PLAIN, options, 200));
   }
 
   /**
@@ -78,12 +78,12 @@ public final class MembersService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/members/{userId}/holdings</code>, and loads the pages on demand. */
   public Items<Holding> listHoldingsAll(String userId, MembersListHoldingsParams params, CallOption... options) {
-    return new Items<>(caller, Holding.class, new Call("GET", "/api/v1/members/{userId}/holdings", Call.Mode.PLAIN, options, 200).path("userId", userId).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, Holding.class, () -> new Call("GET", "/api/v1/members/{userId}/holdings", Call.Mode.PLAIN, options, 200).path("userId", userId).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/members/{userId}/holdings</code>, and loads the pages on demand. */
   public Items<Holding> listHoldingsAll(String userId, CallOption... options) {
-    return new Items<>(caller, Holding.class, new Call("GET", "/api/v1/members/{userId}/holdings", Call.Mode.PLAIN, options, 200).path("userId", userId));
+    return new Items<>(caller, Holding.class, () -> new Call("GET", "/api/v1/members/{userId}/holdings", Call.Mode.PLAIN, options, 200).path("userId", userId));
   }
 
   /**

@@ -28,12 +28,12 @@ public final class PermissionRulesService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/me/permission-rules}, and loads the pages on demand. */
   public Items<PermissionRule> listAll(PermissionRulesListParams params, CallOption... options) {
-    return new Items<>(caller, PermissionRule.class, new Call("GET", "/api/v1/me/permission-rules", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, PermissionRule.class, () -> new Call("GET", "/api/v1/me/permission-rules", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/me/permission-rules}, and loads the pages on demand. */
   public Items<PermissionRule> listAll(CallOption... options) {
-    return new Items<>(caller, PermissionRule.class, new Call("GET", "/api/v1/me/permission-rules", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, PermissionRule.class, () -> new Call("GET", "/api/v1/me/permission-rules", Call.Mode.PLAIN, options, 200));
   }
 
   /**

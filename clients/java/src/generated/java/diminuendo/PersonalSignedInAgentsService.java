@@ -28,12 +28,12 @@ public final class PersonalSignedInAgentsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/me/signed-in-agents}, and loads the pages on demand. */
   public Items<SignedInAgent> listAll(PersonalSignedInAgentsListParams params, CallOption... options) {
-    return new Items<>(caller, SignedInAgent.class, new Call("GET", "/api/v1/me/signed-in-agents", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, SignedInAgent.class, () -> new Call("GET", "/api/v1/me/signed-in-agents", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/me/signed-in-agents}, and loads the pages on demand. */
   public Items<SignedInAgent> listAll(CallOption... options) {
-    return new Items<>(caller, SignedInAgent.class, new Call("GET", "/api/v1/me/signed-in-agents", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, SignedInAgent.class, () -> new Call("GET", "/api/v1/me/signed-in-agents", Call.Mode.PLAIN, options, 200));
   }
 
   /**

@@ -28,12 +28,12 @@ public final class PrivateSessionsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/private-sessions}, and loads the pages on demand. */
   public Items<PrivateSession> listAll(PrivateSessionsListParams params, CallOption... options) {
-    return new Items<>(caller, PrivateSession.class, new Call("GET", "/api/v1/private-sessions", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, PrivateSession.class, () -> new Call("GET", "/api/v1/private-sessions", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/private-sessions}, and loads the pages on demand. */
   public Items<PrivateSession> listAll(CallOption... options) {
-    return new Items<>(caller, PrivateSession.class, new Call("GET", "/api/v1/private-sessions", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, PrivateSession.class, () -> new Call("GET", "/api/v1/private-sessions", Call.Mode.PLAIN, options, 200));
   }
 
   /**

@@ -28,12 +28,12 @@ public final class ProjectsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/projects}, and loads the pages on demand. */
   public Items<Project> listAll(ProjectsListParams params, CallOption... options) {
-    return new Items<>(caller, Project.class, new Call("GET", "/api/v1/projects", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, Project.class, () -> new Call("GET", "/api/v1/projects", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/projects}, and loads the pages on demand. */
   public Items<Project> listAll(CallOption... options) {
-    return new Items<>(caller, Project.class, new Call("GET", "/api/v1/projects", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Project.class, () -> new Call("GET", "/api/v1/projects", Call.Mode.PLAIN, options, 200));
   }
 
   /**

@@ -28,12 +28,12 @@ public final class RepositoriesService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/repositories}, and loads the pages on demand. */
   public Items<Repository> listAll(RepositoriesListParams params, CallOption... options) {
-    return new Items<>(caller, Repository.class, new Call("GET", "/api/v1/repositories", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, Repository.class, () -> new Call("GET", "/api/v1/repositories", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/repositories}, and loads the pages on demand. */
   public Items<Repository> listAll(CallOption... options) {
-    return new Items<>(caller, Repository.class, new Call("GET", "/api/v1/repositories", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Repository.class, () -> new Call("GET", "/api/v1/repositories", Call.Mode.PLAIN, options, 200));
   }
 
   /**
@@ -90,12 +90,12 @@ public final class RepositoriesService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/repositories/{repositoryId}/branches</code>, and loads the pages on demand. */
   public Items<RepositoryBranch> branchesAll(String repositoryId, RepositoriesBranchesParams params, CallOption... options) {
-    return new Items<>(caller, RepositoryBranch.class, new Call("GET", "/api/v1/repositories/{repositoryId}/branches", Call.Mode.PLAIN, options, 200).path("repositoryId", repositoryId).query("limit", params.limit()).query("cursor", params.cursor()).query("includeRemote", params.includeRemote()));
+    return new Items<>(caller, RepositoryBranch.class, () -> new Call("GET", "/api/v1/repositories/{repositoryId}/branches", Call.Mode.PLAIN, options, 200).path("repositoryId", repositoryId).query("limit", params.limit()).query("cursor", params.cursor()).query("includeRemote", params.includeRemote()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/repositories/{repositoryId}/branches</code>, and loads the pages on demand. */
   public Items<RepositoryBranch> branchesAll(String repositoryId, CallOption... options) {
-    return new Items<>(caller, RepositoryBranch.class, new Call("GET", "/api/v1/repositories/{repositoryId}/branches", Call.Mode.PLAIN, options, 200).path("repositoryId", repositoryId));
+    return new Items<>(caller, RepositoryBranch.class, () -> new Call("GET", "/api/v1/repositories/{repositoryId}/branches", Call.Mode.PLAIN, options, 200).path("repositoryId", repositoryId));
   }
 
   /**

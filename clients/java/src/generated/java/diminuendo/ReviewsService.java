@@ -54,12 +54,12 @@ public final class ReviewsService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/sessions/{sessionId}/reviews</code>, and loads the pages on demand. */
   public Items<Review> listAll(String sessionId, ReviewsListParams params, CallOption... options) {
-    return new Items<>(caller, Review.class, new Call("GET", "/api/v1/sessions/{sessionId}/reviews", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, Review.class, () -> new Call("GET", "/api/v1/sessions/{sessionId}/reviews", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/sessions/{sessionId}/reviews</code>, and loads the pages on demand. */
   public Items<Review> listAll(String sessionId, CallOption... options) {
-    return new Items<>(caller, Review.class, new Call("GET", "/api/v1/sessions/{sessionId}/reviews", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
+    return new Items<>(caller, Review.class, () -> new Call("GET", "/api/v1/sessions/{sessionId}/reviews", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
   }
 
   /**

@@ -28,12 +28,12 @@ public final class RolesService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/roles}, and loads the pages on demand. */
   public Items<RoleDefinition> listAll(RolesListParams params, CallOption... options) {
-    return new Items<>(caller, RoleDefinition.class, new Call("GET", "/api/v1/roles", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, RoleDefinition.class, () -> new Call("GET", "/api/v1/roles", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/roles}, and loads the pages on demand. */
   public Items<RoleDefinition> listAll(CallOption... options) {
-    return new Items<>(caller, RoleDefinition.class, new Call("GET", "/api/v1/roles", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, RoleDefinition.class, () -> new Call("GET", "/api/v1/roles", Call.Mode.PLAIN, options, 200));
   }
 
   /**

@@ -28,12 +28,12 @@ public final class RoomsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/rooms}, and loads the pages on demand. */
   public Items<RoomSummary> listAll(RoomsListParams params, CallOption... options) {
-    return new Items<>(caller, RoomSummary.class, new Call("GET", "/api/v1/rooms", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, RoomSummary.class, () -> new Call("GET", "/api/v1/rooms", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/rooms}, and loads the pages on demand. */
   public Items<RoomSummary> listAll(CallOption... options) {
-    return new Items<>(caller, RoomSummary.class, new Call("GET", "/api/v1/rooms", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, RoomSummary.class, () -> new Call("GET", "/api/v1/rooms", Call.Mode.PLAIN, options, 200));
   }
 
   /**
@@ -107,12 +107,12 @@ public final class RoomsService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/rooms/{roomId}/participants</code>, and loads the pages on demand. */
   public Items<RoomParticipant> participantsAll(String roomId, RoomsParticipantsParams params, CallOption... options) {
-    return new Items<>(caller, RoomParticipant.class, new Call("GET", "/api/v1/rooms/{roomId}/participants", Call.Mode.PLAIN, options, 200).path("roomId", roomId).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, RoomParticipant.class, () -> new Call("GET", "/api/v1/rooms/{roomId}/participants", Call.Mode.PLAIN, options, 200).path("roomId", roomId).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/rooms/{roomId}/participants</code>, and loads the pages on demand. */
   public Items<RoomParticipant> participantsAll(String roomId, CallOption... options) {
-    return new Items<>(caller, RoomParticipant.class, new Call("GET", "/api/v1/rooms/{roomId}/participants", Call.Mode.PLAIN, options, 200).path("roomId", roomId));
+    return new Items<>(caller, RoomParticipant.class, () -> new Call("GET", "/api/v1/rooms/{roomId}/participants", Call.Mode.PLAIN, options, 200).path("roomId", roomId));
   }
 
   /**
@@ -149,12 +149,12 @@ public final class RoomsService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/rooms/{roomId}/events</code>, and loads the pages on demand. */
   public Items<RoomEvent> eventsAll(String roomId, RoomsEventsParams params, CallOption... options) {
-    return new Items<>(caller, RoomEvent.class, new Call("GET", "/api/v1/rooms/{roomId}/events", Call.Mode.PLAIN, options, 200).path("roomId", roomId).query("limit", params.limit()).query("cursor", params.cursor()).query("event", params.event()).query("order", params.order()).query("afterSeq", params.afterSeq()).query("epoch", params.epoch()));
+    return new Items<>(caller, RoomEvent.class, () -> new Call("GET", "/api/v1/rooms/{roomId}/events", Call.Mode.PLAIN, options, 200).path("roomId", roomId).query("limit", params.limit()).query("cursor", params.cursor()).query("event", params.event()).query("order", params.order()).query("afterSeq", params.afterSeq()).query("epoch", params.epoch()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/rooms/{roomId}/events</code>, and loads the pages on demand. */
   public Items<RoomEvent> eventsAll(String roomId, CallOption... options) {
-    return new Items<>(caller, RoomEvent.class, new Call("GET", "/api/v1/rooms/{roomId}/events", Call.Mode.PLAIN, options, 200).path("roomId", roomId));
+    return new Items<>(caller, RoomEvent.class, () -> new Call("GET", "/api/v1/rooms/{roomId}/events", Call.Mode.PLAIN, options, 200).path("roomId", roomId));
   }
 
   /** Follows the server-sent events of <code>GET /api/v1/rooms/{roomId}/events</code>. After a lost connection, it reconnects and resumes. */

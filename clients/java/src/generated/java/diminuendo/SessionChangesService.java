@@ -29,12 +29,12 @@ public final class SessionChangesService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/sessions/{sessionId}/changes</code>, and loads the pages on demand. */
   public Items<ChangedFile> listAll(String sessionId, SessionChangesListParams params, CallOption... options) {
-    return new Items<>(caller, ChangedFile.class, new Call("GET", "/api/v1/sessions/{sessionId}/changes", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()).query("scope", params.scope()).query("turnId", params.turnId()).query("checkpoint", params.checkpoint()).query("ignoreWhitespace", params.ignoreWhitespace()).query("fetch", params.fetch()));
+    return new Items<>(caller, ChangedFile.class, () -> new Call("GET", "/api/v1/sessions/{sessionId}/changes", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()).query("scope", params.scope()).query("turnId", params.turnId()).query("checkpoint", params.checkpoint()).query("ignoreWhitespace", params.ignoreWhitespace()).query("fetch", params.fetch()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/sessions/{sessionId}/changes</code>, and loads the pages on demand. */
   public Items<ChangedFile> listAll(String sessionId, CallOption... options) {
-    return new Items<>(caller, ChangedFile.class, new Call("GET", "/api/v1/sessions/{sessionId}/changes", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
+    return new Items<>(caller, ChangedFile.class, () -> new Call("GET", "/api/v1/sessions/{sessionId}/changes", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
   }
 
   /**

@@ -29,12 +29,12 @@ public final class SessionFilesService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/sessions/{sessionId}/files</code>, and loads the pages on demand. */
   public Items<FileEntry> listAll(String sessionId, SessionFilesListParams params, CallOption... options) {
-    return new Items<>(caller, FileEntry.class, new Call("GET", "/api/v1/sessions/{sessionId}/files", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()).query("path", params.path()).query("depth", params.depth()));
+    return new Items<>(caller, FileEntry.class, () -> new Call("GET", "/api/v1/sessions/{sessionId}/files", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()).query("path", params.path()).query("depth", params.depth()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/sessions/{sessionId}/files</code>, and loads the pages on demand. */
   public Items<FileEntry> listAll(String sessionId, CallOption... options) {
-    return new Items<>(caller, FileEntry.class, new Call("GET", "/api/v1/sessions/{sessionId}/files", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
+    return new Items<>(caller, FileEntry.class, () -> new Call("GET", "/api/v1/sessions/{sessionId}/files", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
   }
 
   /**
@@ -95,7 +95,7 @@ public final class SessionFilesService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/sessions/{sessionId}/files/history</code>, and loads the pages on demand. */
   public Items<FileIteration> historyAll(String sessionId, SessionFilesHistoryParams params, CallOption... options) {
-    return new Items<>(caller, FileIteration.class, new Call("GET", "/api/v1/sessions/{sessionId}/files/history", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()).query("path", params.path()));
+    return new Items<>(caller, FileIteration.class, () -> new Call("GET", "/api/v1/sessions/{sessionId}/files/history", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()).query("path", params.path()));
   }
 
   /**

@@ -28,12 +28,12 @@ public final class SessionMcpServersService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/sessions/{sessionId}/mcp-servers</code>, and loads the pages on demand. */
   public Items<McpServer> listAll(String sessionId, SessionMcpServersListParams params, CallOption... options) {
-    return new Items<>(caller, McpServer.class, new Call("GET", "/api/v1/sessions/{sessionId}/mcp-servers", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, McpServer.class, () -> new Call("GET", "/api/v1/sessions/{sessionId}/mcp-servers", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/sessions/{sessionId}/mcp-servers</code>, and loads the pages on demand. */
   public Items<McpServer> listAll(String sessionId, CallOption... options) {
-    return new Items<>(caller, McpServer.class, new Call("GET", "/api/v1/sessions/{sessionId}/mcp-servers", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
+    return new Items<>(caller, McpServer.class, () -> new Call("GET", "/api/v1/sessions/{sessionId}/mcp-servers", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
   }
 
   /**

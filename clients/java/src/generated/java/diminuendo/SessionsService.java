@@ -29,12 +29,12 @@ public final class SessionsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/sessions}, and loads the pages on demand. */
   public Items<Session> listAll(SessionsListParams params, CallOption... options) {
-    return new Items<>(caller, Session.class, new Call("GET", "/api/v1/sessions", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("includeArchived", params.includeArchived()).query("projectId", params.projectId()).query("query", params.query()).query("idPrefix", params.idPrefix()));
+    return new Items<>(caller, Session.class, () -> new Call("GET", "/api/v1/sessions", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("includeArchived", params.includeArchived()).query("projectId", params.projectId()).query("query", params.query()).query("idPrefix", params.idPrefix()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/sessions}, and loads the pages on demand. */
   public Items<Session> listAll(CallOption... options) {
-    return new Items<>(caller, Session.class, new Call("GET", "/api/v1/sessions", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Session.class, () -> new Call("GET", "/api/v1/sessions", Call.Mode.PLAIN, options, 200));
   }
 
   /**
@@ -106,12 +106,12 @@ public final class SessionsService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/sessions/{sessionId}/messages</code>, and loads the pages on demand. */
   public Items<HistoryMessage> messagesAll(String sessionId, SessionsMessagesParams params, CallOption... options) {
-    return new Items<>(caller, HistoryMessage.class, new Call("GET", "/api/v1/sessions/{sessionId}/messages", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, HistoryMessage.class, () -> new Call("GET", "/api/v1/sessions/{sessionId}/messages", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/sessions/{sessionId}/messages</code>, and loads the pages on demand. */
   public Items<HistoryMessage> messagesAll(String sessionId, CallOption... options) {
-    return new Items<>(caller, HistoryMessage.class, new Call("GET", "/api/v1/sessions/{sessionId}/messages", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
+    return new Items<>(caller, HistoryMessage.class, () -> new Call("GET", "/api/v1/sessions/{sessionId}/messages", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
   }
 
   /**
@@ -200,12 +200,12 @@ public final class SessionsService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/sessions/{sessionId}/events</code>, and loads the pages on demand. */
   public Items<DurableEvent> eventsAll(String sessionId, SessionsEventsParams params, CallOption... options) {
-    return new Items<>(caller, DurableEvent.class, new Call("GET", "/api/v1/sessions/{sessionId}/events", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()).query("afterSeq", params.afterSeq()).query("epoch", params.epoch()));
+    return new Items<>(caller, DurableEvent.class, () -> new Call("GET", "/api/v1/sessions/{sessionId}/events", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()).query("afterSeq", params.afterSeq()).query("epoch", params.epoch()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/sessions/{sessionId}/events</code>, and loads the pages on demand. */
   public Items<DurableEvent> eventsAll(String sessionId, CallOption... options) {
-    return new Items<>(caller, DurableEvent.class, new Call("GET", "/api/v1/sessions/{sessionId}/events", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
+    return new Items<>(caller, DurableEvent.class, () -> new Call("GET", "/api/v1/sessions/{sessionId}/events", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
   }
 
   /** Follows the server-sent events of <code>GET /api/v1/sessions/{sessionId}/events</code>. After a lost connection, it reconnects and resumes. */

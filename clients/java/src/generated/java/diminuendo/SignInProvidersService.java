@@ -28,12 +28,12 @@ public final class SignInProvidersService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/sign-in-providers}, and loads the pages on demand. */
   public Items<SignInProvider> listAll(SignInProvidersListParams params, CallOption... options) {
-    return new Items<>(caller, SignInProvider.class, new Call("GET", "/api/v1/sign-in-providers", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, SignInProvider.class, () -> new Call("GET", "/api/v1/sign-in-providers", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/sign-in-providers}, and loads the pages on demand. */
   public Items<SignInProvider> listAll(CallOption... options) {
-    return new Items<>(caller, SignInProvider.class, new Call("GET", "/api/v1/sign-in-providers", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, SignInProvider.class, () -> new Call("GET", "/api/v1/sign-in-providers", Call.Mode.PLAIN, options, 200));
   }
 
   /**

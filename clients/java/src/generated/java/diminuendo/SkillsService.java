@@ -30,12 +30,12 @@ public final class SkillsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/skills}, and loads the pages on demand. */
   public Items<Skill> listAll(SkillsListParams params, CallOption... options) {
-    return new Items<>(caller, Skill.class, new Call("GET", "/api/v1/skills", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("projectId", params.projectId()).query("sessionId", params.sessionId()));
+    return new Items<>(caller, Skill.class, () -> new Call("GET", "/api/v1/skills", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("projectId", params.projectId()).query("sessionId", params.sessionId()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/skills}, and loads the pages on demand. */
   public Items<Skill> listAll(CallOption... options) {
-    return new Items<>(caller, Skill.class, new Call("GET", "/api/v1/skills", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Skill.class, () -> new Call("GET", "/api/v1/skills", Call.Mode.PLAIN, options, 200));
   }
 
   /**

@@ -28,12 +28,12 @@ public final class TenantsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/tenants}, and loads the pages on demand. */
   public Items<Tenant> listAll(TenantsListParams params, CallOption... options) {
-    return new Items<>(caller, Tenant.class, new Call("GET", "/api/v1/tenants", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("state", params.state()));
+    return new Items<>(caller, Tenant.class, () -> new Call("GET", "/api/v1/tenants", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("state", params.state()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/tenants}, and loads the pages on demand. */
   public Items<Tenant> listAll(CallOption... options) {
-    return new Items<>(caller, Tenant.class, new Call("GET", "/api/v1/tenants", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Tenant.class, () -> new Call("GET", "/api/v1/tenants", Call.Mode.PLAIN, options, 200));
   }
 
   /**

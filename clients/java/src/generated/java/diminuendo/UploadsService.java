@@ -28,12 +28,12 @@ public final class UploadsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/uploads}, and loads the pages on demand. */
   public Items<ResumableUpload> listAll(UploadsListParams params, CallOption... options) {
-    return new Items<>(caller, ResumableUpload.class, new Call("GET", "/api/v1/uploads", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("all", params.all()));
+    return new Items<>(caller, ResumableUpload.class, () -> new Call("GET", "/api/v1/uploads", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("all", params.all()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/uploads}, and loads the pages on demand. */
   public Items<ResumableUpload> listAll(CallOption... options) {
-    return new Items<>(caller, ResumableUpload.class, new Call("GET", "/api/v1/uploads", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, ResumableUpload.class, () -> new Call("GET", "/api/v1/uploads", Call.Mode.PLAIN, options, 200));
   }
 
   /**

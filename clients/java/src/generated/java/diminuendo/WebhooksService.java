@@ -28,12 +28,12 @@ public final class WebhooksService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/webhooks}, and loads the pages on demand. */
   public Items<Webhook> listAll(WebhooksListParams params, CallOption... options) {
-    return new Items<>(caller, Webhook.class, new Call("GET", "/api/v1/webhooks", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
+    return new Items<>(caller, Webhook.class, () -> new Call("GET", "/api/v1/webhooks", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/webhooks}, and loads the pages on demand. */
   public Items<Webhook> listAll(CallOption... options) {
-    return new Items<>(caller, Webhook.class, new Call("GET", "/api/v1/webhooks", Call.Mode.PLAIN, options, 200));
+    return new Items<>(caller, Webhook.class, () -> new Call("GET", "/api/v1/webhooks", Call.Mode.PLAIN, options, 200));
   }
 
   /**
@@ -104,12 +104,12 @@ public final class WebhooksService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/webhooks/{webhookId}/deliveries</code>, and loads the pages on demand. */
   public Items<WebhookDelivery> listDeliveriesAll(String webhookId, WebhooksListDeliveriesParams params, CallOption... options) {
-    return new Items<>(caller, WebhookDelivery.class, new Call("GET", "/api/v1/webhooks/{webhookId}/deliveries", Call.Mode.PLAIN, options, 200).path("webhookId", webhookId).query("limit", params.limit()).query("cursor", params.cursor()).query("state", params.state()));
+    return new Items<>(caller, WebhookDelivery.class, () -> new Call("GET", "/api/v1/webhooks/{webhookId}/deliveries", Call.Mode.PLAIN, options, 200).path("webhookId", webhookId).query("limit", params.limit()).query("cursor", params.cursor()).query("state", params.state()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/webhooks/{webhookId}/deliveries</code>, and loads the pages on demand. */
   public Items<WebhookDelivery> listDeliveriesAll(String webhookId, CallOption... options) {
-    return new Items<>(caller, WebhookDelivery.class, new Call("GET", "/api/v1/webhooks/{webhookId}/deliveries", Call.Mode.PLAIN, options, 200).path("webhookId", webhookId));
+    return new Items<>(caller, WebhookDelivery.class, () -> new Call("GET", "/api/v1/webhooks/{webhookId}/deliveries", Call.Mode.PLAIN, options, 200).path("webhookId", webhookId));
   }
 
   /**

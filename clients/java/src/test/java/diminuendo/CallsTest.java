@@ -45,10 +45,12 @@ public class CallsTest {
   @Test
   public void pagesAreLoadedOnDemand() {
     var last = json(200, "{'items':[{'type':'text_delta'},{'type':'newer'}],'nextCursor':null}");
-    var all = gateway.replying(json(200, "{'items':[],'nextCursor':'a+'}"), last).build().sessions().eventsAll("a/b");
+    var all = gateway.replying(json(200, "{'items':[],'nextCursor':'a+'}"), last, last).build().sessions().eventsAll("a/b");
     assertEquals(List.of(), gateway.requests);
     assertEquals(List.of(TextDelta.class, Unknown.class), all.stream().map(Object::getClass).toList());
     assertEquals("/prefix/api/v1/sessions/a%2Fb/events?cursor=a%2B", gateway.requests.get(1).getRequestURI().toString());
+    assertEquals(2, all.stream().count());
+    assertEquals("/prefix/api/v1/sessions/a%2Fb/events", gateway.requests.get(2).getRequestURI().toString());
   }
 
   @Test
