@@ -1,5 +1,5 @@
 import type { AgUiMessage, AgUiRun, Steered, TurnStarted } from "../../../generated/gateway/types.ts";
-import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import { turnInProgress } from "../../sessions/errors.ts";
 import { type Query, readTurnId } from "../../sessions/history/history.ts";
 import { readLastPrompts, readMessageVersions } from "../../sessions/history/prompts.ts";
@@ -42,7 +42,7 @@ export interface HistoryDifference {
 /**
  * Decides whether the last message of a run is new, repeated, edited or regenerated. Returns null if it asks for no turn.
  *
- * @throws GatewayError INVALID_MESSAGE, TURN_IN_PROGRESS
+ * @throws GatewayError NOT_FOUND, TURN_IN_PROGRESS
  */
 export async function planTurn({ run, session, query, isThread }: RunRequest, message: UserMessage): Promise<PlannedTurn | null> {
   const { id, text, files } = message;
@@ -64,7 +64,7 @@ export async function planTurn({ run, session, query, isThread }: RunRequest, me
   const [replaces] =
     named === undefined || last?.isRewound === false || storedId(named) === id ? [last] : await versionsOf(query, storedId(named));
   if (replaces === undefined && named !== undefined && storedId(named) !== id) {
-    throw invalidField("/forwardedProps/replacesMessageId", "must be the ID of a prompt of the conversation");
+    throw new GatewayError("NOT_FOUND", "The conversation has no prompt with the ID in replacesMessageId.");
   }
   return replaces === undefined || replaces.isRewound ? turn : { ...turn, replaces };
 }

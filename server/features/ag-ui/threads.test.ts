@@ -43,7 +43,7 @@ test("a first run needs session:create, and leaves no session if it is rejected"
   const line = "POST ag-ui?agentType=echo&visibility=tenant";
   const run = { threadId: "t", runId: "r", messages: [{ id: "m", role: "user", content: "Hi" }] };
   for (const wrong of [{ threadId: "" }, { threadId: "t".repeat(1001) }, { forwardedProps: { replacesMessageId: "other" } }]) {
-    expect((await tenant.call("ada", line, { ...run, ...wrong })).status).toBe(400);
+    expect((await tenant.call("ada", line, { ...run, ...wrong })).status).toBe("threadId" in wrong ? 400 : 404);
   }
   expect((await tenant.ok("ada", "GET sessions")).items).toEqual([]);
   await tenant.expectNeeds(["session:create"], [line, run], "sessions");
