@@ -22,8 +22,8 @@ const RUN_MS = 1_800_000;
 
 const spec = await readSpec();
 const all = await loadChecks();
-/** They start a cluster of Concordance, or stream 256 MiB. */
-const costly = all.filter(({ id, needs }) => needs.nodes !== undefined || id === "gateway-v1/limits/turn-bytes");
+/** They start their own servers, or stream 256 MiB. */
+const costly = all.filter(({ id, needs }) => needs.nodes || needs.env || needs.restarts || id === "gateway-v1/limits/turn-bytes");
 const deferred = new Set(costly).difference(new Set(useSample().oneIn(3, costly)));
 const checks = all.filter((check) => !deferred.has(check));
 const expected = (await read("./expected-failures.json")) as ExpectedFailure[];

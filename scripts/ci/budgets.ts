@@ -1,4 +1,5 @@
 import { BUDGETS, type Costs, scaleOf, totalOf } from "../test/costs.ts";
+import { suiteOf } from "../test/suites.ts";
 import { KINDS_OF_START, type Usage } from "../test/usage.ts";
 import type { Part, Plan } from "./plan.ts";
 
@@ -38,7 +39,9 @@ export function slowerFiles(costs: Costs, measured: Measured, overall: number): 
     const neighbours = new Map(files.slice(Math.max(0, index - NEIGHBOURS), index + NEIGHBOURS + 1));
     const scale = Math.min(overall, scaleOf(costs, neighbours) ?? overall);
     const [scaled, recorded] = [cpu * scale, costs.get(path)?.cpu ?? 0];
-    if (scaled <= Math.max(2 * recorded, recorded + WARM_UP_SECONDS)) continue;
+    // Tests of sandboxes run as two users, each with their own workers.
+    const warmUp = WARM_UP_SECONDS * (suiteOf(path) === "sandbox" ? 2 : 1);
+    if (scaled <= Math.max(2 * recorded, recorded + warmUp)) continue;
     const remedy = `Make it cheaper, or run: npm run test:record -- ${path}`;
     slower.set(path, `${path} took ${scaled.toFixed(1)} CPU-seconds instead of ${recorded}. ${remedy}`);
   }

@@ -28,8 +28,8 @@ const SOURCES = globSync(join(import.meta.dirname, "../**/*.ts"))
   .filter((path) => !/server\/test\/|\/testing\/|test\.ts$/.test(path))
   .map((path) => ({ path, code: readFileSync(path, "utf8").replaceAll(/^\s*(\/\/|\/?\*).*$/gm, "") }));
 
-/** Fields whose name means something else in the response: the session of an attempt, and that of its comparison. */
-const HOMONYMS: ReadonlySet<string> = new Set(["Comparisons.feedback sessionId", "Comparisons.keep sessionId"]);
+/** Fields whose name means something else in the response: the session of an attempt or its comparison, and the name that confirms a purge. */
+const HOMONYMS: ReadonlySet<string> = new Set(["Comparisons.feedback sessionId", "Comparisons.keep sessionId", "Tenants.purge name"]);
 
 const tenantFor = shareTenants();
 

@@ -80,7 +80,7 @@ test.each(GATEWAY.messages)("the example of $type is accepted", async ({ type, m
   if ("sessionId" in path) await client.ask({ type: "join_session", ...path });
   if ("processId" in path) await client.ask({ type: "attach_process", ...path });
   const printed = PRINTED.get(model) as Record<string, unknown>;
-  const real = realReferences<unknown>(printed, { token: tenant.token, path: ".", ...path, ...query, ...body });
+  const real = realReferences<unknown>(printed, { token: tenant.token, path: ".", ...path, iteration: 1, ...query, ...body });
   const answer = await client.ask({ ...printed, ...real });
   expect(answer.type, JSON.stringify(answer)).toBe(reply);
 });
