@@ -185,7 +185,11 @@ class EventStream:
         """Handles an event. Returns whether it is new."""
         if event.event == "state_snapshot":
             self._go_on_from(event.data["replayFrom"] - 1, event.data["epoch"])
-        elif event.event in ("session_synced", "activity_synced"):
+        elif event.event == "room_joined":
+            self._query["epoch"] = event.data["epoch"]
+            if event.data["resume"] != "continued":
+                self._go_on_from(event.data["lastSeq"] if event.data["resume"] == "live" else 0, None)
+        elif event.event in ("session_synced", "activity_synced", "room_synced"):
             # Not at the snapshot, which is also sent if the log cannot be read.
             self._works()
         elif event.event == "session_deleted":
