@@ -4381,7 +4381,7 @@ type AgUIRun struct {
 	// Information about the page, as entries with `description` and `value`. The agent receives it after the prompt.
 	Context []any `json:"context,omitzero"`
 	// State of the application, which the agent receives after the prompt. It cannot change it.
-	State json.RawMessage `json:"state,omitzero"`
+	State Nullable[map[string]any] `json:"state,omitzero"`
 	// Options of the run.
 	ForwardedProps *AgUIOptions `json:"forwardedProps,omitzero"`
 }

@@ -23,8 +23,8 @@ const UNBREAKABLE = [
 
 test.each(PROTOCOLS)("%s: every field of every message, method and endpoint has a case", (_name, protocol, cases) => {
   const covered = new Set(cases.map(({ target, field }) => `${target} ${field}`));
-  // These take any JSON.
-  const fields = sentFields(protocol).filter((field) => !/ag-ui \/body\/(state|messages\/-\/metadata)$/.test(field));
+  // This one takes any JSON.
+  const fields = sentFields(protocol).filter((field) => !field.endsWith("ag-ui /body/messages/-/metadata"));
   expect(fields.filter((field) => !covered.has(field))).toEqual([]);
   expect(fields.length).toBeGreaterThan(100);
 });

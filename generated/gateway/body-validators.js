@@ -6254,68 +6254,134 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.forwardedProps !== undefined){
-let data14 = data.forwardedProps;
+if(data.state !== undefined){
+let data14 = data.state;
 const _errs50 = errors;
 const _errs51 = errors;
-if(errors === _errs51){
+let valid9 = false;
+const _errs52 = errors;
+if(errors === _errs52){
 if(data14 && typeof data14 == "object" && !Array.isArray(data14)){
-if(data14.whenBusy !== undefined){
-let data15 = data14.whenBusy;
-const _errs53 = errors;
-if(typeof data15 !== "string"){
+}
+else {
+const err14 = {instancePath:instancePath+"/state",schemaPath:"#/properties/state/anyOf/0/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err14];
+}
+else {
+vErrors.push(err14);
+}
+errors++;
+}
+}
+var _valid4 = _errs52 === errors;
+valid9 = valid9 || _valid4;
+if(!valid9){
+const _errs55 = errors;
+if(data14 !== null){
+const err15 = {instancePath:instancePath+"/state",schemaPath:"#/properties/state/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err15];
+}
+else {
+vErrors.push(err15);
+}
+errors++;
+}
+var _valid4 = _errs55 === errors;
+valid9 = valid9 || _valid4;
+}
+if(!valid9){
+const err16 = {instancePath:instancePath+"/state",schemaPath:"#/properties/state/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err16];
+}
+else {
+vErrors.push(err16);
+}
+errors++;
+validate_whole_AgUiRun.errors = vErrors;
+return false;
+}
+else {
+errors = _errs51;
+if(vErrors !== null){
+if(_errs51){
+vErrors.length = _errs51;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs50 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.forwardedProps !== undefined){
+let data15 = data.forwardedProps;
+const _errs57 = errors;
+const _errs58 = errors;
+if(errors === _errs58){
+if(data15 && typeof data15 == "object" && !Array.isArray(data15)){
+if(data15.whenBusy !== undefined){
+let data16 = data15.whenBusy;
+const _errs60 = errors;
+if(typeof data16 !== "string"){
 validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps/whenBusy",schemaPath:"spec://protocol/#/$defs/AgUiOptions/properties/whenBusy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data15 === "reject") || (data15 === "queue")) || (data15 === "interrupt"))){
+if(!(((data16 === "reject") || (data16 === "queue")) || (data16 === "interrupt"))){
 validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps/whenBusy",schemaPath:"spec://protocol/#/$defs/AgUiOptions/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema_389c56272dfc.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid10 = _errs53 === errors;
+var valid11 = _errs60 === errors;
 }
 else {
-var valid10 = true;
+var valid11 = true;
 }
-if(valid10){
-if(data14.whenDisconnected !== undefined){
-let data16 = data14.whenDisconnected;
-const _errs55 = errors;
-if(typeof data16 !== "string"){
+if(valid11){
+if(data15.whenDisconnected !== undefined){
+let data17 = data15.whenDisconnected;
+const _errs62 = errors;
+if(typeof data17 !== "string"){
 validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps/whenDisconnected",schemaPath:"spec://protocol/#/$defs/AgUiOptions/properties/whenDisconnected/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data16 === "continue") || (data16 === "stop"))){
+if(!((data17 === "continue") || (data17 === "stop"))){
 validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps/whenDisconnected",schemaPath:"spec://protocol/#/$defs/AgUiOptions/properties/whenDisconnected/enum",keyword:"enum",params:{allowedValues: schema_389c56272dfc.properties.whenDisconnected.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid10 = _errs55 === errors;
+var valid11 = _errs62 === errors;
 }
 else {
-var valid10 = true;
+var valid11 = true;
 }
-if(valid10){
-if(data14.replacesMessageId !== undefined){
-const _errs57 = errors;
-if(typeof data14.replacesMessageId !== "string"){
+if(valid11){
+if(data15.replacesMessageId !== undefined){
+const _errs64 = errors;
+if(typeof data15.replacesMessageId !== "string"){
 validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps/replacesMessageId",schemaPath:"spec://protocol/#/$defs/AgUiOptions/properties/replacesMessageId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid10 = _errs57 === errors;
+var valid11 = _errs64 === errors;
 }
 else {
-var valid10 = true;
+var valid11 = true;
 }
-if(valid10){
-if(data14.confirmRewind !== undefined){
-const _errs59 = errors;
-if(typeof data14.confirmRewind !== "boolean"){
+if(valid11){
+if(data15.confirmRewind !== undefined){
+const _errs66 = errors;
+if(typeof data15.confirmRewind !== "boolean"){
 validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps/confirmRewind",schemaPath:"spec://protocol/#/$defs/AgUiOptions/properties/confirmRewind/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid10 = _errs59 === errors;
+var valid11 = _errs66 === errors;
 }
 else {
-var valid10 = true;
+var valid11 = true;
 }
 }
 }
@@ -6326,10 +6392,11 @@ validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps",sc
 return false;
 }
 }
-var valid0 = _errs50 === errors;
+var valid0 = _errs57 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -85,7 +85,7 @@ model AgUiRun {
   context?: unknown[];
 
   /** State of the application, which the agent receives after the prompt. It cannot change it. */
-  state?: unknown;
+  state?: Record<unknown> | null;
 
   /** Options of the run. */
   forwardedProps?: AgUiOptions;

@@ -244,7 +244,7 @@ export interface AgUiRun {
   /** Information about the page, as entries with `description` and `value`. The agent receives it after the prompt. */
   context?: unknown[];
   /** State of the application, which the agent receives after the prompt. It cannot change it. */
-  state?: unknown;
+  state?: Record<string, unknown> | null;
   /** Options of the run. */
   forwardedProps?: AgUiOptions;
 }

@@ -1946,7 +1946,7 @@ class SyncAgUiThreadsOperations:
         resume: Optional[Sequence[AgUiAnswer]] = None,
         tools: Optional[Sequence[Any]] = None,
         context: Optional[Sequence[Any]] = None,
-        state: Union[Any, Unset] = UNSET,
+        state: Union[Optional[Mapping[str, Any]], Unset] = UNSET,
         forwarded_props: Optional[AgUiOptions] = None,
     ) -> Generator[bytes, None, None]:
         """Runs a turn in the session of an AG-UI thread. Each combination of caller, `threadId`, `agentType` and `projectId` has its own session.
@@ -2014,7 +2014,7 @@ class SyncAgUiOperations:
         resume: Optional[Sequence[AgUiAnswer]] = None,
         tools: Optional[Sequence[Any]] = None,
         context: Optional[Sequence[Any]] = None,
-        state: Union[Any, Unset] = UNSET,
+        state: Union[Optional[Mapping[str, Any]], Unset] = UNSET,
         forwarded_props: Optional[AgUiOptions] = None,
     ) -> Generator[bytes, None, None]:
         """Runs a turn for an AG-UI client. Answers the interrupts in `resume`, sends a new message of the user as a prompt, and streams AG-UI

@@ -2693,7 +2693,7 @@ class AgUiRun(TypedDict):
     """Tools of the front end, each with `name`, `description` and a JSON Schema as `parameters`. Only model agents can call them."""
     context: NotRequired[list[Any]]
     """Information about the page, as entries with `description` and `value`. The agent receives it after the prompt."""
-    state: NotRequired[Any]
+    state: NotRequired[Optional[dict[str, Any]]]
     """State of the application, which the agent receives after the prompt. It cannot change it."""
     forwardedProps: NotRequired[AgUiOptions]
     """Options of the run."""

@@ -2,9 +2,9 @@
 
 package diminuendo.model;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import diminuendo.Json;
+import diminuendo.OrNull;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -25,7 +25,7 @@ public record AgUiRun(
     List<AgUiAnswer> resume,
     List<Object> tools,
     List<Object> context,
-    JsonNode state,
+    OrNull<Map<String, Object>> state,
     AgUiOptions forwardedProps) {
   public static Builder builder() { return new Builder(); }
 
@@ -36,7 +36,7 @@ public record AgUiRun(
     private List<AgUiAnswer> resume;
     private List<Object> tools;
     private List<Object> context;
-    private JsonNode state;
+    private OrNull<Map<String, Object>> state;
     private AgUiOptions forwardedProps;
 
     private Builder() {}
@@ -54,7 +54,9 @@ public record AgUiRun(
     /** Information about the page, as entries with {@code description} and {@code value}. The agent receives it after the prompt. Optional. */
     public Builder context(List<Object> value) { this.context = value; return this; }
     /** State of the application, which the agent receives after the prompt. It cannot change it. Optional. */
-    public Builder state(Object value) { this.state = Json.tree(value); return this; }
+    public Builder state(Map<String, Object> value) { this.state = OrNull.unlessAbsent(value); return this; }
+    /** Sends null as {@code state}. */
+    public Builder stateAsNull() { this.state = new OrNull<>(null); return this; }
     /** Options of the run. Optional. */
     public Builder forwardedProps(AgUiOptions value) { this.forwardedProps = value; return this; }
 
