@@ -52,7 +52,8 @@ testAll(
         if (schema?.$ref !== undefined) expect(told?.example).toBeDefined();
         const item = events && { $ref: events.$ref?.replace("$defs", "components/schemas") };
         if (mediaType === "application/x-ndjson") expect(told).toHaveProperty("x-oai-itemSchema", item);
-        if (item && mediaType === "text/event-stream") expect(told?.schema).toEqual(item);
+        if (item && mediaType === "text/event-stream")
+          expect(told?.schema).toEqual(operation.method === "GET" ? item : { anyOf: [item, { type: "string" }] });
         else if (schema === null) expect(told?.schema).toEqual(BINARY.has(mediaType) ? undefined : { type: "string" });
       }
     }

@@ -93,7 +93,7 @@ function describe(status: string, response: OpenApiResponse, operation: Operatio
       continue;
     }
     const schema = answer.content[mediaType] ?? null;
-    if (schema === null) describeStream(mediaType, content);
+    if (schema === null) describeStream(mediaType, content, operation.method === "GET");
     else if (full.has(typeName(schema))) content.example = full.get(typeName(schema));
   }
 }
@@ -102,9 +102,13 @@ function describe(status: string, response: OpenApiResponse, operation: Operatio
  * Describes text as a string, and omits the schema of other bytes. For server-sent events, generators expect the schema of one event. JSON
  * Lines have that of a line in the extension for `itemSchema` of OpenAPI 3.2, because generators would parse the body as a single value.
  */
-function describeStream(mediaType: string, content: OpenApiContent): void {
+function describeStream(mediaType: string, content: OpenApiContent, isEndless: boolean): void {
   if ((content.schema as JsonSchema | undefined)?.$ref !== undefined) {
-    if (mediaType === "text/event-stream") return;
+    if (mediaType === "text/event-stream") {
+      // Validating proxies read a stream that ends as one string.
+      if (!isEndless) content.schema = { anyOf: [content.schema, { type: "string" }] };
+      return;
+    }
     content["x-oai-itemSchema"] = content.schema;
   }
   if (mediaType.startsWith("text/") || mediaType === "application/x-ndjson") content.schema = { type: "string" };
