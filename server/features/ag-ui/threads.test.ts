@@ -58,7 +58,7 @@ test("context, state and files reach the agent, and a reloaded page can regenera
     { type: "text", text: "Look" },
     { type: "image", source: { type: "data", value: data, mimeType: "image/png" }, metadata: { filename: "shot.png" } },
   ];
-  page.agent.setState(["milk"]);
+  page.agent.setState({ list: ["milk"] });
   page.agent.setMessages([
     { id: "s", role: "system", content: "Be brief" },
     { id: "g", role: "assistant", content: "Welcome" },
