@@ -48,8 +48,9 @@ function problemsOf(env: Env): readonly string[] {
   return [];
 }
 
-test.each(["0", "1.5", "1000000"])("MAX_RUNNING_AGENTS=%s is rejected", (value) => {
+test.each(["0", "1.5", "1000000"])("%s is rejected as a number of agents or rooms", (value) => {
   expect(() => readConfig({ MAX_RUNNING_AGENTS: value })).toThrow("MAX_RUNNING_AGENTS: must be");
+  expect(() => readConfig({ ROOMS_PER_HOUR: value })).toThrow("ROOMS_PER_HOUR: must be");
 });
 
 test("an empty environment starts dev mode on a loopback address", () => {
@@ -89,6 +90,7 @@ test("an empty environment starts dev mode on a loopback address", () => {
     podium: null,
     sandbox: { mode: "off", command: null, settings: { read: [], processes: 1024, memory: "4GiB" }, changed: [] },
     roomsFile: null,
+    roomsPerHour: 100,
     assistantSources: [],
     choosesAssistant: false,
     embedding: null,
@@ -250,9 +252,9 @@ test.each<[Env, string]>([
     { OTEL_EXPORTER_OTLP_ENDPOINT: url },
     BAD_COLLECTOR,
   ]),
-  ...["Member", "admins", "toString"].map((role): [Env, string] => [
+  ...["Member", "two words", "a".repeat(65)].map((role): [Env, string] => [
     { AUTO_JOIN_ROLE: role },
-    `AUTO_JOIN_ROLE: must be one of ${ROLES.join(", ")}, none.`,
+    `AUTO_JOIN_ROLE: must be ${ROLES.join(", ")}, the name of a custom role, or none.`,
   ]),
   ...["INFO", "verbose", "constructor"].map((level): [Env, string] => [
     { LOG_LEVEL: level },
@@ -332,7 +334,7 @@ test("all problems are reported at once", () => {
     PORT: "http",
     HOST: "0.0.0.0",
     AUTH_URL: "nowhere",
-    AUTO_JOIN_ROLE: "king",
+    AUTO_JOIN_ROLE: "King",
     ALLOWED_ORIGINS: "*,app.example.com",
     LOG_LEVEL: "loud",
     DRAIN_DELAY: "3s",

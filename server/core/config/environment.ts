@@ -1,3 +1,4 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DataSync } from "../../../packages/event-log/data-sync.ts";
 import { proxyProblems } from "../../../packages/network/operator-proxy.ts";
 import { type AssistantConfig, readAssistant } from "./assistant.ts";
@@ -42,6 +43,7 @@ export interface Config
   maxRunningAgents: number | null;
   /** File with predefined rooms; null if there is none. */
   roomsFile: string | null;
+  roomsPerHour: number;
   podium: PodiumConfig | null;
   sandbox: SandboxConfig;
   /** Model by which the search finds texts with a similar meaning; null if there is none. */
@@ -94,6 +96,7 @@ export function readConfig(variables: Env): Config {
     agentsFile: env["AGENTS_FILE"] || null,
     maxRunningAgents: readAgentLimit(env, problems),
     roomsFile: env["ROOMS_FILE"] || null,
+    roomsPerHour: readRoomsPerHour(env, problems),
     ...readAssistant(env, problems),
     podium: readPodium(env, problems),
     sandbox: readSandbox(env, devMode, problems),
@@ -203,6 +206,13 @@ function readRateLimit(env: Variables, name: VariableName, problems: string[]): 
   const text = env[name];
   if (!text) return null;
   if (!/^[1-9]\d{0,8}$/.test(text)) problems.push(`${name}: must be a number of requests per minute from 1 to 999999999.`);
+  return Number(text);
+}
+
+/** Reads the number of rooms that a user may create within an hour. */
+function readRoomsPerHour(env: Variables, problems: string[]): number {
+  const text = env["ROOMS_PER_HOUR"] || String(LIMITS.roomsPerHour);
+  if (!/^[1-9]\d{0,5}$/.test(text)) problems.push("ROOMS_PER_HOUR: must be a whole number from 1 to 999999.");
   return Number(text);
 }
 

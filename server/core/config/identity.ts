@@ -1,5 +1,5 @@
 import { ROLES } from "../../../generated/gateway/permissions.ts";
-import type { Role } from "../../../generated/gateway/types.ts";
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import { type AuthenticationConfig, readAuthentication } from "./authentication.ts";
 import { readPrivateNetworks } from "./network.ts";
 import { readSocialClients, type SocialClient } from "./social-sign-in.ts";
@@ -10,7 +10,7 @@ const IP_ADDRESS = /^(\d{1,3}(\.\d{1,3}){3}|\[.*\])$/;
 /** Configuration of authentication and of new users. */
 export interface IdentityConfig extends AuthenticationConfig {
   /** Role assigned to new users with a valid token; null to reject them. */
-  autoJoinRole: Role | null;
+  autoJoinRole: string | null;
   /** The gateway's own identity provider; null if people sign in elsewhere, or not at all. */
   builtinIdentity: BuiltinIdentityConfig | null;
   /** Null if the gateway sends no email. */
@@ -28,11 +28,14 @@ export function readIdentity(env: Variables, devMode: boolean, problems: string[
   return { ...authentication, autoJoinRole: autoJoinRole(env, problems), builtinIdentity, mail };
 }
 
-function autoJoinRole(env: Variables, problems: string[]): Role | null {
+function autoJoinRole(env: Variables, problems: string[]): string | null {
   const text = valueOrDefault(env, "AUTO_JOIN_ROLE");
   if (text === "none") return null;
-  if (!ROLES.includes(text as Role)) problems.push(`AUTO_JOIN_ROLE: must be one of ${ROLES.join(", ")}, none.`);
-  return text as Role;
+  const { pattern, maxLength } = SCALARS.RoleName;
+  if (!new RegExp(pattern).test(text) || text.length > maxLength) {
+    problems.push(`AUTO_JOIN_ROLE: must be ${ROLES.join(", ")}, the name of a custom role, or none.`);
+  }
+  return text;
 }
 
 /** Configuration of the gateway's own identity provider. */

@@ -86,6 +86,10 @@ const RATE_LIMITS = {
   },
   RATE_LIMIT_WRITE: { about: "the same for requests that write" },
   RATE_LIMIT_EXPENSIVE: { about: "the same for requests that take much longer than others, such as exports" },
+  ROOMS_PER_HOUR: {
+    ifUnset: "the [limit](limits.md) `roomsPerHour`",
+    about: "[rooms](../guides/rooms.md) that a user can create within an hour",
+  },
 } as const;
 
 const SIGN_IN = {
@@ -114,7 +118,7 @@ const SIGN_IN = {
   AUTO_JOIN_ROLE: {
     default: "member",
     about:
-      "role of a user with a valid token who is not yet a member of the tenant; `none` rejects them. The first user of a tenant becomes its owner",
+      "predefined or custom role of a user with a valid token who is not yet a member of the tenant; `none` rejects them. The first user of a tenant becomes its owner",
   },
   OPERATORS: {
     ifUnset: "the developer in dev mode",

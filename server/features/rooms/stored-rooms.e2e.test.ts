@@ -32,12 +32,13 @@ test("rooms follow what other programs write, ignore invalid entries, and keep w
 
 test("a user creates a limited number of rooms in an hour, and a tenant has a limited number", async () => {
   const { store, config } = await startStore();
-  const operations = Array.from({ length: LIMITS.rooms - LIMITS.roomsPerHour - 1 }, (_, index) => {
+  const roomsPerHour = 3;
+  const operations = Array.from({ length: LIMITS.rooms - roomsPerHour - 1 }, (_, index) => {
     return { op: "set", namespace, key: `old-${index}`, value: { name: "Old" } } as const;
   });
   while (operations.length > 0) await store.batch(operations.splice(0, 100));
-  const gateway = await startRoomsGateway({ config });
-  for (let index = 0; index < LIMITS.roomsPerHour; index++) await gateway.create(BOB, { id: `new-${index}`, name: "New" });
+  const gateway = await startRoomsGateway({ config: { ...config, roomsPerHour } });
+  for (let index = 0; index < roomsPerHour; index++) await gateway.create(BOB, { id: `new-${index}`, name: "New" });
   const room = { id: "last", name: "Last" };
   expect((await gateway.call(BOB, "POST", "", room)).body).toMatchObject({ code: "RATE_LIMITED", retryAfterMs: expect.any(Number) });
   await gateway.create(CAROL, room);

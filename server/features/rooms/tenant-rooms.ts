@@ -49,6 +49,7 @@ export class TenantRooms {
       namespace: tenantId,
       definitions: this.stored,
       permits,
+      roomsPerHour: options.config.roomsPerHour,
       admitStored: (room, bytes, event) => this.quota.admit(room, bytes, event),
       hasUser: (userId) => this.hasUser(userId),
       onError: (error, where) => logger.warn({ where, error }, "room operation failed"),

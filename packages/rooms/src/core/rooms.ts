@@ -46,6 +46,8 @@ export interface RoomsOptions extends Pick<IntakeParts, "admitStored"> {
   readonly permits?: (user: RoomUser, action: RoomAction) => boolean;
   /** Whether there is a user, who has an inbox. Default: any. */
   readonly hasUser?: (userId: string) => boolean | Promise<boolean>;
+  /** Number of rooms that a user may create within an hour. */
+  readonly roomsPerHour?: number | undefined;
   /** Receives errors of hooks and of work in the background. */
   readonly onError?: ErrorHandler;
 }
@@ -314,7 +316,8 @@ export class Rooms {
   /** @throws RoomError RATE_LIMITED */
   #countCreation(userId: string): void {
     for (const [other, window] of this.#created) if (window.isIdle) this.#created.delete(other);
-    const window = this.#created.get(userId) ?? new RateWindow(CREATION_RATE);
+    const { roomsPerHour: count = CREATION_RATE.count } = this.#options;
+    const window = this.#created.get(userId) ?? new RateWindow({ ...CREATION_RATE, count });
     this.#created.set(userId, window);
     admit(window, "new rooms");
   }

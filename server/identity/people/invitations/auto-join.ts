@@ -2,13 +2,13 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
 import { byUser, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Queue } from "../../../core/util/queues.ts";
-import { grantOf, type MemberDirectory } from "../members/member-directory.ts";
+import { grantOf, type MemberDirectory, MISSING_ROLE } from "../members/member-directory.ts";
 import { hasOwner, insertMember } from "../members/member-store.ts";
 import type { RoleChanges } from "../members/role-changes.ts";
 import type { RoleStore } from "../roles/role-store.ts";
 import type { Invitations, Newcomer } from "./invitations.ts";
 
-export interface AutoJoinOptions extends Pick<ModuleContext, "storage" | "gateways" | "now"> {
+export interface AutoJoinOptions extends Pick<ModuleContext, "storage" | "gateways" | "logger" | "now"> {
   readonly invitations: Pick<Invitations, "admit">;
   readonly members: Pick<MemberDirectory, "read">;
   readonly index: Pick<MembershipIndex, "add">;
@@ -45,9 +45,9 @@ export class AutoJoin {
   }
 
   async #add(tenantId: string, role: string, { userId, email, isVerified }: Newcomer): Promise<void> {
-    const { storage, gateways, index, roles, now, roleChanges } = this.#options;
+    const { storage, gateways, index, roles, now, roleChanges, logger } = this.#options;
     const grant = await roles.grant(tenantId, role);
-    // The role may have been deleted.
+    if (grant === null) logger.warn({ tenantId, role }, MISSING_ROLE);
     if (grant === null || !(await hasOwner(storage, tenantId))) return;
     const join = insertMember({ userId, email, hasUnverifiedEmail: !isVerified, role }, now());
     const change = { data: { role }, before: null, after: { role } };

@@ -4,8 +4,10 @@ import { expect, test, vi } from "vitest";
 import { testLog } from "../../../core/observability/testing/test-log.ts";
 import type { Claims, Membership } from "../../../core/request/membership.ts";
 import { predefinedGrant } from "../../../core/request/role-grant.ts";
+import { byUser } from "../../../core/storage/journal-entry.ts";
 import { openTestStorage } from "../../../core/storage/testing/test-storage.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
+import { RoleStore } from "../roles/role-store.ts";
 import { MemberDirectory, type MemberDirectoryOptions } from "./member-directory.ts";
 
 const TENANT = "acme";
@@ -51,6 +53,17 @@ function sizeOf(directory: MemberDirectory): number {
   collectGarbage();
   return directory.size;
 }
+
+test("new users get a custom role, and are rejected while the tenant does not have it", async () => {
+  const lines: unknown[] = [];
+  const { directory, storage } = await openDirectory({ autoJoinRole: "customer", logger: testLog((line) => void lines.push(line)) });
+  expect((await directory.membership(claims("ada"))).role).toBe("owner");
+  await expect(directory.membership(claims("bob"))).rejects.toMatchObject({ code: "FORBIDDEN" });
+  expect(lines).toMatchObject([{ role: "customer" }]);
+  await new RoleStore(storage).write(TENANT, { name: "customer", description: "", permissions: ["room:read"] }, null, byUser("ada"));
+  const bob = await directory.membership(claims("bob"));
+  expect([bob.may("room:read"), bob.may("session:read")]).toEqual([true, false]);
+});
 
 test("of many who came and went none is in memory", async () => {
   const { directory } = await openDirectory();

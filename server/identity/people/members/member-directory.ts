@@ -1,4 +1,4 @@
-import type { Permission, Role } from "../../../../generated/gateway/types.ts";
+import type { Permission } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
@@ -24,14 +24,17 @@ import {
 
 const UNCONFIRMED = "A member claims this email address, but nobody has confirmed it. Invite its owner, or name the member by user ID.";
 
+/** Message for the log. Each tenant has its own roles, so a misspelt one cannot be rejected when the gateway starts. */
+export const MISSING_ROLE = "rejected a new user: the tenant does not have the role for new members";
+
 type Person = Required<Omit<NewMember, "role">>;
 
 export interface MemberDirectoryOptions extends Pick<ModuleContext, "storage" | "logger" | "now"> {
   sessions: Pick<SessionDirectory, "openTenant">;
   gateways?: Pick<Gateways, "sync">;
   index: Pick<MembershipIndex, "add">;
-  /** Role for users with a valid token who are not members yet; null rejects them. */
-  autoJoinRole: Role | null;
+  /** Role for users with a valid token who are not members yet; null rejects them, as does a tenant without the role. */
+  autoJoinRole: string | null;
   /**
    * Whether people have accounts at the gateway. A valid token then admits nobody, not even the first user of a tenant, and changes no
    * address: it may be older than the change that `storeEmail` has stored.
@@ -216,7 +219,7 @@ export class MemberDirectory {
   }
 
   async #readOrJoin({ tenantId, userId, email, hasUnverifiedEmail }: Claims): Promise<MemberRow | undefined> {
-    const { storage, sessions, index, autoJoinRole, hasAccounts = false, now } = this.#options;
+    const { storage, sessions, index, autoJoinRole, hasAccounts = false, now, logger } = this.#options;
     await sessions.openTenant(tenantId);
     const row = await this.read(tenantId, userId);
     if (row !== undefined || hasAccounts) return row;
@@ -229,7 +232,9 @@ export class MemberDirectory {
       { kind: "registry", tenantId },
       joinStatements({ userId, email, hasUnverifiedEmail: hasUnverifiedEmail === true }, autoJoinRole, now()),
     );
-    return this.read(tenantId, userId);
+    const joined = await this.read(tenantId, userId);
+    if (joined === undefined && autoJoinRole !== null) logger.warn({ tenantId, role: autoJoinRole }, MISSING_ROLE);
+    return joined;
   }
 
   async #writeEmail(tenantId: string, { userId, email, hasUnverifiedEmail }: Person): Promise<void> {
@@ -249,9 +254,9 @@ export function grantOf({ role, role_permissions: permissions }: Pick<MemberRow,
 }
 
 /** Statements of one transaction, so that only one of two concurrent first users becomes owner. */
-function joinStatements(person: Person, role: Role | null, now: number): Statement[] {
+function joinStatements(person: Person, role: string | null, now: number): Statement[] {
   const { userId } = person;
-  const joined = (as: Role) =>
+  const joined = (as: string) =>
     journalEntry(byUser(userId), {
       type: "member.joined",
       subject: `members/${userId}`,

@@ -1,3 +1,4 @@
+import { isPredefined } from "../../../core/request/role-grant.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 
@@ -90,9 +91,12 @@ export function insertFirstMember(member: NewMember, now: number): Statement {
   return insertion(member, now, "WHERE NOT EXISTS (SELECT 1 FROM members)");
 }
 
-/** Returns the statement that adds a person who has never been a member. */
+/** Returns the statement that adds a person who has never been a member, if the tenant has their role. */
 export function insertMember(member: NewMember, now: number): Statement {
-  return insertion(member, now, "WHERE TRUE ON CONFLICT DO NOTHING");
+  if (isPredefined(member.role)) return insertion(member, now, "WHERE TRUE ON CONFLICT DO NOTHING");
+  // @reads roles: the role must not be deleted between the check and the insertion.
+  const { sql, params } = insertion(member, now, "WHERE EXISTS (SELECT 1 FROM roles WHERE name = ?) ON CONFLICT DO NOTHING");
+  return { sql, params: [...params, member.role] };
 }
 
 /** Returns the statement that adds a member, also one who was removed. It fails for a current member. */
