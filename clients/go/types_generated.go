@@ -1311,8 +1311,7 @@ func (*AgUIToolCallResult) isAgUIEvent()          {}
 func (*AgUICustom) isAgUIEvent()                  {}
 func (*Unknown) isAgUIEvent()                     {}
 
-// RoomStreamEvent: Rooms carry the realtime events of people's own applications. Clients join them on `/ws`, by Socket.IO at `/socket.io`, or with a stream of
-// server-sent events. Definitions are configuration: a change applies at once, also to connected clients.An event of a room's stream.
+// RoomStreamEvent: An event of a room's stream.
 //
 // It is one of [*RoomJoined], [*RoomEvent], [*RoomSynced], [*RoomPresence], [*RoomDeleted], [*ServerShutdown], [*ErrorEvent], [*Unknown].
 type RoomStreamEvent interface {
@@ -7652,6 +7651,17 @@ type RoomAgent struct {
 	AnswerEvent string `json:"answerEvent"`
 	// Text that the agent receives in each turn, before the events.
 	Instructions *string `json:"instructions,omitzero"`
+	// Lets events of visitors start turns, within this budget. Without it, the agent does not receive their events.
+	Visitors *VisitorBudget `json:"visitors,omitzero"`
+}
+
+// VisitorBudget: Limits on the turns that the visitors of a room start together, on a day in UTC. Further turns fail with `BUDGET_EXCEEDED`. A turn that
+// also answers a member does not count.
+type VisitorBudget struct {
+	// Maximum number of turns.
+	MaxTurnsPerDay int64 `json:"maxTurnsPerDay"`
+	// Maximum cost in credits; unlimited by default. The turn that exceeds it is stopped. Fails with `INVALID_MESSAGE` if the agent has no price.
+	MaxCostPerDay *string `json:"maxCostPerDay,omitzero"`
 }
 
 // Room: A room with its definition.

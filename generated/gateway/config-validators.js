@@ -63,6 +63,8 @@ const pattern_f1b6aacfe57f = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d
 
 const pattern_f950d5ebe423 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$");
 
+const pattern_ff2eb8677a2e = new RegExp("^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$");
+
 const schema_03ec75acade2 = {"type":"string","enum":["none","minimal","low","medium","high","xhigh","max"]};
 
 const schema_1cc7928049bb = {"type":"string","enum":["schedule","interval","event","webhook","user"]};
@@ -6975,6 +6977,19 @@ var valid0 = _errs12 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.visitors !== undefined){
+const _errs14 = errors;
+if(!(validate_type_VisitorBudget(data.visitors, {instancePath:instancePath+"/visitors",parentData:data,parentDataProperty:"visitors",rootData}))){
+vErrors = vErrors === null ? validate_type_VisitorBudget.errors : vErrors.concat(validate_type_VisitorBudget.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -8394,6 +8409,77 @@ return false;
 }
 }
 validate_type_TurnUsage.errors = vErrors;
+return errors === 0;
+}
+
+function validate_type_VisitorBudget(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.maxTurnsPerDay === undefined) && (missing0 = "maxTurnsPerDay")){
+validate_type_VisitorBudget.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.maxTurnsPerDay !== undefined){
+let data0 = data.maxTurnsPerDay;
+const _errs1 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+validate_type_VisitorBudget.errors = [{instancePath:instancePath+"/maxTurnsPerDay",schemaPath:"#/properties/maxTurnsPerDay/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs1){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 > 100000 || isNaN(data0)){
+validate_type_VisitorBudget.errors = [{instancePath:instancePath+"/maxTurnsPerDay",schemaPath:"#/properties/maxTurnsPerDay/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100000},message:"must be <= 100000"}];
+return false;
+}
+else {
+if(data0 < 1 || isNaN(data0)){
+validate_type_VisitorBudget.errors = [{instancePath:instancePath+"/maxTurnsPerDay",schemaPath:"#/properties/maxTurnsPerDay/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.maxCostPerDay !== undefined){
+let data1 = data.maxCostPerDay;
+const _errs3 = errors;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern_ff2eb8677a2e.test(data1)){
+validate_type_VisitorBudget.errors = [{instancePath:instancePath+"/maxCostPerDay",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$\""}];
+return false;
+}
+}
+else {
+validate_type_VisitorBudget.errors = [{instancePath:instancePath+"/maxCostPerDay",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate_type_VisitorBudget.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_VisitorBudget.errors = vErrors;
 return errors === 0;
 }
 

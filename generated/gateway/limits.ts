@@ -236,7 +236,7 @@ export const LIMITS = {
   automationRetries: 5,
   /** Maximum number of rooms of a tenant, without predefined ones and inboxes. In rooms. */
   rooms: 10000,
-  /** Maximum number of rooms that a user can create within an hour. In rooms. */
+  /** Maximum number of rooms that a user can create within an hour, unless the operator sets `ROOMS_PER_HOUR`. In rooms. */
   roomsPerHour: 100,
   /** Maximum number of rooms that a connection can join at the same time. In rooms. */
   joinedRooms: 1000,

@@ -431,6 +431,7 @@ import type {
   UsagePage,
   UsageUpdated,
   UserName,
+  VisitorBudget,
   Webhook,
   WebhookAttempt,
   WebhookCondition,
@@ -2311,6 +2312,7 @@ export function serializeRoomEventDefinition(value: RoomEventDefinition): string
 export function serializeRoomAgent(value: RoomAgent): string {
   let json = "{\"agentType\":" + JSON.stringify(value.agentType) + ",\"events\":" + (JSON.stringify(value.events) ?? "null") + ",\"answerEvent\":" + JSON.stringify(value.answerEvent);
   if (value.instructions !== undefined) json += ",\"instructions\":" + JSON.stringify(value.instructions);
+  if (value.visitors !== undefined) json += ",\"visitors\":" + serializeVisitorBudget(value.visitors);
   return json + "}";
 }
 
@@ -2663,6 +2665,12 @@ export function serializeModelChoice(value: ModelChoice): string {
 
 export function serializeRoomHistory(value: RoomHistory): string {
   return "{\"enabled\":" + value.enabled + ",\"limit\":" + jsonNumber(value.limit) + "}";
+}
+
+export function serializeVisitorBudget(value: VisitorBudget): string {
+  let json = "{\"maxTurnsPerDay\":" + jsonNumber(value.maxTurnsPerDay);
+  if (value.maxCostPerDay !== undefined) json += ",\"maxCostPerDay\":" + JSON.stringify(value.maxCostPerDay);
+  return json + "}";
 }
 
 export function serializeRoomAgentError(value: RoomAgentError): string {

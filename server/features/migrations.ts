@@ -24,7 +24,7 @@ import { PERMISSION_RULE_TABLE } from "./repositories/permission-rules/permissio
 import { SESSION_PUSHES_TABLE } from "./repositories/remotes/session-pushes-migration.ts";
 import { BRANCH_PATTERN_COLUMN, REPOSITORY_SETUP_COLUMNS, REPOSITORY_TABLES } from "./repositories/repositories-migration.ts";
 import { REVIEW_TABLE } from "./reviews/reviews-migration.ts";
-import { ROOM_AGENT_TABLES } from "./rooms/agents/room-agents-migration.ts";
+import { ROOM_AGENT_TABLES, VISITOR_USE_COLUMN } from "./rooms/agents/room-agents-migration.ts";
 import { TENANT_TABLES } from "./tenants/tenants-migration.ts";
 import { WEBHOOK_TABLES } from "./webhooks/webhooks-migration.ts";
 
@@ -63,5 +63,6 @@ export const MIGRATIONS = orderMigrations([
   UNVERIFIED_EMAIL_COLUMN,
   UPLOAD_TABLES,
   VISIBILITY_TABLES,
+  VISITOR_USE_COLUMN,
   WEBHOOK_TABLES,
 ]);

@@ -344,7 +344,7 @@ enum Limit {
   /** Maximum number of rooms of a tenant, without predefined ones and inboxes. */
   @unit("rooms") rooms: 10000,
 
-  /** Maximum number of rooms that a user can create within an hour. */
+  /** Maximum number of rooms that a user can create within an hour, unless the operator sets `ROOMS_PER_HOUR`. */
   @unit("rooms") roomsPerHour: 100,
 
   /** Maximum number of rooms that a connection can join at the same time. */

@@ -70,6 +70,20 @@ model RoomEventDefinition {
 @maxItems(50)
 model RoomEventDefinitions is RoomEventDefinition[];
 
+/**
+ * Limits on the turns that the visitors of a room start together, on a day in UTC. Further turns fail with `BUDGET_EXCEEDED`. A turn that
+ * also answers a member does not count.
+ */
+model VisitorBudget {
+  /** Maximum number of turns. */
+  @minValue(1)
+  @maxValue(100000)
+  maxTurnsPerDay: safeint;
+
+  /** Maximum cost in credits; unlimited by default. The turn that exceeds it is stopped. Fails with `INVALID_MESSAGE` if the agent has no price. */
+  maxCostPerDay?: CreditAmount;
+}
+
 /** An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type. */
 model RoomAgent {
   /** Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it. */
@@ -86,11 +100,14 @@ model RoomAgent {
   /** Text that the agent receives in each turn, before the events. */
   @maxLength(10000)
   instructions?: string;
+
+  /** Lets events of visitors start turns, within this budget. Without it, the agent does not receive their events. */
+  visitors?: VisitorBudget;
 }
 
 /**
- * Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with
- * `INVALID_MESSAGE`, because all members of the tenant can read their sessions.
+ * Agents that take part in a room. Changing them requires `session:create` and `session:write`. In a private room, their sessions are
+ * private to the user for whom they work.
  */
 @maxItems(5)
 model RoomAgents is RoomAgent[];
@@ -307,10 +324,6 @@ model RoomEntries {
   `room.deleted`: ConfigurationData;
 }
 
-/**
- * Rooms carry the realtime events of people's own applications. Clients join them on `/ws`, by Socket.IO at `/socket.io`, or with a stream of
- * server-sent events. Definitions are configuration: a change applies at once, also to connected clients.
- */
 /** An event of a room's stream. */
 union RoomStreamEvent {
   RoomJoined,
@@ -322,6 +335,10 @@ union RoomStreamEvent {
   Error,
 }
 
+/**
+ * Rooms carry the realtime events of people's own applications. Clients join them on `/ws`, by Socket.IO at `/socket.io`, or with a stream of
+ * server-sent events. Definitions are configuration: a change applies at once, also to connected clients.
+ */
 @route("/api/v1/rooms")
 @tag("Rooms")
 interface Rooms {

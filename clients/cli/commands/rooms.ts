@@ -169,8 +169,10 @@ function eventLine({ name, schema, history }: RoomEventDefinition): string {
   return [name === "*" ? "* (any name)" : name, ...details].join(", ");
 }
 
-function agentLines({ agentType, events, answerEvent }: RoomAgent, state: RoomAgentState | undefined): string[] {
+function agentLines({ agentType, events, answerEvent, visitors }: RoomAgent, state: RoomAgentState | undefined): string[] {
   const session = state?.sessionId === undefined ? "" : `, session ${state.sessionId}`;
   const failure = state?.error === undefined ? [] : [`${agentType} has failed: ${state.error.message}`];
-  return [`${agentType} answers ${events.join(", ")} with ${answerEvent}${session}`, ...failure];
+  const credits = visitors?.maxCostPerDay === undefined ? "" : ` and ${visitors.maxCostPerDay} credits`;
+  const budget = visitors === undefined ? [] : [`${agentType} answers visitors, within ${visitors.maxTurnsPerDay} turns${credits} a day`];
+  return [`${agentType} answers ${events.join(", ")} with ${answerEvent}${session}`, ...budget, ...failure];
 }

@@ -15,6 +15,7 @@ test("a member creates a room with an agent, talks in it, changes it and deletes
   await page.getByLabel("Capacity").fill("5");
   await page.getByRole("button", { name: "Add an agent" }).click();
   await page.getByRole("group", { name: "Agent 1" }).getByRole("combobox").selectOption("echo");
+  await page.getByLabel("Daily turns for visitors").fill("20");
   await page.getByLabel("JSON Schema").fill('{"type": "object"');
   await page.getByRole("button", { name: "Create the room" }).click();
   await page.getByText("The schema of message must be a JSON object.").waitFor();
@@ -23,7 +24,10 @@ test("a member creates a room with an agent, talks in it, changes it and deletes
   await page.getByRole("button", { name: "Create the room" }).click();
 
   await page.getByText("help-desk · 1 of 5 people").waitFor();
-  expect(await stored()).toMatchObject({ events: [{ name: "message", schema: { type: "object" } }] });
+  expect(await stored()).toMatchObject({
+    events: [{ name: "message", schema: { type: "object" } }],
+    agents: [{ visitors: { maxTurnsPerDay: 20 } }],
+  });
   const send = async (data: string) => {
     await page.getByLabel("Data").fill(data);
     await page.keyboard.press("Enter");
@@ -44,7 +48,6 @@ test("a member creates a room with an agent, talks in it, changes it and deletes
   await page.getByLabel("Capacity").fill("");
   await page.getByLabel("Visibility").selectOption("private");
   await page.getByLabel("bob").check();
-  await page.getByText("A private room cannot have agents").waitFor();
   await page.getByRole("button", { name: "Remove Agent 1" }).click();
   await expectNoOverflow(page);
   await page.getByRole("button", { name: "Save" }).click();

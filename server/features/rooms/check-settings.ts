@@ -63,9 +63,6 @@ function* agentProblems(settings: RoomSettings): Generator<ErrorDetail> {
   const names = new Set(eventsOf(settings).map(({ name }) => name));
   const accepts = (name: string) => name === ANY_EVENT || names.has(name) || names.has(ANY_EVENT);
   const message = "must be an event that the room accepts";
-  if (settings.visibility === "private" && (settings.agents ?? []).length > 0) {
-    yield { path: "/agents", message: "must be empty in a private room, because all members of the tenant can read an agent's session" };
-  }
   const types = new Set<string>();
   for (const [index, { agentType, events, answerEvent }] of (settings.agents ?? []).entries()) {
     if (types.has(agentType)) yield { path: `/agents/${index}/agentType`, message: "must be unique in the room" };

@@ -17,16 +17,16 @@ import type { TenantRooms } from "./tenant-rooms.ts";
 /** A member who sets the fields of a room, with the agents that can be chosen. */
 interface Author {
   readonly caller: Membership;
-  readonly catalogue: Pick<AgentCatalogue, "check">;
+  readonly catalogue: Pick<AgentCatalogue, "check" | "checkPrice">;
 }
 
 /** Changes of the definitions of rooms by a member. */
 export class RoomChanges {
   readonly #tenant: TenantRooms;
   readonly #caller: Membership;
-  readonly #catalogue: Pick<AgentCatalogue, "check">;
+  readonly #catalogue: Author["catalogue"];
 
-  constructor(tenant: TenantRooms, caller: Membership, catalogue: Pick<AgentCatalogue, "check">) {
+  constructor(tenant: TenantRooms, caller: Membership, catalogue: Author["catalogue"]) {
     this.#tenant = tenant;
     this.#caller = caller;
     this.#catalogue = catalogue;
@@ -143,6 +143,9 @@ async function checkedRecord(before: RoomRecord, fields: RoomSettings, { caller,
   if (agents.length > 0) {
     for (const needed of ["session:create", "session:write"] as const) requirePermission(caller, needed, "Agents need a session. ");
   }
-  for (const { agentType } of agents) catalogue.check(agentType);
+  for (const [index, { agentType, visitors }] of agents.entries()) {
+    catalogue.check(agentType);
+    if (visitors?.maxCostPerDay !== undefined) catalogue.checkPrice(agentType, `/agents/${index}/visitors/maxCostPerDay`);
+  }
   return { ...record, agentsSetBy: caller.userId };
 }

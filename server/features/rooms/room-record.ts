@@ -28,11 +28,14 @@ export function settingsOf(fields: PredefinedRoom): RoomSettings {
     name,
     ...omitUndefined({ description, schema, history: history && { enabled: history.enabled, limit: history.limit } }),
   }));
-  const agents = fields.agents?.map(({ agentType, events, answerEvent, instructions }) => ({
+  const agents = fields.agents?.map(({ agentType, events, answerEvent, instructions, visitors }) => ({
     agentType,
     events,
     answerEvent,
-    ...omitUndefined({ instructions }),
+    ...omitUndefined({
+      instructions,
+      visitors: visitors && { maxTurnsPerDay: visitors.maxTurnsPerDay, ...omitUndefined({ maxCostPerDay: visitors.maxCostPerDay }) },
+    }),
   }));
   return { name, ...omitUndefined({ description, maxSize, visibility, members, defaultSubscriptions, syncHistoryOnJoin, events, agents }) };
 }

@@ -43,3 +43,8 @@ export function holdRoomAccess(access: OpenAccess, caller: Authenticated, access
     for (const holder of holders) access.release(holder);
   };
 }
+
+/** Whether an ID is that of a visitor. */
+export function isVisitor(userId: string): boolean {
+  return userId.startsWith("visitor:");
+}

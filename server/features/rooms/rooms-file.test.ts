@@ -23,10 +23,6 @@ test.each([
   ['{"chat": {"name": "A", "visiblity": "private"}}', '"chat": visiblity is not a known field'],
   ['{"chat": {"name": "A", "events": [{"name": "a", "shema": {}}]}}', '"chat": events/0/shema is not a known field'],
   ['{"chat": {"name": "A", "events": [{"name": "a", "schema": {"pattern": "a"}}]}}', "events/0/schema uses 'pattern'"],
-  [
-    '{"chat": {"name": "A", "visibility": "private", "agents": [{"agentType": "echo", "events": ["a"], "answerEvent": "b"}]}}',
-    '"chat": agents must be empty in a private room',
-  ],
 ])("%s is rejected: %s", (text, problem) => {
   expect(() => parseRoomsFile(text, "rooms.json")).toThrow(problem);
 });

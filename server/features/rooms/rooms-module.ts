@@ -51,7 +51,7 @@ export function roomsModule(context: ModuleContext, needs: Needs) {
   });
   const store = new AgentStore(storage, gateways.queue("room-agents"));
   const agents = new RoomAgents({ ...context, directory: rooms, sessions: owners, store });
-  const answering = answerJob({ store, turns: needs.automations.agentTurns, agents, members, now });
+  const answering = answerJob({ store, turns: needs.automations.agentTurns, agents, members, catalogues, now });
   return {
     rooms,
     onCommitted(committed) {

@@ -15,6 +15,9 @@ export interface AgentDraft {
   readonly events: string;
   readonly answerEvent: string;
   readonly instructions: string;
+  /** Turns that visitors may start on a day; empty for none. */
+  readonly visitorTurns: string;
+  readonly visitorCost: string;
 }
 
 /** A room as it is typed. */
@@ -66,7 +69,13 @@ export function roomDraft(room: Room): Draft {
       history: history?.enabled ? String(history.limit) : "",
       schema: schema === undefined ? "" : JSON.stringify(schema, null, 2),
     })),
-    agents: room.agents.map(({ events, instructions = "", ...agent }) => ({ ...agent, instructions, events: events.join(", ") })),
+    agents: room.agents.map(({ events, instructions = "", visitors, ...agent }) => ({
+      ...agent,
+      instructions,
+      events: events.join(", "),
+      visitorTurns: String(visitors?.maxTurnsPerDay ?? ""),
+      visitorCost: visitors?.maxCostPerDay ?? "",
+    })),
     subscriptions: room.defaultSubscriptions.join(", "),
     joinHistory: String(room.syncHistoryOnJoin),
   };
@@ -103,12 +112,14 @@ function eventOf({ name, description, history, schema }: EventDraft): RoomEventD
   };
 }
 
-function roomAgent({ agentType, events, answerEvent, instructions }: AgentDraft): RoomAgent {
+function roomAgent({ agentType, events, answerEvent, instructions, visitorTurns, visitorCost }: AgentDraft): RoomAgent {
+  const visitors = { maxTurnsPerDay: Number(visitorTurns), ...(visitorCost.trim() === "" ? {} : { maxCostPerDay: visitorCost.trim() }) };
   return {
     agentType,
     events: splitNames(events),
     answerEvent: answerEvent.trim(),
     ...(instructions.trim() === "" ? {} : { instructions }),
+    ...(visitors.maxTurnsPerDay === 0 ? {} : { visitors }),
   };
 }
 

@@ -70,26 +70,21 @@ interface AgentsFieldProps {
   readonly agents: readonly AgentDraft[];
   /** Name of the event that a new agent listens to and answers with. */
   readonly firstEvent: string | undefined;
-  readonly isPrivate: boolean;
   readonly onChange: (agents: AgentDraft[]) => void;
 }
 
 /** The agents that take part in a room. */
-export function AgentsField({ agents, firstEvent = "*", isPrivate, onChange }: AgentsFieldProps): JSX.Element {
+export function AgentsField({ agents, firstEvent = "*", onChange }: AgentsFieldProps): JSX.Element {
   const catalogue = useAgents().value ?? [];
   const choices = catalogue.map(({ agentType, title }) => [agentType, title] as const);
   const [agentType] = choices.find(([type]) => !agents.some((agent) => agent.agentType === type)) ?? [];
   const event = firstEvent === "*" ? "message" : firstEvent;
-  const mayAdd = !isPrivate && agentType !== undefined && agents.length < MAX_AGENTS && may("session:create");
-  const added = mayAdd ? { agentType, events: event, answerEvent: event, instructions: "" } : null;
+  const mayAdd = agentType !== undefined && agents.length < MAX_AGENTS && may("session:create");
+  const added = mayAdd ? { agentType, events: event, answerEvent: event, instructions: "", visitorTurns: "", visitorCost: "" } : null;
   return (
     <Parts
       title="Agents"
-      why={
-        isPrivate
-          ? "A private room cannot have agents, because all members can read their sessions."
-          : "Agents answer events. They work with the permissions and the credits of the person who has changed them last."
-      }
+      why="Agents answer events. They work with the permissions and the credits of the person who has changed them last."
       noun="Agent"
       add="Add an agent"
       added={added}
@@ -102,6 +97,20 @@ export function AgentsField({ agents, firstEvent = "*", isPrivate, onChange }: A
             <Choice label="Agent" value={agent.agentType} choices={choices} onChange={(next) => change({ agentType: next })} />
             <TextField label="Listens to" value={agent.events} onChange={(events) => change({ events })} input={{ title: NAMES_HINT }} />
             <TextField label="Answers with" value={agent.answerEvent} onChange={(answerEvent) => change({ answerEvent })} input={NAME} />
+          </FieldRow>
+          <FieldRow>
+            <TextField
+              label="Daily turns for visitors"
+              value={agent.visitorTurns}
+              onChange={(visitorTurns) => change({ visitorTurns })}
+              input={{ type: "number", min: 0, max: 100_000, required: false, placeholder: "None" }}
+            />
+            <TextField
+              label="Daily credits for visitors"
+              value={agent.visitorCost}
+              onChange={(visitorCost) => change({ visitorCost })}
+              input={{ inputMode: "decimal", required: false, disabled: Number(agent.visitorTurns) === 0, placeholder: "No limit" }}
+            />
           </FieldRow>
           <SandboxNote choices={[agent]} />
           <label class="field">

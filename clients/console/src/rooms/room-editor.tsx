@@ -56,12 +56,7 @@ function Editor({ room }: { room: Room | null }): JSX.Element {
         <NameFields draft={draft} onChange={change} isNew={stored === null} />
         <AccessFields draft={draft} onChange={change} />
         <EventsField events={draft.events} onChange={(events) => change({ events })} />
-        <AgentsField
-          agents={draft.agents}
-          firstEvent={draft.events[0]?.name}
-          isPrivate={draft.visibility === "private"}
-          onChange={(agents) => change({ agents })}
-        />
+        <AgentsField agents={draft.agents} firstEvent={draft.events[0]?.name} onChange={(agents) => change({ agents })} />
         <JoiningFields draft={draft} onChange={change} />
         <Problem message={problem} />
         <footer>

@@ -7151,6 +7151,8 @@ export interface RoomAgent {
   answerEvent: RoomEventName;
   /** Text that the agent receives in each turn, before the events. */
   instructions?: string;
+  /** Lets events of visitors start turns, within this budget. Without it, the agent does not receive their events. */
+  visitors?: VisitorBudget;
 }
 
 /** Failure of an agent in a room. */
@@ -7177,8 +7179,8 @@ export interface RoomAgentState {
 }
 
 /**
- * Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with
- * `INVALID_MESSAGE`, because all members of the tenant can read their sessions.
+ * Agents that take part in a room. Changing them requires `session:create` and `session:write`. In a private room, their sessions are
+ * private to the user for whom they work.
  */
 export type RoomAgents = RoomAgent[];
 
@@ -7358,10 +7360,7 @@ export interface RoomPresence {
   left?: RoomParticipant[];
 }
 
-/**
- * Rooms carry the realtime events of people's own applications. Clients join them on `/ws`, by Socket.IO at `/socket.io`, or with a stream of
- * server-sent events. Definitions are configuration: a change applies at once, also to connected clients.An event of a room's stream.
- */
+/** An event of a room's stream. */
 export type RoomStreamEvent = RoomJoined | RoomEvent | RoomSynced | RoomPresence | RoomDeleted | ServerShutdown | Error;
 
 /** Names of the events that a client receives; `*` for all. */
@@ -9799,6 +9798,17 @@ export interface UserName {
 
 /** UUID in its text form with hyphens. */
 export type Uuid = string;
+
+/**
+ * Limits on the turns that the visitors of a room start together, on a day in UTC. Further turns fail with `BUDGET_EXCEEDED`. A turn that
+ * also answers a member does not count.
+ */
+export interface VisitorBudget {
+  /** Maximum number of turns. */
+  maxTurnsPerDay: number;
+  /** Maximum cost in credits; unlimited by default. The turn that exceeds it is stopped. Fails with `INVALID_MESSAGE` if the agent has no price. */
+  maxCostPerDay?: CreditAmount;
+}
 
 /**
  * Subscribes the connection to the activity of all sessions of the tenant, without joining them. After the reply, the current state

@@ -1,3 +1,5 @@
+import { inByteOrder, tenantView } from "./scopes.ts";
+
 /** Tables of rooms. New events are sections of `log`. Retention removes these, and moves the events that it keeps to `room_events`. */
 export const ROOM_TABLES = `
   -- One row for each room or inbox that was used.
@@ -23,3 +25,8 @@ export const ROOM_TABLES = `
     PRIMARY KEY (log_id, seq)
   );
 `;
+
+/** Column for what visitors have used of an agent's budget. */
+export const VISITOR_USE_COLUMN = inByteOrder(`
+  ALTER TABLE registry_room_agents ADD visitor_use text;
+  ${tenantView("room_agents")}`);

@@ -27,7 +27,7 @@ export interface AgentTurnsOptions extends RemoteTurnsOptions {
 
 /** A turn that the gateway runs for a member. */
 export interface AgentTurn extends LocalTurn {
-  /** Session to continue. A new one is created if this is null, or if the session was archived, deleted or made private. */
+  /** Session to continue. A new one is created if this is null, or if the session was archived or deleted, or has another visibility. */
   readonly sessionId: string | null;
   /** Settings of a new session. The agent is by default that of the project, or the default one of the gateway. */
   readonly newSession: {
@@ -97,14 +97,14 @@ export class AgentTurns {
     );
   }
 
-  /** Returns the ID of the session to continue; null if there is none, or if it was archived, deleted or made private. */
-  async #known({ sessionId, owner: { tenantId } }: AgentTurn): Promise<string | null> {
+  /** Returns the ID of the session to continue; null if there is none, or if it cannot continue. */
+  async #known({ sessionId, owner: { tenantId }, isPrivate = false }: AgentTurn): Promise<string | null> {
     if (sessionId === null) return null;
     const summary = await this.#options.background.summary({ tenantId, sessionId }).catch(nullIfDeleted);
-    return summary === null || summary.isArchived || summary.readers != null ? null : sessionId;
+    return summary === null || summary.isArchived || (summary.readers != null) !== isPrivate ? null : sessionId;
   }
 
-  async #create({ owner, newSession, terms, onCreated, correlationId }: AgentTurn): Promise<string> {
+  async #create({ owner, newSession, terms, onCreated, correlationId, isPrivate }: AgentTurn): Promise<string> {
     const { sessions, logger } = this.#options;
     requirePermission(owner, "session:create");
     const { name, projectId, metadata, source } = newSession;
@@ -114,8 +114,7 @@ export class AgentTurns {
       agentType,
       name,
       metadata: { ...metadata },
-      // Runs and rooms show the answers to the tenant.
-      visibility: "tenant",
+      visibility: isPrivate ? "private" : "tenant",
       ...(terms && { settings: terms.settings }),
       ...(source && { source }),
       ...(projectId === undefined ? {} : { projectId }),
@@ -159,7 +158,7 @@ export class RemoteTurns {
 
   /** Like `runLocalTurn`. @throws Unreachable, OwnedElsewhereError */
   async run(peer: Peer, sessionId: string, turn: LocalTurn): Promise<AgentTurnResult> {
-    const { owner, prompt, clientTurnId, correlationId, assignment, terms, maxCost, onSpent, signal } = turn;
+    const { owner, prompt, clientTurnId, correlationId, assignment, terms, maxCost, isPrivate = false, onSpent, signal } = turn;
     const { tenantId, userId } = owner;
     const spentId = onSpent === undefined ? null : randomUUID();
     const request = {
@@ -170,6 +169,7 @@ export class RemoteTurns {
       clientTurnId,
       correlationId,
       maxCost,
+      isPrivate,
       spentId,
       ...(assignment && { assignment }),
       ...(terms && { terms }),

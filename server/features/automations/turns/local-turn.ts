@@ -46,6 +46,8 @@ export interface LocalTurn {
   readonly correlationId: string;
   /** Maximum cost in credits; null if there is no limit. */
   readonly maxCost: string | null;
+  /** Whether the session is meant to be private. Otherwise the tenant reads the answer, so a private session gives none. */
+  readonly isPrivate?: boolean;
   /** Receives the credits that the turn has cost so far. */
   readonly onSpent?: (credits: string) => void;
   /** Stops the turn. A `LaterError` as the reason interrupts the call instead; the turn is not affected. */
@@ -79,7 +81,7 @@ export async function runLocalTurn(options: LocalTurnOptions, session: SessionRu
     const stop = AbortSignal.any([signal, overspent.signal]);
     const end = await supervisor.end({ turnId, userId: membership.userId, stop, interrupted: later.signal, onChange, onSpent });
     const ended = turnOutcome(end);
-    if (ended.outcome !== "stopped" && session.record.visibility === "private") {
+    if (ended.outcome !== "stopped" && session.record.visibility === "private" && !turn.isPrivate) {
       const { code, message } = sessionMadePrivate();
       return { sessionId, turnId, ...ended, outcome: "failed", text: "", error: { code, message } };
     }

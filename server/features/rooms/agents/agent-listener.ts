@@ -4,6 +4,7 @@ import type { Room } from "../../../../packages/rooms/src/core/room.ts";
 import type { Rooms } from "../../../../packages/rooms/src/core/rooms.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
+import { isVisitor } from "../room-user.ts";
 import { AGENT_SENDER_PREFIX, readLog } from "./agent-events.ts";
 import { type AgentKey, type AgentProgress, type AgentStore, storeBacklog } from "./agent-store.ts";
 import { NO_EVENTS, withEvents } from "./backlog.ts";
@@ -21,6 +22,7 @@ export interface EventFilter {
   readonly names: readonly string[];
   /** Time from which they apply, in Unix milliseconds. To earlier events apply those that were stored. */
   readonly since: number;
+  readonly admitsVisitors: boolean;
 }
 
 /** Pause after the log was read, and after that has failed, in ms. */
@@ -35,7 +37,7 @@ export class AgentListener {
   readonly key: AgentKey;
   readonly #options: AgentListenerOptions;
   readonly #closing = new AbortController();
-  #filter: EventFilter = { names: [], since: 0 };
+  #filter: EventFilter = { names: [], since: 0, admitsVisitors: false };
   #subscriptions: readonly (() => void)[] = [];
   #hasNews = false;
   #isReading = false;
@@ -48,6 +50,7 @@ export class AgentListener {
   /** Sets the names of the events, and reads what is unread. */
   follow(filter: EventFilter): void {
     const { rooms, room } = this.#options;
+    this.#filter = { ...this.#filter, admitsVisitors: filter.admitsVisitors };
     if (filter.names.join() === this.#filter.names.join()) return;
     for (const end of this.#subscriptions) end();
     this.#filter = filter;
@@ -94,7 +97,7 @@ export class AgentListener {
     const { signal } = this.#closing;
     signal.throwIfAborted();
     const { epoch, log } = await room.channel.open();
-    const { names, since } = this.#filter;
+    const { names, since, admitsVisitors } = this.#filter;
     const untilSeq = log.committedSeq;
     const known = progress?.position.epoch === epoch && progress.position.seq <= untilSeq ? progress.position : null;
     if (known?.seq === untilSeq && known.names.join() === names.join()) return [];
@@ -104,7 +107,7 @@ export class AgentListener {
       (ts >= from ? names : (known?.names ?? [])).some((each) => each === name || each === ANY_EVENT);
     let backlog = progress?.backlog ?? NO_EVENTS;
     for await (const events of readLog(room.channel, { afterSeq: known?.seq ?? 0, untilSeq }, isWanted)) {
-      const ofPeople = events.filter((event) => !event.from.startsWith(AGENT_SENDER_PREFIX));
+      const ofPeople = events.filter((event) => !event.from.startsWith(AGENT_SENDER_PREFIX) && (admitsVisitors || !isVisitor(event.from)));
       backlog = withEvents(backlog, ofPeople);
       signal.throwIfAborted();
     }

@@ -6,6 +6,7 @@ import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { type Backlog, NO_EVENTS } from "./backlog.ts";
+import type { VisitorUse } from "./visitor-budget.ts";
 
 /** Identifies an agent in a room of a tenant. */
 export interface AgentKey {
@@ -34,6 +35,7 @@ export interface AgentProgress {
   readonly turn: { readonly jobId: string; readonly events: Backlog } | null;
   readonly session: { readonly id: string; readonly userId: string } | null;
   readonly error: RoomAgentError | null;
+  readonly visitorUse: VisitorUse | null;
 }
 
 const COLUMNS: Columns<AgentProgress> = {
@@ -43,6 +45,7 @@ const COLUMNS: Columns<AgentProgress> = {
   turn: group({ jobId: "turn_job", events: json("turn_events") }),
   session: group({ id: "session_id", userId: "session_user" }),
   error: json("error"),
+  visitorUse: json("visitor_use"),
 };
 
 const OF_AGENT = "WHERE log_id = ? AND agent_type = ?";
@@ -116,6 +119,10 @@ export function endTurn({ logId, agentType }: AgentKey, jobId: string, error: Ro
 
 export function storeSession({ logId, agentType }: AgentKey, sessionId: string, userId: string): Statement {
   return { sql: `UPDATE room_agents SET session_id = ?, "session_user" = ? ${OF_AGENT}`, params: [sessionId, userId, logId, agentType] };
+}
+
+export function storeVisitorUse({ logId, agentType }: AgentKey, use: VisitorUse): Statement {
+  return { sql: `UPDATE room_agents SET visitor_use = ? ${OF_AGENT}`, params: [JSON.stringify(use), logId, agentType] };
 }
 
 export function deleteProgress({ logId, agentType }: AgentKey): Statement {

@@ -4,6 +4,7 @@ import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { ErrorCode, RoomAgent, RoomAgentError, Room as RoomResource } from "../../../../generated/gateway/types.ts";
 import { ANY_EVENT } from "../../../../packages/rooms/src/core/definitions.ts";
 import { RoomError } from "../../../../packages/rooms/src/core/room-error.ts";
+import type { Catalogues } from "../../../agents/catalogue.ts";
 import { type JobContext, type JobDefinition, LaterError } from "../../../core/jobs/job.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { requirePermission } from "../../../core/request/authorize.ts";
@@ -15,8 +16,18 @@ import { hasNothingToReport } from "../../automations/answer.ts";
 import type { AgentTurns } from "../../automations/turns/agent-turns.ts";
 import type { AgentTurnResult } from "../../automations/turns/turn-outcome.ts";
 import { AGENT_SENDER_PREFIX, type AgentEvent, answerData } from "./agent-events.ts";
-import { type AgentKey, type AgentProgress, type AgentStore, ANSWER_JOB, beginTurn, endTurn, storeSession } from "./agent-store.ts";
-import { type Backlog, promptOf } from "./backlog.ts";
+import {
+  type AgentKey,
+  type AgentProgress,
+  type AgentStore,
+  ANSWER_JOB,
+  beginTurn,
+  endTurn,
+  storeSession,
+  storeVisitorUse,
+} from "./agent-store.ts";
+import { type Backlog, isOfVisitors, promptOf } from "./backlog.ts";
+import { admitTurn, useAt, withTurn } from "./visitor-budget.ts";
 
 /** An agent with its room. */
 export interface PlacedAgent {
@@ -38,6 +49,7 @@ export interface AnswerJobOptions extends Pick<ModuleContext, "now"> {
   readonly store: Pick<AgentStore, "read" | "change">;
   readonly turns: Pick<AgentTurns, "run">;
   readonly agents: PlacedAgents;
+  readonly catalogues: Catalogues;
   readonly members: Pick<MemberDirectory, "current" | "list">;
 }
 
@@ -92,6 +104,8 @@ class Answer {
   readonly #key: AgentKey;
   readonly #context: JobContext;
   readonly #progress: AgentProgress & { readonly events: Backlog };
+  /** Statements that count the turn against the budget of visitors. They are committed with its end, so that it counts once. */
+  readonly #charges: Statement[] = [];
 
   constructor(options: AnswerJobOptions, key: AgentKey, context: JobContext, progress: AgentProgress & { readonly events: Backlog }) {
     this.#options = options;
@@ -104,7 +118,7 @@ class Answer {
   async give(placed: PlacedAgent, removed: AbortSignal): Promise<Statement[]> {
     const failure = await this.#answer(placed, removed).catch((error: unknown) => this.#failureOf(error));
     const { id } = this.#context.job;
-    if (failure === null) return [endTurn(this.#key, id, null)];
+    if (failure === null) return [...this.#charges, endTurn(this.#key, id, null)];
     try {
       const isAccepted = ({ name }: { name: string }) => name === FAILED_EVENT || name === ANY_EVENT;
       await this.#send(({ resource }) => (resource.events.some(isAccepted) ? FAILED_EVENT : null), failure, {});
@@ -112,12 +126,14 @@ class Answer {
       // The room does not want the report in this form, or has no space for it. The state of the agent has it.
       if (!(error instanceof RoomError || (error instanceof GatewayError && error.code === "QUOTA_EXCEEDED"))) throw error;
     }
-    return [endTurn(this.#key, id, { ...failure, at: new Date(this.#options.now()).toISOString() })];
+    return [...this.#charges, endTurn(this.#key, id, { ...failure, at: new Date(this.#options.now()).toISOString() })];
   }
 
   async #answer(placed: PlacedAgent, removed: AbortSignal): Promise<Failure | null> {
     const timeout = AbortSignal.timeout(LIMITS.roomAgentTurn);
-    const { outcome, text, error, sessionId, turnId } = await this.#run(placed, AbortSignal.any([removed, timeout]));
+    const stop = AbortSignal.any([removed, timeout]);
+    const running = isOfVisitors(this.#progress.events) ? this.#runForVisitors(placed, stop) : this.#run(placed, stop, null);
+    const { outcome, text, error, sessionId, turnId } = await running;
     if (outcome === "failed") return error;
     if (outcome === "stopped") {
       const message = `The agent was stopped because its turn took more than ${LIMITS.roomAgentTurn / 60_000} minutes.`;
@@ -129,13 +145,28 @@ class Answer {
     return null;
   }
 
+  /** Like `#run`, within the budget of the room's visitors. */
+  async #runForVisitors(placed: PlacedAgent, stop: AbortSignal): Promise<AgentTurnResult> {
+    // The budget may have been removed while the events waited.
+    const { agentType, visitors = { maxTurnsPerDay: 0 } } = placed.agent;
+    const use = useAt(this.#progress.turnAt, this.#progress.visitorUse);
+    const maxCost = admitTurn(visitors, use);
+    if (maxCost !== null) (await this.#options.catalogues.of(this.#context.tenantId)).checkPrice(agentType, "/visitors/maxCostPerDay");
+    const result = await this.#run(placed, stop, maxCost);
+    this.#charges.push(storeVisitorUse(this.#key, withTurn(use, result.cost)));
+    return result;
+  }
+
   /** @throws GatewayError if the turn cannot start */
-  async #run({ resource, agent }: PlacedAgent, stop: AbortSignal): Promise<AgentTurnResult> {
+  async #run({ resource, agent }: PlacedAgent, stop: AbortSignal, maxCost: string | null): Promise<AgentTurnResult> {
     const { tenantId, job, signal } = this.#context;
     const { session, events } = this.#progress;
     const owner = await actingMember(this.#options, tenantId, resource);
     if (owner === null) throw new GatewayError("FORBIDDEN", "The user who has added the agent is not a member of the tenant any more.");
-    for (const permission of ["room:write", "session:write"] as const) {
+    const isPrivate = resource.visibility === "private";
+    // The session would show them the events of a room that they may not see.
+    const isOutsider = isPrivate && ![resource.createdBy, ...resource.members].includes(owner.userId);
+    for (const permission of ["room:write", "session:write", ...(isOutsider ? (["room:manage"] as const) : [])] as const) {
       requirePermission(owner, permission, "The agent works for the user who has added it. ");
     }
     return this.#options.turns.run({
@@ -151,7 +182,8 @@ class Answer {
       },
       onCreated: ({ id }) => [storeSession(this.#key, id, owner.userId)],
       correlationId: job.id,
-      maxCost: null,
+      maxCost,
+      isPrivate,
       signal: AbortSignal.any([signal, stop]),
     });
   }

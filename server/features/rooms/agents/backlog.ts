@@ -3,6 +3,7 @@ import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { Room, RoomAgent } from "../../../../generated/gateway/types.ts";
 import type { RoomEvent } from "../../../../packages/rooms/src/core/events.ts";
 import { NOTHING } from "../../automations/answer.ts";
+import { isVisitor } from "../room-user.ts";
 
 /** Events that an agent receives in one turn. */
 export interface Backlog {
@@ -29,6 +30,11 @@ export function withEvents(backlog: Backlog, events: readonly RoomEvent[]): Back
   while (length > BACKLOG_LENGTH + 1) length -= (lines.shift() as string).length + 1;
   const dropped = backlog.dropped + backlog.lines.length + events.length - lines.length;
   return { lines, dropped, firstSeq: backlog.firstSeq || (events[0]?.seq ?? 0), lastSeq: events.at(-1)?.seq ?? backlog.lastSeq };
+}
+
+/** Whether visitors have sent all events of a backlog. Pure. */
+export function isOfVisitors({ lines }: Backlog): boolean {
+  return lines.every((line) => isVisitor((JSON.parse(line) as Pick<RoomEvent, "from">).from));
 }
 
 /** Returns the prompt of a turn. Everything that participants have written is in the lines of JSON at its end. Pure. */

@@ -28,3 +28,10 @@ export const ROOM_AGENT_TABLES = {
     PRIMARY KEY (log_id, agent_type)
   ) STRICT;`,
 } as const;
+
+/** Column for the turns and credits that visitors have used of an agent on their last day, as JSON. */
+export const VISITOR_USE_COLUMN = {
+  database: "registry",
+  version: 31,
+  sql: "ALTER TABLE room_agents ADD COLUMN visitor_use TEXT;",
+} as const;

@@ -6,7 +6,7 @@ import { AgentCatalogue } from "../../../agents/catalogue.ts";
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { TestGatewayOptions } from "../../../test/fixtures/test-gateway.ts";
-import { BOB, CAROL, joinRoom, OWNER, startRoomsGateway, trigger } from "../testing/rooms-gateway.ts";
+import { BOB, CAROL, joinRoom, OWNER, startRoomsGateway, trigger, VIEWER } from "../testing/rooms-gateway.ts";
 
 const AGENT = { agentType: "scripted", events: ["ask"], answerEvent: "ask", instructions: "Be brief." };
 
@@ -163,16 +163,21 @@ test("the agent of a predefined room is paid by the owner of the tenant, until t
   expect(items.filter(({ turnId }) => turnId !== undefined)).toContainEqual(expect.objectContaining({ userId: "ada", amount: "-1" }));
 });
 
-test("a private room cannot have agents, whichever of the two comes first", async () => {
-  const { gateway } = await start();
-  await gateway.create(BOB, { id: "secret", name: "Secret", visibility: "private" });
-  const answers = [
-    await gateway.call(BOB, "POST", "", { id: "both", name: "Both", visibility: "private", agents: [AGENT] }),
-    await gateway.call(BOB, "PATCH", "/secret", { agents: [AGENT] }),
-    await gateway.call(BOB, "PATCH", "/help", { visibility: "private" }),
-  ];
-  for (const { body } of answers) expect(body).toMatchObject({ code: "INVALID_MESSAGE", details: [{ path: "/body/agents" }] });
-  expect((await gateway.call(BOB, "PATCH", "/help", { visibility: "private", agents: [] })).status).toBe(200);
+test("the agent of a private room has a private session, and stops when its user may not see the room any longer", async () => {
+  const { gateway, ask, answer, fromAgent } = await start({ members: ["carol"] });
+  const readNextSession = async () => {
+    await ask("Question");
+    await answer("Answer");
+    return (await gateway.request("GET", `/api/v1/sessions/${(await fromAgent()).meta?.["sessionId"]}`, { token: VIEWER })).status;
+  };
+  expect(await readNextSession()).toBe(200);
+  await gateway.call(BOB, "PATCH", "/help", { visibility: "private" });
+  expect(await readNextSession()).toBe(404);
+  await gateway.owner.ask({ type: "manage_members", action: "set_role", userId: "vic", role: "admin" });
+  await gateway.call(VIEWER, "PATCH", "/help", { agents: [{ ...AGENT, instructions: "Be kind." }] });
+  await gateway.owner.ask({ type: "manage_members", action: "set_role", userId: "vic", role: "member" });
+  await ask("Secret");
+  expect(await fromAgent()).toMatchObject({ event: "agent.failed", data: { code: "FORBIDDEN" } });
 });
 
 test("the state of the agent reports a full quota, although the room cannot store that report either", async () => {

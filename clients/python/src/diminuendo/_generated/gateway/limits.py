@@ -335,7 +335,7 @@ ROOMS: Final = 10000
 """Maximum number of rooms of a tenant, without predefined ones and inboxes. In rooms."""
 
 ROOMS_PER_HOUR: Final = 100
-"""Maximum number of rooms that a user can create within an hour. In rooms."""
+"""Maximum number of rooms that a user can create within an hour, unless the operator sets `ROOMS_PER_HOUR`. In rooms."""
 
 JOINED_ROOMS: Final = 1000
 """Maximum number of rooms that a connection can join at the same time. In rooms."""

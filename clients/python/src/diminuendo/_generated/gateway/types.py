@@ -7537,6 +7537,17 @@ RoomEventName: TypeAlias = str
 """Name of an event in a room."""
 
 
+class VisitorBudget(TypedDict):
+    """Limits on the turns that the visitors of a room start together, on a day in UTC. Further turns fail with `BUDGET_EXCEEDED`. A turn that
+    also answers a member does not count.
+    """
+
+    maxTurnsPerDay: int
+    """Maximum number of turns."""
+    maxCostPerDay: NotRequired[CreditAmount]
+    """Maximum cost in credits; unlimited by default. The turn that exceeds it is stopped. Fails with `INVALID_MESSAGE` if the agent has no price."""
+
+
 class RoomAgent(TypedDict):
     """An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type."""
 
@@ -7548,11 +7559,13 @@ class RoomAgent(TypedDict):
     """Name of the event that contains an answer. The room has to accept it, with data that has only a `text`."""
     instructions: NotRequired[str]
     """Text that the agent receives in each turn, before the events."""
+    visitors: NotRequired[VisitorBudget]
+    """Lets events of visitors start turns, within this budget. Without it, the agent does not receive their events."""
 
 
 RoomAgents: TypeAlias = list[RoomAgent]
-"""Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with
-`INVALID_MESSAGE`, because all members of the tenant can read their sessions.
+"""Agents that take part in a room. Changing them requires `session:create` and `session:write`. In a private room, their sessions are
+private to the user for whom they work.
 """
 
 
@@ -8934,9 +8947,7 @@ RoomStreamEvent: TypeAlias = Union[
     ServerShutdown,
     Error,
 ]
-"""Rooms carry the realtime events of people's own applications. Clients join them on `/ws`, by Socket.IO at `/socket.io`, or with a stream of
-server-sent events. Definitions are configuration: a change applies at once, also to connected clients.An event of a room's stream.
-"""
+"""An event of a room's stream."""
 
 
 class RunTurn(TypedDict):

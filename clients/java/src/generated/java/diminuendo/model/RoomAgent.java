@@ -11,12 +11,14 @@ import java.util.Objects;
  * @param events Names of the events that start a turn; {@code *} for all. Events of agents start none.
  * @param answerEvent Name of the event that contains an answer. The room has to accept it, with data that has only a {@code text}.
  * @param instructions Text that the agent receives in each turn, before the events. Optional.
+ * @param visitors Lets events of visitors start turns, within this budget. Without it, the agent does not receive their events. Optional.
  */
 public record RoomAgent(
     String agentType,
     List<String> events,
     String answerEvent,
-    String instructions) {
+    String instructions,
+    VisitorBudget visitors) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
@@ -24,6 +26,7 @@ public record RoomAgent(
     private List<String> events;
     private String answerEvent;
     private String instructions;
+    private VisitorBudget visitors;
 
     private Builder() {}
 
@@ -35,7 +38,9 @@ public record RoomAgent(
     public Builder answerEvent(String value) { this.answerEvent = value; return this; }
     /** Text that the agent receives in each turn, before the events. Optional. */
     public Builder instructions(String value) { this.instructions = value; return this; }
+    /** Lets events of visitors start turns, within this budget. Without it, the agent does not receive their events. Optional. */
+    public Builder visitors(VisitorBudget value) { this.visitors = value; return this; }
 
-    public RoomAgent build() { return new RoomAgent(Objects.requireNonNull(agentType, "agentType is required"), Objects.requireNonNull(events, "events is required"), Objects.requireNonNull(answerEvent, "answerEvent is required"), instructions); }
+    public RoomAgent build() { return new RoomAgent(Objects.requireNonNull(agentType, "agentType is required"), Objects.requireNonNull(events, "events is required"), Objects.requireNonNull(answerEvent, "answerEvent is required"), instructions, visitors); }
   }
 }

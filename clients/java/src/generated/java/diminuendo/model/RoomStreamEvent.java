@@ -4,10 +4,7 @@ package diminuendo.model;
 
 import diminuendo.Variant;
 
-/**
- * Rooms carry the realtime events of people's own applications. Clients join them on {@code /ws}, by Socket.IO at {@code /socket.io}, or with a stream of
- * server-sent events. Definitions are configuration: a change applies at once, also to connected clients.An event of a room's stream.
- */
+/** An event of a room's stream. */
 @Variant(type = RoomJoined.class, field = "type", value = "room_joined")
 @Variant(type = RoomEvent.class, field = "type", value = "room_event")
 @Variant(type = RoomSynced.class, field = "type", value = "room_synced")
