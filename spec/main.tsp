@@ -90,6 +90,7 @@ import "./rest/settings.tsp";
 import "./rest/retention.tsp";
 import "./rest/projects.tsp";
 import "./rest/rooms.tsp";
+import "./rest/room-tokens.tsp";
 import "./rest/api-keys.tsp";
 import "./rest/roles.tsp";
 import "./rest/jobs.tsp";

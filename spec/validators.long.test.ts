@@ -52,6 +52,7 @@ const GATEWAY_DEFAULTS: [string, string, unknown][] = [
   ["NewRole", "description", ""],
   ["NewInvitation", "expiresInHours", 168],
   ["NewFileLink", "expiresInSeconds", 300],
+  ["NewRoomToken", "expiresInSeconds", 600],
   ["NewImport", "dryRun", false],
   ["NewImport", "copyExisting", false],
   ["Rewind", "confirm", false],

@@ -61,6 +61,7 @@ type Services struct {
 	Retention              *RetentionService
 	Reviews                *ReviewsService
 	Roles                  *RolesService
+	RoomTokens             *RoomTokensService
 	Rooms                  *RoomsService
 	Search                 *SearchService
 	SessionBranch          *SessionBranchService
@@ -147,6 +148,7 @@ func (c *Client) addServices() {
 	c.Retention = &RetentionService{c}
 	c.Reviews = &ReviewsService{c}
 	c.Roles = &RolesService{c}
+	c.RoomTokens = &RoomTokensService{c}
 	c.Rooms = &RoomsService{c}
 	c.Search = &SearchService{c}
 	c.SessionBranch = &SessionBranchService{c}
@@ -2052,6 +2054,24 @@ func (s *RoomsService) EventsStream(ctx context.Context, roomID string, params R
 // `POST /api/v1/rooms/{roomId}/events`. Requires `room:write`.
 func (s *RoomsService) Trigger(ctx context.Context, roomID string, body NewRoomEvent, options ...CallOption) (*SentRoomEvent, error) {
 	return fetch[*SentRoomEvent](ctx, s.client, &call{route: "POST /api/v1/rooms/{roomId}/events", path: []any{roomID}, body: body, statuses: []int{200}, mode: modeKeyed, options: options})
+}
+
+// RoomTokensService has the endpoints of Client.RoomTokens.
+type RoomTokensService struct{ client *Client }
+
+// Create issues a room token for a visitor. Requires `room:write` if the visitor may send events. The gateway stores nothing. The token is valid
+// only as long as the caller's API key or membership, and its permissions.
+//
+// `POST /api/v1/room-tokens`. Requires `room:manage` and `room:read`.
+func (s *RoomTokensService) Create(ctx context.Context, body NewRoomToken, options ...CallOption) (*RoomToken, error) {
+	return fetch[*RoomToken](ctx, s.client, &call{route: "POST /api/v1/room-tokens", body: body, statuses: []int{200}, options: options})
+}
+
+// Revoke revokes the room tokens of a visitor. Closes their connections and streams. Tokens that are issued afterwards are valid.
+//
+// `POST /api/v1/room-tokens/revoke`. Requires `room:manage`.
+func (s *RoomTokensService) Revoke(ctx context.Context, body RoomTokenRevocation, options ...CallOption) error {
+	return perform(ctx, s.client, &call{route: "POST /api/v1/room-tokens/revoke", body: body, statuses: []int{204}, options: options})
 }
 
 // APIKeysService has the endpoints of Client.APIKeys.

@@ -7785,6 +7785,8 @@ type RoomsEventsParams struct {
 	AfterSeq *int64 `query:"afterSeq"`
 	// Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are returned.
 	Epoch *string `query:"epoch"`
+	// A room token, for `EventSource`, which cannot send headers. It replaces `Authorization`. Any other token fails with `AUTH_FAILED`.
+	RoomToken *string `query:"roomToken"`
 }
 
 // RoomEventPage: A page of the events of a room.
@@ -7908,6 +7910,8 @@ type RoomsEventsStreamParams struct {
 	AfterSeq *int64 `query:"afterSeq"`
 	// Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are returned.
 	Epoch *string `query:"epoch"`
+	// A room token, for `EventSource`, which cannot send headers. It replaces `Authorization`. Any other token fails with `AUTH_FAILED`.
+	RoomToken *string `query:"roomToken"`
 	// Sequence number of the last event that the client has received. An empty value is ignored.
 	LastEventID *int64 `header:"last-event-id"`
 }
@@ -7934,6 +7938,46 @@ type SentRoomEvent struct {
 	Ts int64 `json:"ts"`
 	// True if the `clientEventId` was used before. No new event was sent; `seq` names the earlier one.
 	Duplicate bool `json:"duplicate"`
+}
+
+// NewRoomToken: Request body for issuing a room token.
+type NewRoomToken struct {
+	// ID of a visitor in your application. Others in their rooms see it, and the journal records it with a revocation.
+	VisitorID string `json:"visitorId"`
+	// Rooms of the visitor, each named once. They have to fit into `roomTokenBytes`. Requests for any other fail with `ROOM_NOT_FOUND`.
+	Rooms []RoomGrant `json:"rooms" zero:"[]"`
+	// Time for which the token is valid, in seconds. Default: `600`.
+	ExpiresInSeconds *int64 `json:"expiresInSeconds,omitzero"`
+}
+
+// RoomGrant: Rights of a visitor in a room, which may be private, and need not exist yet.
+type RoomGrant struct {
+	// ID of a room, chosen by its creator and unique within the tenant. `.` and `..` are not allowed.
+	RoomID string `json:"roomId"`
+	// Names of the events that the visitor may send; `*` for all. Others fail with `FORBIDDEN`.
+	Send []string `json:"send" zero:"[]"`
+	// Names of the events that the visitor may receive, live or stored; `*` for all.
+	Receive []string `json:"receive" zero:"[]"`
+	// Whether the visitor learns who else is in the room; false by default.
+	Presence *bool `json:"presence,omitzero"`
+}
+
+// RoomToken: A token that admits a visitor to certain rooms, and to nothing else.
+type RoomToken struct {
+	// The token. Clients send it like an access token.
+	Token string `json:"token"`
+	// ID of the visitor in rooms: `visitor:` and the `visitorId`.
+	UserID string `json:"userId"`
+	// Time at which the token expires; at the latest when the API key of its issuer does.
+	ExpiresAt time.Time `json:"expiresAt"`
+	// Time until the token expires, in milliseconds.
+	ExpiresInMs int64 `json:"expiresInMs"`
+}
+
+// RoomTokenRevocation: Request body for revoking the room tokens of a visitor.
+type RoomTokenRevocation struct {
+	// ID of a visitor in your application. Others in their rooms see it, and the journal records it with a revocation.
+	VisitorID string `json:"visitorId"`
 }
 
 // APIKeysListParams: Parameters of `GET /api/v1/api-keys`.

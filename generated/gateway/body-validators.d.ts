@@ -66,6 +66,8 @@ export declare const ProjectsUpdate_body: Validator;
 export declare const RoomsCreate_body: Validator;
 export declare const RoomsUpdate_body: Validator;
 export declare const RoomsTrigger_body: Validator;
+export declare const RoomTokensCreate_body: Validator;
+export declare const RoomTokensRevoke_body: Validator;
 export declare const ApiKeysCreate_body: Validator;
 export declare const ApiKeysUpdate_body: Validator;
 export declare const ApiKeysRotate_body: Validator;

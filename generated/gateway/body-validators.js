@@ -65,6 +65,8 @@ export const ProjectsUpdate_body = validate_whole_ProjectPatch;
 export const RoomsCreate_body = validate_whole_NewRoom;
 export const RoomsUpdate_body = validate_whole_RoomPatch;
 export const RoomsTrigger_body = validate_whole_NewRoomEvent;
+export const RoomTokensCreate_body = validate_whole_NewRoomToken;
+export const RoomTokensRevoke_body = validate_whole_RoomTokenRevocation;
 export const ApiKeysCreate_body = validate_whole_NewApiKey;
 export const ApiKeysUpdate_body = validate_whole_ApiKeyPatch;
 export const ApiKeysRotate_body = validate_whole_ApiKeyRotation;
@@ -148,6 +150,8 @@ const pattern_66ab37f81b78 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d
 const pattern_6ee73f3ba280 = new RegExp("^[^\\x00\\n]*$", "");
 
 const pattern_720510e26251 = new RegExp("^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?$", "");
+
+const pattern_7bd7e70e028d = new RegExp("^[A-Za-z0-9._:@|+-]*$", "");
 
 const pattern_857023d3b8b2 = new RegExp("^https?://[^\\s?#]+$", "");
 
@@ -4816,6 +4820,192 @@ return false;
 }
 }
 validate_type_RoomEventDefinitions.errors = vErrors;
+return errors === 0;
+}
+
+function validate_type_RoomGrant(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((data.roomId === undefined) && (missing0 = "roomId")) || ((data.send === undefined) && (missing0 = "send"))) || ((data.receive === undefined) && (missing0 = "receive"))){
+validate_type_RoomGrant.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.roomId !== undefined){
+let data0 = data.roomId;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_40c48aa5523e.test(data0)){
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func_0044e423799d(data0) > 64){
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.send !== undefined){
+let data1 = data.send;
+const _errs4 = errors;
+if(errors === _errs4){
+if(Array.isArray(data1)){
+if(data1.length > 50){
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/send",schemaPath:"#/properties/send/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+return false;
+}
+else {
+var valid2 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs6 = errors;
+const _errs7 = errors;
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(!pattern_028eeb1a57d4.test(data2)){
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/send/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
+return false;
+}
+else {
+if(data2.length > 64 && func_0044e423799d(data2) > 64){
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/send/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data2.length < 1){
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/send/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/send/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid2 = _errs6 === errors;
+if(!valid2){
+break;
+}
+}
+}
+}
+else {
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/send",schemaPath:"#/properties/send/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.receive !== undefined){
+let data3 = data.receive;
+const _errs9 = errors;
+if(errors === _errs9){
+if(Array.isArray(data3)){
+if(data3.length > 50){
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/receive",schemaPath:"#/properties/receive/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+return false;
+}
+else {
+var valid4 = true;
+const len1 = data3.length;
+for(let i1=0; i1<len1; i1++){
+let data4 = data3[i1];
+const _errs11 = errors;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(!pattern_028eeb1a57d4.test(data4)){
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/receive/" + i1,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
+return false;
+}
+else {
+if(data4.length > 64 && func_0044e423799d(data4) > 64){
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/receive/" + i1,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data4.length < 1){
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/receive/" + i1,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/receive/" + i1,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid4 = _errs11 === errors;
+if(!valid4){
+break;
+}
+}
+}
+}
+else {
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/receive",schemaPath:"#/properties/receive/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.presence !== undefined){
+const _errs14 = errors;
+if(typeof data.presence !== "boolean"){
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/presence",schemaPath:"#/properties/presence/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+validate_type_RoomGrant.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_RoomGrant.errors = vErrors;
 return errors === 0;
 }
 
@@ -14774,6 +14964,130 @@ validate_whole_NewRoomEvent.errors = vErrors;
 return errors === 0;
 }
 
+function validate_whole_NewRoomToken(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.expiresInSeconds === undefined){
+data.expiresInSeconds = 600;
+}
+let missing0;
+if(((data.visitorId === undefined) && (missing0 = "visitorId")) || ((data.rooms === undefined) && (missing0 = "rooms"))){
+validate_whole_NewRoomToken.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.visitorId !== undefined){
+let data0 = data.visitorId;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_7bd7e70e028d.test(data0)){
+validate_whole_NewRoomToken.errors = [{instancePath:instancePath+"/visitorId",schemaPath:"spec://protocol/#/$defs/VisitorId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:@|+-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:@|+-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 128 && func_0044e423799d(data0) > 128){
+validate_whole_NewRoomToken.errors = [{instancePath:instancePath+"/visitorId",schemaPath:"spec://protocol/#/$defs/VisitorId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_whole_NewRoomToken.errors = [{instancePath:instancePath+"/visitorId",schemaPath:"spec://protocol/#/$defs/VisitorId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_NewRoomToken.errors = [{instancePath:instancePath+"/visitorId",schemaPath:"spec://protocol/#/$defs/VisitorId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.rooms !== undefined){
+let data1 = data.rooms;
+const _errs4 = errors;
+if(errors === _errs4){
+if(Array.isArray(data1)){
+if(data1.length > 50){
+validate_whole_NewRoomToken.errors = [{instancePath:instancePath+"/rooms",schemaPath:"#/properties/rooms/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate_whole_NewRoomToken.errors = [{instancePath:instancePath+"/rooms",schemaPath:"#/properties/rooms/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+return false;
+}
+else {
+var valid2 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+const _errs6 = errors;
+if(!(validate_type_RoomGrant(data1[i0], {instancePath:instancePath+"/rooms/" + i0,parentData:data1,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate_type_RoomGrant.errors : vErrors.concat(validate_type_RoomGrant.errors);
+errors = vErrors.length;
+}
+var valid2 = _errs6 === errors;
+if(!valid2){
+break;
+}
+}
+}
+}
+}
+else {
+validate_whole_NewRoomToken.errors = [{instancePath:instancePath+"/rooms",schemaPath:"#/properties/rooms/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data3 = data.expiresInSeconds;
+const _errs7 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+validate_whole_NewRoomToken.errors = [{instancePath:instancePath+"/expiresInSeconds",schemaPath:"#/properties/expiresInSeconds/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs7){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 > 3600 || isNaN(data3)){
+validate_whole_NewRoomToken.errors = [{instancePath:instancePath+"/expiresInSeconds",schemaPath:"#/properties/expiresInSeconds/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600},message:"must be <= 3600"}];
+return false;
+}
+else {
+if(data3 < 1 || isNaN(data3)){
+validate_whole_NewRoomToken.errors = [{instancePath:instancePath+"/expiresInSeconds",schemaPath:"#/properties/expiresInSeconds/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs7 === errors;
+}
+}
+}
+}
+else {
+validate_whole_NewRoomToken.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_NewRoomToken.errors = vErrors;
+return errors === 0;
+}
+
 function validate_whole_NewSession(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -18019,6 +18333,56 @@ return false;
 }
 }
 validate_whole_RoomPatch.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_RoomTokenRevocation(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.visitorId === undefined) && (missing0 = "visitorId")){
+validate_whole_RoomTokenRevocation.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.visitorId !== undefined){
+let data0 = data.visitorId;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_7bd7e70e028d.test(data0)){
+validate_whole_RoomTokenRevocation.errors = [{instancePath:instancePath+"/visitorId",schemaPath:"spec://protocol/#/$defs/VisitorId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:@|+-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:@|+-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 128 && func_0044e423799d(data0) > 128){
+validate_whole_RoomTokenRevocation.errors = [{instancePath:instancePath+"/visitorId",schemaPath:"spec://protocol/#/$defs/VisitorId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_whole_RoomTokenRevocation.errors = [{instancePath:instancePath+"/visitorId",schemaPath:"spec://protocol/#/$defs/VisitorId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_RoomTokenRevocation.errors = [{instancePath:instancePath+"/visitorId",schemaPath:"spec://protocol/#/$defs/VisitorId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate_whole_RoomTokenRevocation.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_RoomTokenRevocation.errors = vErrors;
 return errors === 0;
 }
 

@@ -107,6 +107,7 @@ export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "member.erased",
   "room.changed",
   "room.deleted",
+  "visitor.revoked",
   "api_key.created",
   "api_key.changed",
   "api_key.rotated",

@@ -177,7 +177,7 @@ export type TriggerEventReceived = TriggerEvent;
 
 export interface ConnectionHandlers<Call> {
   /**
-   * Authenticates the connection. In dev mode any token is accepted and yields the same identity. To keep the connection
+   * Authenticates the connection. In dev mode any token but a room token yields the same identity. To keep the connection
    * open beyond the expiry of its token, send the message again with a new token of the same user.
    */
   readonly authenticate: (message: AuthenticateReceived, call: Call) => Promise<ReplyBody<Authenticated>>;

@@ -266,6 +266,12 @@ export const LIMITS = {
   previewConnections: 512,
   /** Maximum number of events that a connection can send to rooms within `messageWindow`. In events. */
   triggersPerWindow: 600,
+  /** Maximum number of events that a visitor can send to rooms within `messageWindow`, on all connections and over REST together. In events. */
+  visitorEventsPerWindow: 300,
+  /** Maximum number of REST requests of a visitor in a minute. In requests. */
+  visitorRequestsPerMinute: 120,
+  /** Maximum size of a room token. Its rooms can take about 5,000 bytes as JSON. In bytes. */
+  roomTokenBytes: 7680,
   /** Time for which a room keeps all its events, including those without `history`. A room with very many events keeps them shorter. In ms. */
   roomRetention: 120000,
   /** Maximum size of the events that a room keeps beyond `roomRetention`. The oldest ones are removed first, whatever `history` says. In bytes. */

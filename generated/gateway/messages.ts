@@ -82,6 +82,8 @@ export interface MessageRow {
   /** True if `sessionId` must belong to the caller's tenant. */
   readonly sessionScoped: boolean;
   readonly beforeAuthentication: boolean;
+  /** True if visitors can send it. */
+  readonly forVisitors?: true;
   /** The `type` of the reply. */
   readonly reply: string;
   readonly serializeReply: (reply: never) => string;
@@ -98,6 +100,7 @@ export const MESSAGES: Readonly<Record<MessageType, MessageRow>> = {
     isPublic: true,
     sessionScoped: false,
     beforeAuthentication: true,
+    forVisitors: true,
     reply: "authenticated",
     serializeReply: serializeAuthenticated,
     handle: (handlers, message, call) => handlers.connection.authenticate(message as handler.AuthenticateReceived, call),
@@ -278,6 +281,7 @@ export const MESSAGES: Readonly<Record<MessageType, MessageRow>> = {
     isPublic: true,
     sessionScoped: false,
     beforeAuthentication: false,
+    forVisitors: true,
     reply: "pong",
     serializeReply: serializePong,
     handle: (handlers, message, call) => handlers.connection.ping(message as handler.PingReceived, call),
@@ -506,6 +510,7 @@ export const MESSAGES: Readonly<Record<MessageType, MessageRow>> = {
     isPublic: false,
     sessionScoped: false,
     beforeAuthentication: false,
+    forVisitors: true,
     reply: "room_joined",
     serializeReply: serializeRoomJoined,
     handle: (handlers, message, call) => handlers.rooms.joinRoom(message as handler.JoinRoomReceived, call),
@@ -518,6 +523,7 @@ export const MESSAGES: Readonly<Record<MessageType, MessageRow>> = {
     isPublic: false,
     sessionScoped: false,
     beforeAuthentication: false,
+    forVisitors: true,
     reply: "ack",
     serializeReply: serializeAck,
     handle: (handlers, message, call) => handlers.rooms.leaveRoom(message as handler.LeaveRoomReceived, call),
@@ -530,6 +536,7 @@ export const MESSAGES: Readonly<Record<MessageType, MessageRow>> = {
     isPublic: false,
     sessionScoped: false,
     beforeAuthentication: false,
+    forVisitors: true,
     reply: "ack",
     serializeReply: serializeAck,
     handle: (handlers, message, call) => handlers.rooms.subscribeRoom(message as handler.SubscribeRoomReceived, call),
@@ -542,6 +549,7 @@ export const MESSAGES: Readonly<Record<MessageType, MessageRow>> = {
     isPublic: false,
     sessionScoped: false,
     beforeAuthentication: false,
+    forVisitors: true,
     reply: "triggered",
     serializeReply: serializeTriggered,
     handle: (handlers, message, call) => handlers.rooms.trigger(message as handler.TriggerEventReceived, call),

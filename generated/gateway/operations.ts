@@ -184,6 +184,7 @@ import type {
   NewRole,
   NewRoom,
   NewRoomEvent,
+  NewRoomToken,
   NewSession,
   NewSessionPreview,
   NewSessionProcess,
@@ -249,6 +250,8 @@ import type {
   RoomPage,
   RoomParticipantPage,
   RoomPatch,
+  RoomToken,
+  RoomTokenRevocation,
   SavedFile,
   ScimToken,
   SearchActivity,
@@ -2316,6 +2319,8 @@ export interface RoomsEventsInput {
   afterSeq?: Count;
   /** Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are returned. */
   epoch?: Epoch;
+  /** A room token, for `EventSource`, which cannot send headers. It replaces `Authorization`. Any other token fails with `AUTH_FAILED`. */
+  roomToken?: string;
   /** Sequence number of the last event that the client has received. An empty value is ignored. */
   lastEventId?: Count;
 }
@@ -2334,6 +2339,18 @@ export interface RoomsTriggerInput {
 }
 
 export type RoomsTriggerResult = { status: 200; body: SentRoomEvent };
+
+export interface RoomTokensCreateInput {
+  body: WithDefaults<NewRoomToken, "expiresInSeconds">;
+}
+
+export type RoomTokensCreateResult = { status: 200; body: RoomToken };
+
+export interface RoomTokensRevokeInput {
+  body: RoomTokenRevocation;
+}
+
+export type RoomTokensRevokeResult = { status: 204 };
 
 export interface ApiKeysListInput {
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
@@ -4699,6 +4716,17 @@ export interface RoomsOperations<Call> {
   readonly trigger: (input: RoomsTriggerInput, call: Call) => Promise<RoomsTriggerResult>;
 }
 
+export interface RoomTokensOperations<Call> {
+  /**
+   * Issues a room token for a visitor. Requires `room:write` if the visitor may send events. The gateway stores nothing. The token is valid
+   * only as long as the caller's API key or membership, and its permissions.
+   */
+  readonly create: (input: RoomTokensCreateInput, call: Call) => Promise<RoomTokensCreateResult>;
+
+  /** Revokes the room tokens of a visitor. Closes their connections and streams. Tokens that are issued afterwards are valid. */
+  readonly revoke: (input: RoomTokensRevokeInput, call: Call) => Promise<RoomTokensRevokeResult>;
+}
+
 export interface ApiKeysOperations<Call> {
   /** Lists the caller's API keys, newest first. With `member:write`, lists those of all members. */
   readonly list: (input: ApiKeysListInput, call: Call) => Promise<ApiKeysListResult>;
@@ -5361,6 +5389,7 @@ export interface Operations<Call> {
   readonly retention: RetentionOperations<Call>;
   readonly projects: ProjectsOperations<Call>;
   readonly rooms: RoomsOperations<Call>;
+  readonly roomTokens: RoomTokensOperations<Call>;
   readonly apiKeys: ApiKeysOperations<Call>;
   readonly roles: RolesOperations<Call>;
   readonly jobs: JobsOperations<Call>;

@@ -193,6 +193,8 @@ export const PATHS = {
   "Rooms.participants": "/api/v1/rooms/{roomId}/participants",
   "Rooms.events": "/api/v1/rooms/{roomId}/events",
   "Rooms.trigger": "/api/v1/rooms/{roomId}/events",
+  "RoomTokens.create": "/api/v1/room-tokens",
+  "RoomTokens.revoke": "/api/v1/room-tokens/revoke",
   "ApiKeys.list": "/api/v1/api-keys",
   "ApiKeys.create": "/api/v1/api-keys",
   "ApiKeys.read": "/api/v1/api-keys/{apiKeyId}",

@@ -251,6 +251,8 @@ export const SCALARS = {
   UserId: { minLength: 1, maxLength: 255 },
   /** UUID in its text form with hyphens. */
   Uuid: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
+  /** ID of a visitor in your application. Others in their rooms see it, and the journal records it with a revocation. */
+  VisitorId: { pattern: "^[A-Za-z0-9._:@|+-]*$", minLength: 1, maxLength: 128 },
   /** ID of a delivery, assigned by the gateway. */
   WebhookDeliveryId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Description of the purpose of a webhook. */

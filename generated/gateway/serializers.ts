@@ -305,6 +305,7 @@ import type {
   RoomPresence,
   RoomSummary,
   RoomSynced,
+  RoomToken,
   RunError,
   RunningTurn,
   SandboxException,
@@ -455,6 +456,7 @@ export function serializeConnected(value: Untyped<Connected>): string {
 export function serializeAuthenticated(value: Untyped<Authenticated>): string {
   let json = "{\"type\":\"authenticated\",\"identity\":" + serializeIdentity(value.identity);
   if (value.ref !== undefined) json += ",\"ref\":" + JSON.stringify(value.ref);
+  if (value.expiresInMs !== undefined) json += ",\"expiresInMs\":" + jsonNumber(value.expiresInMs);
   return json + "}";
 }
 
@@ -1301,6 +1303,10 @@ export function serializeRoomEventPage(value: RoomEventPage): string {
 
 export function serializeSentRoomEvent(value: SentRoomEvent): string {
   return "{\"seq\":" + jsonNumber(value.seq) + ",\"epoch\":" + JSON.stringify(value.epoch) + ",\"ts\":" + jsonNumber(value.ts) + ",\"duplicate\":" + value.duplicate + "}";
+}
+
+export function serializeRoomToken(value: RoomToken): string {
+  return "{\"token\":" + JSON.stringify(value.token) + ",\"userId\":" + JSON.stringify(value.userId) + ",\"expiresAt\":\"" + value.expiresAt + "\",\"expiresInMs\":" + jsonNumber(value.expiresInMs) + "}";
 }
 
 export function serializeApiKeyPage(value: ApiKeyPage): string {

@@ -389,6 +389,15 @@ enum Limit {
   /** Maximum number of events that a connection can send to rooms within `messageWindow`. */
   @unit("events") triggersPerWindow: 600,
 
+  /** Maximum number of events that a visitor can send to rooms within `messageWindow`, on all connections and over REST together. */
+  @unit("events") visitorEventsPerWindow: 300,
+
+  /** Maximum number of REST requests of a visitor in a minute. */
+  @unit("requests") visitorRequestsPerMinute: 120,
+
+  /** Maximum size of a room token. Its rooms can take about 5,000 bytes as JSON. */
+  @unit("bytes") roomTokenBytes: 7680,
+
   /** Time for which a room keeps all its events, including those without `history`. A room with very many events keeps them shorter. */
   @unit("ms") roomRetention: 120000,
 

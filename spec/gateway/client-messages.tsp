@@ -17,7 +17,7 @@ model SessionMessage<Type extends string> {
 }
 
 /**
- * Authenticates the connection. In dev mode any token is accepted and yields the same identity. To keep the connection
+ * Authenticates the connection. In dev mode any token but a room token yields the same identity. To keep the connection
  * open beyond the expiry of its token, send the message again with a new token of the same user.
  */
 @message
@@ -25,10 +25,11 @@ model SessionMessage<Type extends string> {
 @handledBy("connection")
 @reply(Authenticated)
 @beforeAuthentication
+@forVisitors
 model Authenticate {
   ...ClientMessage<"authenticate">;
 
-  /** Access token from the gateway's token issuer, a JSON Web Token (JWT). */
+  /** Access token from the gateway's token issuer, a JSON Web Token (JWT); or an API key or a room token. */
   @minLength(1)
   @maxLength(8192)
   token: string;
@@ -375,6 +376,7 @@ model GetEvents {
 @handledBy("connection")
 @reply(Pong)
 @publicAccess
+@forVisitors
 model Ping {
   ...ClientMessage<"ping">;
 

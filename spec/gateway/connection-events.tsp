@@ -62,6 +62,9 @@ model Connected {
 model Authenticated {
   ...Reply<"authenticated">;
   identity: Identity;
+
+  /** Time until the token expires, in milliseconds. Only for a room token. */
+  expiresInMs?: Count;
 }
 
 /** Keep-alive, sent to authenticated connections every `heartbeatIntervalMs`. */

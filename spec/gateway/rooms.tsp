@@ -95,6 +95,7 @@ model SentRoomEvent {
 @reply(RoomJoined)
 @permission(Permission.roomRead)
 @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.ROOM_FULL, ErrorCode.JOIN_DENIED, ErrorCode.CONFIG_UNAVAILABLE)
+@forVisitors
 model JoinRoom {
   ...RoomMessage<"join_room">;
 
@@ -114,6 +115,7 @@ model JoinRoom {
 @handledBy("rooms")
 @reply(Ack)
 @permission(Permission.roomRead)
+@forVisitors
 model LeaveRoom {
   ...RoomMessage<"leave_room">;
 }
@@ -125,6 +127,7 @@ model LeaveRoom {
 @reply(Ack)
 @permission(Permission.roomRead)
 @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE)
+@forVisitors
 model SubscribeRoom {
   ...RoomMessage<"subscribe_room">;
 
@@ -144,6 +147,7 @@ model SubscribeRoom {
 @reply(Triggered)
 @permission(Permission.roomWrite)
 @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.EVENT_NOT_ALLOWED, ErrorCode.VALIDATION_FAILED, ErrorCode.QUOTA_EXCEEDED, ErrorCode.CONFIG_UNAVAILABLE)
+@forVisitors
 model TriggerEvent {
   ...RoomMessage<"trigger">;
   ...NewRoomEvent;

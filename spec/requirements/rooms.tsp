@@ -54,3 +54,13 @@ enum RestRoomRules {
   /** A stream of the events of a room continues after `Last-Event-ID`. */
   `REST-ROOM-3`,
 }
+
+/** Room tokens. */
+@requirements("rest-v3")
+enum RestVisitorRules {
+  /** A room token admits only to the rooms that it names, and only with the events that it names. */
+  `REST-VISITOR-1`,
+
+  /** After a revocation, the earlier room tokens of the visitor fail with `AUTH_FAILED`, and later ones are valid. */
+  `REST-VISITOR-2`,
+}

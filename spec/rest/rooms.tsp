@@ -347,6 +347,7 @@ interface Rooms {
   @get
   @permission(Permission.roomRead)
   @raises(ErrorCode.CONFIG_UNAVAILABLE)
+  @forVisitors
   list(...PageRequest): RoomPage | Problem;
 
   /**
@@ -434,6 +435,7 @@ interface Rooms {
   @route("/{roomId}/events")
   @permission(Permission.roomRead)
   @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.ROOM_FULL, ErrorCode.JOIN_DENIED, ErrorCode.CONFIG_UNAVAILABLE)
+  @forVisitors
   events(
     @path roomId: RoomAddress,
     ...PageRequest,
@@ -457,6 +459,9 @@ interface Rooms {
     /** Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are returned. */
     @query epoch?: Epoch,
 
+    /** A room token, for `EventSource`, which cannot send headers. It replaces `Authorization`. Any other token fails with `AUTH_FAILED`. */
+    @query roomToken?: string,
+
     /** Sequence number of the last event that the client has received. An empty value is ignored. */
     @header("Last-Event-ID") lastEventId?: Count,
   ): RoomEventPage | EventStream<RoomStreamEvent> | Problem;
@@ -470,6 +475,7 @@ interface Rooms {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.ROOM_NOT_FOUND, ErrorCode.EVENT_NOT_ALLOWED, ErrorCode.VALIDATION_FAILED,
     ErrorCode.QUOTA_EXCEEDED, ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE
   )
+  @forVisitors
   trigger(@path roomId: RoomAddress, ...IdempotentRequest, @body body: NewRoomEvent): {
     @body body: SentRoomEvent;
   } | Problem;

@@ -11,6 +11,8 @@ model Connected {
 
   /** ID of the user. */
   userId: string;
+
+  ...TokenLifetime;
 }
 
 /** The client is in a room. With extensions, it is sent only if the server has put the client there, as an `ExtendedJoinReply`. */

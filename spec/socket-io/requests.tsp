@@ -173,3 +173,21 @@ model RoomReply {
 @chapter("Requests")
 @returns(Done)
 model DeleteRoom is OfRoom;
+
+/**
+ * Continues the connection with a new token of the same user, whose rights apply at once. After a failure, the earlier token stays in
+ * force. Only at a gateway.
+ */
+@rpcMethod("dialogue:authenticate")
+@chapter("Requests")
+@returns(TokenLifetime)
+model Authenticate {
+  /** A room token, an access token or an API key. */
+  token: string;
+}
+
+/** Remaining lifetime of the token of a connection. */
+model TokenLifetime {
+  /** Time until the token expires, in milliseconds. Only for a room token. */
+  expiresInMs?: Count;
+}

@@ -44,6 +44,12 @@ function routeFacts({ permissions }: ProtocolModel): RouteFact[] {
       of: ({ forOperators = false }) => String(forOperators),
     },
     {
+      name: "forVisitors",
+      type: "boolean",
+      doc: "It also accepts a room token.",
+      of: ({ forVisitors = false }) => String(forVisitors),
+    },
+    {
       name: "requestClass",
       type: '"read" | "write" | "expensive"',
       doc: "Class of the request for rate limits.",

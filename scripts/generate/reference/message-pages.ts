@@ -47,6 +47,7 @@ function messageSection(protocol: ProtocolModel, message: MessageModel, full: Ex
       : `Required permission, depending on ${code(permissionWhen.property)}: ${Object.entries(permissionWhen.byValue)
           .map(([value, needed]) => `${code(value)} ${toPermission(needed)}`)
           .join(", ")}.`,
+    message.forVisitors ? "Also allowed with a room token." : "",
     beforeAuthentication ? "Allowed before the connection is authenticated." : "",
   ];
   return section(protocol, type, model, doc, facts, full);

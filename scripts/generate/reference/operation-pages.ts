@@ -55,6 +55,7 @@ function operationSection(source: RestSource, operation: OperationModel, describ
       [
         authenticated ? "" : "No token required.",
         publicAccess ? "Requires a token, but no permission." : "",
+        operation.forVisitors ? "Also accepts a room token." : "",
         forOperators ? "Only for operators." : "",
         permissionsSentence(operation, toPermission),
         access === null || access === "none" ? "" : `Requires a key with ${access} access.`,

@@ -1,6 +1,7 @@
 import type { Permission } from "../../../generated/gateway/types.ts";
 import { CredentialAccess, Member, type Membership, OperatorAccess, type SignIn } from "../../core/request/membership.ts";
 import { NO_ROLE } from "../../core/request/role-grant.ts";
+import { type Visit, VisitorAccess } from "../../core/request/visitor.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 
 /** An authenticated caller as it is sent to another gateway. It contains no token and no secret. */
@@ -12,6 +13,8 @@ export interface RelayedCaller {
   readonly kind: "member" | "guest" | "operator";
   readonly key: { readonly id: string; readonly version: number; readonly permissions: readonly Permission[] } | null;
   readonly signIn: Partial<SignIn> | null;
+  /** Present for a visitor, who is a `guest`: a gateway that does not know this field gives them no permission. */
+  readonly roomToken?: { readonly issuer: RelayedCaller; readonly visit: Visit };
 }
 
 /** The members of the gateway that receives a caller. */
@@ -28,11 +31,14 @@ export function describeCaller(membership: Membership): RelayedCaller {
     kind: membership instanceof OperatorAccess ? "operator" : memberKind,
     key: key === null ? null : { id: key.id, version: key.version, permissions: [...key.permissions] },
     signIn,
+    ...(membership instanceof VisitorAccess && { roomToken: { issuer: describeCaller(membership.issuer), visit: membership.visit } }),
   };
 }
 
 /** Returns the access of a relayed caller. The role is read here, so it stays live, and a member who was removed meanwhile has none. */
-export async function restoreCaller({ tenantId, userId, email, kind, key, signIn }: RelayedCaller, members: Members): Promise<Membership> {
+export async function restoreCaller(caller: RelayedCaller, members: Members): Promise<Membership> {
+  const { tenantId, userId, email, kind, key, signIn, roomToken } = caller;
+  if (roomToken !== undefined) return new VisitorAccess(await restoreCaller(roomToken.issuer, members), roomToken.visit);
   const found = kind === "member" ? ((await members.known(tenantId, userId)) ?? (await members.current(tenantId, userId))) : null;
   const member = found ?? new Member(userId, tenantId, email, NO_ROLE);
   if (kind === "operator") return new OperatorAccess(member, { signIn });

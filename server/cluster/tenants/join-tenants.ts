@@ -16,6 +16,7 @@ import { grantOf, type MemberDirectory } from "../../identity/people/members/mem
 import { type MemberRow, READ_MEMBER } from "../../identity/people/members/member-store.ts";
 import type { RoleChanges } from "../../identity/people/members/role-changes.ts";
 import { READ_ROLE } from "../../identity/people/roles/role-store.ts";
+import { endVisits, LAST_REVOCATION } from "../../identity/people/visitors/room-tokens.ts";
 import type { Cluster } from "../cluster.ts";
 import { PLATFORM_SCOPE } from "../database/tables/scopes.ts";
 import type { Registries } from "../registries/registries.ts";
@@ -68,7 +69,7 @@ interface AccessFollowerOptions {
 }
 
 /**
- * Applies changes of members, roles, API keys, sign-in providers and budgets that other gateways have made to what this one has in memory
+ * Applies changes of members, roles, API keys, visitors, sign-in providers and budgets that other gateways have made to what this one has in memory
  * and has open. It learns of them from their entries in the journal, so that a gateway need not outlive its commit.
  */
 class AccessFollower {
@@ -106,6 +107,11 @@ class AccessFollower {
         apiKeys.forget(id);
         access.end(({ key }) => key?.id === id, ACCESS_ENDS.keyRevoked);
         break;
+      case "visitor.revoked": {
+        const [last] = await this.#options.read<{ sequence: number }>(tenantId, LAST_REVOCATION, [subject]);
+        endVisits(access, tenantId, id, last?.sequence ?? 0);
+        break;
+      }
       case "sign_in_provider.created":
       case "sign_in_provider.changed":
       case "sign_in_provider.deleted":

@@ -6,6 +6,7 @@ import type { SessionRef } from "./call.ts";
 import { GatewayError } from "./gateway-error.ts";
 import type { Membership, Person } from "./membership.ts";
 import { NO_ROLE, neededToGrant } from "./role-grant.ts";
+import { notForVisitors, VisitorAccess } from "./visitor.ts";
 
 /** Access rule of a message or endpoint, as defined in the spec. */
 export interface AccessRule {
@@ -17,6 +18,8 @@ export interface AccessRule {
   readonly isPublic: boolean;
   /** Whether only operators can do it, which their authentication ensures. */
   readonly forOperators?: boolean;
+  /** Whether it also accepts a room token. */
+  readonly forVisitors?: boolean;
   readonly sessionScoped: boolean;
   /** Whether only people can do it, and only after a recent sign-in. */
   readonly stepUp?: boolean;
@@ -41,6 +44,7 @@ export function requiredPermission(rule: AccessRule, request: Readonly<Record<st
  * @throws GatewayError FORBIDDEN
  */
 export function checkPermission(rule: AccessRule, request: Readonly<Record<string, unknown>>, membership: Membership): void {
+  if (membership instanceof VisitorAccess && rule.forVisitors !== true) throw notForVisitors();
   const permission = requiredPermission(rule, request);
   if (permission !== null) requirePermissionOrOwn(membership, permission);
   else if (!rule.isPublic && rule.forOperators !== true) throw new GatewayError("FORBIDDEN", "No permission allows this request.");
@@ -74,6 +78,7 @@ export function requireRecentSignIn({ key, signIn }: Membership, now: number): v
  */
 export function requirePermission(membership: Membership, permission: Permission, reason = ""): void {
   if (membership.may(permission)) return;
+  if (membership instanceof VisitorAccess) throw notForVisitors();
   const { key, member, signIn } = membership;
   if (member.grant === NO_ROLE) throw new GatewayError("FORBIDDEN", "You are not a member of this tenant.");
   const credential = signIn === null ? "Your API key" : "The scope of your token";

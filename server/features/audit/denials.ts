@@ -1,5 +1,6 @@
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Membership } from "../../core/request/membership.ts";
+import { VisitorAccess } from "../../core/request/visitor.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
 
 export interface DenialsOptions extends Pick<ModuleContext, "storage" | "logger"> {
@@ -39,8 +40,9 @@ export class Denials {
     this.#options = options;
   }
 
-  /** Records a denial in the background. */
+  /** Records a denial in the background. Ignores visitors, so that strangers cannot fill the journal. */
   add(denial: Denial): void {
+    if (denial.membership instanceof VisitorAccess) return;
     const key = JSON.stringify([denial.membership.tenantId, denial.membership.actor, denial.action]);
     const repeated = this.#repeated.get(key);
     if (repeated !== undefined) {

@@ -5,6 +5,8 @@ import type { Membership } from "../../core/request/membership.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
 import type { AccessEnd, Authenticated, OpenAccess } from "../../identity/people/access/open-access.ts";
 
+export { isVisitor } from "../../core/request/visitor.ts";
+
 /** Begins the IDs of people who name themselves in dev mode. */
 export const GUEST = "guest-";
 
@@ -42,9 +44,4 @@ export function holdRoomAccess(access: OpenAccess, caller: Authenticated, access
   return () => {
     for (const holder of holders) access.release(holder);
   };
-}
-
-/** Whether an ID is that of a visitor. */
-export function isVisitor(userId: string): boolean {
-  return userId.startsWith("visitor:");
 }

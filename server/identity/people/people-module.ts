@@ -34,6 +34,7 @@ import { SignInProvidersOperations } from "./providers/sign-in-providers-operati
 import { SsoProviders } from "./providers/sso-providers.ts";
 import { RoleStore } from "./roles/role-store.ts";
 import { RolesOperations } from "./roles/roles-operations.ts";
+import { RoomTokens } from "./visitors/room-tokens.ts";
 
 /** Services about callers, members and their rights that other modules use. */
 export interface People {
@@ -100,6 +101,7 @@ export function peopleModule(context: ModuleContext, { parts, verifier, identity
   });
   const keys = { store: new ApiKeyStore(storage), files: new KeyFiles(storage.layout.apiKeys) };
   const apiKeys = new ApiKeyDirectory({ ...context, ...keys, members, sessions });
+  const roomTokens = new RoomTokens({ ...context, apiKeys, access });
   const roles = new RoleStore(storage);
   const changes = gateways.queue("members");
   const roleChanges = new RoleChanges({ members, broadcaster, access, operators });
@@ -136,7 +138,7 @@ export function peopleModule(context: ModuleContext, { parts, verifier, identity
     ...{ ...providers, policy, invitations, providerChanges, accounts: identity, onChange: onProviders },
   });
   return {
-    authenticator: new Authenticator(verifier, members, access, apiKeys, { gate, operators, signIns: identity && policy }),
+    authenticator: new Authenticator(verifier, members, access, apiKeys, { gate, operators, signIns: identity && policy, roomTokens }),
     access,
     operators,
     members,
@@ -169,6 +171,7 @@ export function peopleModule(context: ModuleContext, { parts, verifier, identity
     }),
     operations: {
       apiKeys: new ApiKeysOperations({ ...keys, directory: apiKeys, access, changes, now }),
+      roomTokens,
       invitations: new InvitationsOperations({ invitations, roles, mail: invitationMailer(config), hasAccounts }),
       roles: new RolesOperations({ store: roles, changes, roleChanges }),
       members: new MembersOperations({ service, members, departures, roles }),

@@ -49,6 +49,9 @@ extern dec stepUp(target: Operation);
 /** Marks an operation that only the operators of the server can call, whatever their permissions. */
 extern dec forOperators(target: Operation);
 
+/** Opens a message or operation to visitors, whose restricted tokens are rejected by all others. Its permissions still apply. */
+extern dec forVisitors(target: Model | Operation);
+
 /** Marks an operation that takes much longer than others, and has its own rate limit. */
 extern dec expensive(target: Operation);
 

@@ -80,6 +80,7 @@ export const requiredPermissions = stateOf<EnumMember[]>(stateKeys.permission);
 export const conditionalPermissions = stateOf<ConditionalPermission[]>(stateKeys.permissionWhen);
 export const publicAccesses = stateOf<true>(stateKeys.publicAccess);
 export const stepUps = stateOf<true>(stateKeys.stepUp);
+export const openToVisitors = stateOf<true>(stateKeys.forVisitors);
 export const operatorsOnly = stateOf<true>(stateKeys.forOperators);
 export const expensives = stateOf<true>(stateKeys.expensive);
 export const countedAsReads = stateOf<true>(stateKeys.countsAsRead);
@@ -157,6 +158,7 @@ export const $decorators = {
     },
     publicAccess: (context: Context, target: Model | Operation) => publicAccesses.set(context.program, target, true),
     stepUp: (context: Context, target: Operation) => stepUps.set(context.program, target, true),
+    forVisitors: (context: Context, target: Model | Operation) => openToVisitors.set(context.program, target, true),
     forOperators: (context: Context, target: Operation) => operatorsOnly.set(context.program, target, true),
     expensive: (context: Context, target: Operation) => expensives.set(context.program, target, true),
     countsAsRead: (context: Context, target: Operation) => countedAsReads.set(context.program, target, true),

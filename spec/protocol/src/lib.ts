@@ -233,6 +233,7 @@ export const $lib = createTypeSpecLibrary({
     permissionWhen: { description: "permissions that depend on a property" },
     publicAccess: { description: "messages and operations that require no permission" },
     stepUp: { description: "operations that require a recent sign-in" },
+    forVisitors: { description: "messages and operations that visitors can use" },
     forOperators: { description: "operations that only operators can call" },
     expensive: { description: "operations with a rate limit of their own" },
     countsAsRead: { description: "operations with the rate limit of reads" },

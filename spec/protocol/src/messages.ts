@@ -30,6 +30,7 @@ export function messageModel(program: Program, schemas: SchemaWriter, model: Mod
         }
       : null,
     ...(decorated.publicAccesses.get(program, model) ? { publicAccess: true } : {}),
+    ...(decorated.openToVisitors.get(program, model) ? { forVisitors: true } : {}),
     sessionProperty: sessionProperty === undefined ? null : propertyOnWire(program, model, sessionProperty),
     beforeAuthentication: decorated.unauthenticated.get(program, model) ?? false,
   };

@@ -76,6 +76,8 @@ export interface MessageModel extends Named {
   /** Property with the id of a session in the caller's tenant. */
   sessionProperty: string | null;
   beforeAuthentication: boolean;
+  /** True if visitors can send it. */
+  forVisitors?: true;
 }
 
 /** An event sent by the server. */
@@ -200,6 +202,8 @@ export interface OperationModel {
   stepUp?: true;
   /** True if only the operators of the server can call it. */
   forOperators?: true;
+  /** True if visitors can call it. */
+  forVisitors?: true;
   /** True if it has its own rate limit, because it takes much longer than others. */
   expensive?: true;
   /** True if it has the rate limit of reads, although its method is not GET. */

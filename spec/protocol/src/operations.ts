@@ -49,6 +49,7 @@ function operationModel(program: Program, namespace: Namespace | null, schemas: 
     ...(further.length > 0 ? { furtherPermissions: further } : {}),
     ...(decorated.publicAccesses.get(program, operation) ? { publicAccess: true } : {}),
     ...(decorated.stepUps.get(program, operation) ? { stepUp: true } : {}),
+    ...(decorated.openToVisitors.get(program, operation) ? { forVisitors: true } : {}),
     ...(decorated.operatorsOnly.get(program, operation) ? { forOperators: true } : {}),
     ...(decorated.expensives.get(program, operation) ? { expensive: true } : {}),
     ...(decorated.countedAsReads.get(program, operation) ? { countsAsRead: true } : {}),

@@ -37,7 +37,17 @@ test("the readme's example is right", async () => {
 test("the readme's example uses every decorator of messages and tables", () => {
   const decorators = Object.keys($decorators.Protocol).filter(
     (name) =>
-      !["publicAccess", "stepUp", "forOperators", "expensive", "countsAsRead", "customRoutes", "tool", "typeProperty"].includes(name),
+      ![
+        "publicAccess",
+        "stepUp",
+        "forOperators",
+        "forVisitors",
+        "expensive",
+        "countsAsRead",
+        "customRoutes",
+        "tool",
+        "typeProperty",
+      ].includes(name),
   );
   const unused = decorators.filter((name) => !new RegExp(`@${name}\\b`).test(example));
   expect(unused).toEqual([]);

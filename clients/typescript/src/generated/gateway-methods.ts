@@ -8,7 +8,7 @@ export abstract class GatewayMethods {
   abstract request<Type extends MessageType>(type: Type, fields: Fields<Type>): Promise<ReplyTo<Type>>;
 
   /**
-   * Authenticates the connection. In dev mode any token is accepted and yields the same identity. To keep the connection
+   * Authenticates the connection. In dev mode any token but a room token yields the same identity. To keep the connection
    * open beyond the expiry of its token, send the message again with a new token of the same user.
    *
    * The reply is `authenticated`.

@@ -198,6 +198,7 @@ import type {
   NewRole,
   NewRoom,
   NewRoomEvent,
+  NewRoomToken,
   NewSession,
   NewSessionPreview,
   NewSessionProcess,
@@ -269,6 +270,8 @@ import type {
   RoomParticipantPage,
   RoomPatch,
   RoomSummary,
+  RoomToken,
+  RoomTokenRevocation,
   SavedFile,
   ScimToken,
   SearchActivity,
@@ -1880,6 +1883,8 @@ export interface RoomsEventsParams {
   readonly afterSeq?: Count;
   /** Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are returned. */
   readonly epoch?: Epoch;
+  /** A room token, for `EventSource`, which cannot send headers. It replaces `Authorization`. Any other token fails with `AUTH_FAILED`. */
+  readonly roomToken?: string;
   /** Sequence number of the last event that the client has received. An empty value is ignored. */
   readonly lastEventId?: Count;
 }
@@ -1893,6 +1898,14 @@ export interface RoomsTriggerParams {
    */
   readonly idempotencyKey?: string;
   readonly body: NewRoomEvent;
+}
+
+export interface RoomTokensCreateParams {
+  readonly body: NewRoomToken;
+}
+
+export interface RoomTokensRevokeParams {
+  readonly body: RoomTokenRevocation;
 }
 
 export interface ApiKeysListParams {
@@ -5266,7 +5279,7 @@ export class RoomsRest {
    * Requires `room:read`. `GET /api/v1/rooms/{roomId}/events`.
    */
   events(input: RoomsEventsParams, options?: RequestOptions): RestPages<RoomEventPage, RoomEvent> {
-    return this.#rest.pages<RoomEventPage, RoomEvent>({"method":"GET","path":"/api/v1/rooms/{roomId}/events","body":"json","query":["limit","cursor","event","order","afterSeq","epoch"],"headers":{"lastEventId":"last-event-id"}}, input, options);
+    return this.#rest.pages<RoomEventPage, RoomEvent>({"method":"GET","path":"/api/v1/rooms/{roomId}/events","body":"json","query":["limit","cursor","event","order","afterSeq","epoch","roomToken"],"headers":{"lastEventId":"last-event-id"}}, input, options);
   }
 
   /**
@@ -5276,6 +5289,33 @@ export class RoomsRest {
    */
   trigger(input: RoomsTriggerParams, options?: RequestOptions): Promise<Answer<SentRoomEvent>> {
     return this.#rest.request<SentRoomEvent>({"method":"POST","path":"/api/v1/rooms/{roomId}/events","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+}
+
+export class RoomTokensRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Issues a room token for a visitor. Requires `room:write` if the visitor may send events. The gateway stores nothing. The token is valid
+   * only as long as the caller's API key or membership, and its permissions.
+   *
+   * Requires `room:manage` and `room:read`. `POST /api/v1/room-tokens`.
+   */
+  create(input: RoomTokensCreateParams, options?: RequestOptions): Promise<Answer<RoomToken>> {
+    return this.#rest.request<RoomToken>({"method":"POST","path":"/api/v1/room-tokens","body":"json"}, input, options);
+  }
+
+  /**
+   * Revokes the room tokens of a visitor. Closes their connections and streams. Tokens that are issued afterwards are valid.
+   *
+   * Requires `room:manage`. `POST /api/v1/room-tokens/revoke`.
+   */
+  revoke(input: RoomTokensRevokeParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"POST","path":"/api/v1/room-tokens/revoke","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -6798,7 +6838,7 @@ export const EVENT_STREAM_ROUTES = {
   journalList: {"method":"GET","path":"/api/v1/journal","body":"json","query":["limit","cursor","type","subject","actor","from","to","order"],"headers":{"lastEventId":"last-event-id"}},
   sessionsEvents: {"method":"GET","path":"/api/v1/sessions/{sessionId}/events","body":"json","query":["limit","cursor","afterSeq","epoch"],"headers":{"lastEventId":"last-event-id"}},
   activityList: {"method":"GET","path":"/api/v1/activity","body":"json","query":["limit","cursor","waiting","recent"]},
-  roomsEvents: {"method":"GET","path":"/api/v1/rooms/{roomId}/events","body":"json","query":["limit","cursor","event","order","afterSeq","epoch"],"headers":{"lastEventId":"last-event-id"}},
+  roomsEvents: {"method":"GET","path":"/api/v1/rooms/{roomId}/events","body":"json","query":["limit","cursor","event","order","afterSeq","epoch","roomToken"],"headers":{"lastEventId":"last-event-id"}},
 } as const;
 
 /** All endpoints by resource. */
@@ -6858,6 +6898,7 @@ export class RestResources {
   readonly retention: RetentionRest;
   readonly projects: ProjectsRest;
   readonly rooms: RoomsRest;
+  readonly roomTokens: RoomTokensRest;
   readonly apiKeys: ApiKeysRest;
   readonly roles: RolesRest;
   readonly jobs: JobsRest;
@@ -6943,6 +6984,7 @@ export class RestResources {
     this.retention = new RetentionRest(rest);
     this.projects = new ProjectsRest(rest);
     this.rooms = new RoomsRest(rest);
+    this.roomTokens = new RoomTokensRest(rest);
     this.apiKeys = new ApiKeysRest(rest);
     this.roles = new RolesRest(rest);
     this.jobs = new JobsRest(rest);

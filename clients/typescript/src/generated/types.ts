@@ -1079,14 +1079,14 @@ export interface AuditPage {
 export type AuditStreamEvent = AuditEntry | ServerShutdown;
 
 /**
- * Authenticates the connection. In dev mode any token is accepted and yields the same identity. To keep the connection
+ * Authenticates the connection. In dev mode any token but a room token yields the same identity. To keep the connection
  * open beyond the expiry of its token, send the message again with a new token of the same user.
  */
 export interface Authenticate {
   type: "authenticate";
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
-  /** Access token from the gateway's token issuer, a JSON Web Token (JWT). */
+  /** Access token from the gateway's token issuer, a JSON Web Token (JWT); or an API key or a room token. */
   token: string;
 }
 
@@ -1096,6 +1096,8 @@ export interface Authenticated {
   /** The `ref` of the message that this event answers. Absent if that message had none, and in announcements. */
   ref?: Ref;
   identity: Identity;
+  /** Time until the token expires, in milliseconds. Only for a room token. */
+  expiresInMs?: Count;
 }
 
 /** Settings by which a session is reviewed whenever a turn completes with new changes, and no other turn follows. */
@@ -4425,6 +4427,8 @@ export interface JournalData {
   "room.changed": ConfigurationData;
   /** A room was deleted. */
   "room.deleted": ConfigurationData;
+  /** The room tokens of a visitor were revoked. */
+  "visitor.revoked": RoomTokenRevocation;
   /** An API key was created. */
   "api_key.created": {
   };
@@ -5666,6 +5670,15 @@ export interface NewRoomEvent {
   /** Additional data, which no schema checks. */
   meta?: Record<string, unknown>;
   clientEventId?: ClientEventId;
+}
+
+/** Request body for issuing a room token. */
+export interface NewRoomToken {
+  visitorId: VisitorId;
+  /** Rooms of the visitor, each named once. They have to fit into `roomTokenBytes`. Requests for any other fail with `ROOM_NOT_FOUND`. */
+  rooms: RoomGrant[];
+  /** Time for which the token is valid, in seconds. */
+  expiresInSeconds?: number;
 }
 
 /** Request body for creating a session. */
@@ -7251,6 +7264,17 @@ export interface RoomEventPage {
   epoch: Epoch;
 }
 
+/** Rights of a visitor in a room, which may be private, and need not exist yet. */
+export interface RoomGrant {
+  roomId: RoomId;
+  /** Names of the events that the visitor may send; `*` for all. Others fail with `FORBIDDEN`. */
+  send: RoomEventFilter[];
+  /** Names of the events that the visitor may receive, live or stored; `*` for all. */
+  receive: RoomEventFilter[];
+  /** Whether the visitor learns who else is in the room; false by default. */
+  presence?: boolean;
+}
+
 /** Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume. */
 export interface RoomHistory {
   /** Whether the room stores these events. */
@@ -7391,6 +7415,23 @@ export interface RoomSynced {
   roomId: RoomAddress;
   /** The client has everything up to this sequence number. Pass it, or that of a later event, as `afterSeq` to resume. */
   seq: Count;
+}
+
+/** A token that admits a visitor to certain rooms, and to nothing else. */
+export interface RoomToken {
+  /** The token. Clients send it like an access token. */
+  token: string;
+  /** ID of the visitor in rooms: `visitor:` and the `visitorId`. */
+  userId: UserId;
+  /** Time at which the token expires; at the latest when the API key of its issuer does. */
+  expiresAt: Instant;
+  /** Time until the token expires, in milliseconds. */
+  expiresInMs: Count;
+}
+
+/** Request body for revoking the room tokens of a visitor. */
+export interface RoomTokenRevocation {
+  visitorId: VisitorId;
 }
 
 /** Audience of a room. */
@@ -9809,6 +9850,9 @@ export interface VisitorBudget {
   /** Maximum cost in credits; unlimited by default. The turn that exceeds it is stopped. Fails with `INVALID_MESSAGE` if the agent has no price. */
   maxCostPerDay?: CreditAmount;
 }
+
+/** ID of a visitor in your application. Others in their rooms see it, and the journal records it with a revocation. */
+export type VisitorId = string;
 
 /**
  * Subscribes the connection to the activity of all sessions of the tenant, without joining them. After the reply, the current state

@@ -142,6 +142,7 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "file.restored": "restored the file",
   "file.purged": "permanently removed the file",
   "file.signed": "created a link to the file",
+  "visitor.revoked": "revoked the room tokens of the visitor",
   "credits.spent": "spent credits in the session",
   "credits.granted": "added credits to the",
   "budget.changed": "changed the",

@@ -1,11 +1,22 @@
 // Generated from spec/socket-io/*.tsp by `npm run generate`. Do not edit.
 
+/**
+ * Continues the connection with a new token of the same user, whose rights apply at once. After a failure, the earlier token stays in
+ * force. Only at a gateway.
+ */
+export interface Authenticate {
+  /** A room token, an access token or an API key. */
+  token: string;
+}
+
 /** First event of a connection. */
 export interface Connected {
   /** ID of the connection. */
   clientId: string;
   /** ID of the user. */
   userId: string;
+  /** Time until the token expires, in milliseconds. Only for a room token. */
+  expiresInMs?: Count;
 }
 
 /** An integer that is not negative. */
@@ -277,6 +288,12 @@ export interface Subscriptions {
   events: string[];
 }
 
+/** Remaining lifetime of the token of a connection. */
+export interface TokenLifetime {
+  /** Time until the token expires, in milliseconds. Only for a room token. */
+  expiresInMs?: Count;
+}
+
 /** Sends an event. It is acknowledged once it is committed, and subscribers receive it as `dialogue:event`. */
 export interface Trigger {
   roomId: RoomId;
@@ -307,4 +324,4 @@ export interface Unsubscribe {
 
 
 /** Name of a request, without `dialogue:`. */
-export type RequestName = "join" | "leave" | "subscribe" | "subscribeAll" | "unsubscribe" | "trigger" | "getHistory" | "listRooms" | "createRoom" | "deleteRoom";
+export type RequestName = "join" | "leave" | "subscribe" | "subscribeAll" | "unsubscribe" | "trigger" | "getHistory" | "listRooms" | "createRoom" | "deleteRoom" | "authenticate";

@@ -9,6 +9,7 @@ import type { RoomUser } from "../core/participant.ts";
 import { RoomError } from "../core/room-error.ts";
 import type { Rooms } from "../core/rooms.ts";
 import type { Transport, Wire } from "../core/wire.ts";
+import type { TokenLifetime } from "../generated/types.ts";
 import type { Acknowledgement, ExtendedJoinReply, Failure, JoinReply } from "../protocol.ts";
 import type { Dialect } from "./dialect.ts";
 import { type ConnectionHost, failureOf } from "./host.ts";
@@ -31,6 +32,10 @@ export interface Admission {
   /** A client resumes its rooms only if it is admitted to the same object as the same user. */
   readonly rooms: Rooms;
   readonly user: RoomUser;
+  /** Remaining lifetime of the client's token, for its greeting. */
+  readonly lifetime?: TokenLifetime;
+  /** Continues with another token of the same user. Throw to reject it. */
+  renew?(token: string): Promise<TokenLifetime>;
   /** Called when the client is connected. May close the connection. */
   onOpen?(connection: Connection): void;
   /** Called once after `onOpen`, when the connection has ended. */
@@ -100,7 +105,7 @@ export class Connection implements Transport {
   /** Greets the client. For the binding. @param suspended rooms of the connection that it resumes */
   open(client: Client, suspended: SuspendedClient | undefined, cursor: string): void {
     this.client = client;
-    const connected = { clientId: client.id, userId: client.user.id };
+    const connected = { clientId: client.id, userId: client.user.id, ...this.admission.lifetime };
     // When a Socket.IO client reconnects, it returns the last string that it has received as a last argument.
     if (suspended === undefined && this.#resumesByItself) this.socket.emit("dialogue:connected", connected, NO_CURSOR);
     else this.socket.emit("dialogue:connected", connected);

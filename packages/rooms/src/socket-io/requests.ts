@@ -1,7 +1,7 @@
 import type { Client, Joined } from "../core/client.ts";
 import { ANY_EVENT } from "../core/definitions.ts";
 import { RoomError } from "../core/room-error.ts";
-import type { RequestName, TriggerReply } from "../generated/types.ts";
+import type { RequestName, TokenLifetime, TriggerReply } from "../generated/types.ts";
 import { infoOf, messageOf, numberedMessageOf } from "./packets.ts";
 
 /** Fields of a request, as a client has sent them. */
@@ -10,6 +10,7 @@ export type Payload = Readonly<Record<string, unknown>>;
 /** The connection that has sent a request. */
 interface Requester {
   readonly client: Client;
+  readonly admission: { renew?(token: string): Promise<TokenLifetime> };
   welcome(joined: Joined, reply: (fields: object) => void): void;
   leave(roomId: string, options: { isRequested: boolean }): void;
   emitReply(event: string, payload: object): void;
@@ -118,6 +119,14 @@ export const REQUESTS: Readonly<Record<string, RequestKind>> = {
       const events = await connection.client.history({ roomId, start, end, ...(eventName !== null && { event: eventName }) });
       connection.emitReply("dialogue:historyResponse", { roomId, eventName, events: events.map(messageOf), start, end });
       reply({ events: events.map(numberedMessageOf) });
+    },
+  },
+  authenticate: {
+    ordering: "exclusive",
+    async handle({ admission }, payload, reply) {
+      if (admission.renew === undefined)
+        throw new RoomError("INVALID_REQUEST", "This server renews no tokens. Reconnect with the new one.");
+      reply(await admission.renew(required(payload, "token", TEXT)));
     },
   },
 } satisfies Record<RequestName, RequestKind>;

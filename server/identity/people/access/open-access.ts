@@ -3,6 +3,7 @@ import type { ErrorCode, Permission } from "../../../../generated/gateway/types.
 import { closedTenant, type TenantGate } from "../../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { type Membership, OperatorAccess } from "../../../core/request/membership.ts";
+import { VisitorAccess } from "../../../core/request/visitor.ts";
 import { Expiry } from "./expiry.ts";
 
 /** An authenticated caller. */
@@ -37,6 +38,11 @@ export const ACCESS_ENDS = {
     closeCode: CLOSE_CODES.NOT_AUTHENTICATED,
     reason: "The API key is no longer valid.",
     error: "The API key is no longer valid. Use another one.",
+  },
+  visitRevoked: {
+    closeCode: CLOSE_CODES.NOT_AUTHENTICATED,
+    reason: "The room token was revoked.",
+    error: "The room token was revoked.",
   },
   removed: { closeCode: CLOSE_CODES.FORBIDDEN, reason: "You are no longer a member of this tenant.", error: null },
   changed: { closeCode: CLOSE_CODES.PERMISSIONS_CHANGED, reason: "Your permissions have changed. Reconnect.", error: null },
@@ -109,7 +115,7 @@ export class OpenAccess {
     const { membership, expiresAt } = caller;
     const end = this.#endOf(membership);
     if (end !== null) {
-      holder.accessEnded(end);
+      holder.accessEnded(endFor(membership, end));
       return;
     }
     const expiry = expiresAt === null ? null : new Expiry(this.#now);
@@ -140,16 +146,16 @@ export class OpenAccess {
     this.#closeAll(({ caller }) => caller.membership.signIn?.sessionId === sessionId, ACCESS_ENDS.signedOut);
   }
 
-  /** Closes all that is open by certain memberships. New requests have to be rejected by their authentication. */
+  /** Closes all that is open by certain memberships and their visitors. New requests have to be rejected by their authentication. */
   end(which: (membership: Membership) => boolean, end: AccessEnd): void {
     const now = this.#now();
     this.#recentEnds = [...this.#recentEnds.filter(({ until }) => until > now), { which, end, until: now + OPENING_MS }];
-    this.#closeAll(({ caller: { membership } }) => which(membership), end);
+    this.#closeAll(({ caller: { membership } }) => concerns(which, membership), end);
   }
 
-  /** Like `end`, but only for what is open now, because the reason may cease at any time. */
+  /** Like `end`, but only for what members have open now, because the reason may cease at any time. */
   endOpen(which: (membership: Membership) => boolean, end: AccessEnd): void {
-    this.#closeAll(({ caller: { membership } }) => which(membership), end);
+    this.#closeAll(({ caller: { membership } }) => !(membership instanceof VisitorAccess) && which(membership), end);
   }
 
   /** Closes all that is open in tenants that the gate rejects. */
@@ -163,7 +169,8 @@ export class OpenAccess {
   /** Closes what depends on a permission that a member has gained or lost. Call it after the change. */
   changed(which: (membership: Membership) => boolean): void {
     this.#closeAll(
-      ({ caller: { membership }, needs, wasAllowed }) => needs !== null && which(membership) && membership.may(needs) !== wasAllowed,
+      ({ caller: { membership }, needs, wasAllowed }) =>
+        needs !== null && concerns(which, membership) && membership.may(needs) !== wasAllowed,
       ACCESS_ENDS.changed,
     );
   }
@@ -184,7 +191,7 @@ export class OpenAccess {
   /** Returns why an authenticated caller has lost access; null if it has not. */
   #endOf(membership: Membership): AccessEnd | null {
     if (this.#hasEnded(membership.signIn?.sessionId)) return ACCESS_ENDS.signedOut;
-    return this.#recentEnds.find(({ which }) => which(membership))?.end ?? this.#endByGate(membership);
+    return this.#recentEnds.find(({ which }) => concerns(which, membership))?.end ?? this.#endByGate(membership);
   }
 
   #endByGate(membership: Membership): AccessEnd | null {
@@ -196,11 +203,22 @@ export class OpenAccess {
   }
 
   #closeAll(which: (grant: Grant) => boolean, end: AccessEnd): void {
-    for (const [holder, grant] of [...this.#grants]) if (which(grant)) this.#close(holder, end);
+    for (const [holder, grant] of [...this.#grants]) if (which(grant)) this.#close(holder, endFor(grant.caller.membership, end));
   }
 
   #close(holder: AccessHolder, end: AccessEnd): void {
     this.release(holder);
     holder.accessEnded(end);
   }
+}
+
+/** Whether a change concerns a caller, or the issuer of their room token. */
+function concerns(which: (membership: Membership) => boolean, membership: Membership): boolean {
+  return which(membership) || (membership instanceof VisitorAccess && which(membership.issuer));
+}
+
+/** Returns the reason that a caller receives. A visitor learns nothing about the issuer of their token. */
+function endFor(membership: Membership, end: AccessEnd): AccessEnd {
+  const isOfIssuer = membership instanceof VisitorAccess && (end === ACCESS_ENDS.keyRevoked || end === ACCESS_ENDS.removed);
+  return isOfIssuer ? ACCESS_ENDS.visitRevoked : end;
 }

@@ -61,16 +61,22 @@ export class ApiKeyDirectory implements KeyAuthenticator {
   }
 
   /** Returns the current permissions of the member or API key that has signed a link; none if the member or the key is gone. */
-  async permissionsOf({ tenantId, userId, keyId }: Signer): Promise<readonly Permission[]> {
+  async permissionsOf(signer: Signer): Promise<readonly Permission[]> {
+    return (await this.accessOf(signer))?.membership.identity.permissions ?? [];
+  }
+
+  /** Returns the current access of the member or API key that has signed a token; null if the member or the key is gone. */
+  async accessOf({ tenantId, userId, keyId }: Signer): Promise<Authenticated | null> {
     const { storage, store, members, now } = this.#options;
     // Opening a tenant creates it, and its folder may have been removed.
-    if (!storage.hasRegistry(tenantId)) return [];
-    const own = (await members.current(tenantId, userId))?.identity.permissions ?? [];
+    const member = storage.hasRegistry(tenantId) ? await members.current(tenantId, userId) : null;
+    if (member === null) return null;
     // An application can sign no link. A call that its scopes have admitted continues like that of any token.
-    if (keyId === null || keyId === APPLICATION_KEY) return own;
-    const key = await store.read(tenantId, keyId);
-    if (key === null || (key.expiresAt !== null && key.expiresAt <= now())) return [];
-    return own.filter((permission) => key.permissions.includes(permission));
+    if (keyId === null || keyId === APPLICATION_KEY) return { membership: member, expiresAt: null };
+    const stored = await store.read(tenantId, keyId);
+    if (stored === null || (stored.expiresAt !== null && stored.expiresAt <= now())) return null;
+    const key = { id: keyId, version: stored.version, permissions: new Set(stored.permissions) };
+    return { membership: new CredentialAccess(member, { key }), expiresAt: stored.expiresAt };
   }
 
   /** Forgets a key that was changed or deleted. Whoever still uses the earlier version loses all permissions. */

@@ -16,7 +16,7 @@ function open(verifier: object = {}) {
     stub({ membership }),
     new OpenAccess(() => 0),
     { authenticate: (token) => (token === "key" ? Promise.resolve({ membership: keyWithout(ADA), expiresAt: null }) : null) },
-    { gate: { check: () => undefined }, operators: { includes: async () => true }, signIns: null },
+    { gate: { check: () => undefined }, operators: { includes: async () => true }, signIns: null, roomTokens: stub({}) },
   );
   return { authenticator, membership };
 }

@@ -10,8 +10,12 @@ import {
   OperatorAccess,
 } from "../../../core/request/membership.ts";
 import { NO_ROLE } from "../../../core/request/role-grant.ts";
+import { isVisitor, notForVisitors, VISITOR } from "../../../core/request/visitor.ts";
 import type { Authenticated, OpenAccess } from "../access/open-access.ts";
 import type { MemberDirectory } from "../members/member-directory.ts";
+
+/** Prefix of room tokens. It keeps them from the verifier, which accepts any token in dev mode. */
+export const ROOM_TOKEN = "dimrt.";
 
 /** Verifies tokens. */
 export interface TokenVerifier {
@@ -46,6 +50,7 @@ interface Platform {
   readonly operators: Pick<OperatorAuthority, "includes">;
   /** Rejects sign-ins that a tenant does not accept. Null if people have no accounts at the gateway. */
   readonly signIns: { check(claims: Claims): Promise<void> } | null;
+  readonly roomTokens: { authenticate(token: string): Promise<Authenticated> };
 }
 
 /** Identity of every caller in dev mode. */
@@ -85,6 +90,14 @@ export class Authenticator {
       checkOwner(owner, claims);
       return this.#memberOf(claims);
     });
+  }
+
+  /** Like `authenticate`, but also accepts a room token, which all other methods reject. */
+  async roomClient(token: string, address: string, owner: Membership | null = null): Promise<Authenticated> {
+    if (!token.startsWith(ROOM_TOKEN)) return this.authenticate(token, address, owner);
+    const visitor = await this.#platform.roomTokens.authenticate(token);
+    checkOwner(owner, visitor.membership);
+    return visitor;
   }
 
   /** Like `authenticate`, but also accepts the token of an application, which all other methods reject. */
@@ -135,7 +148,10 @@ export class Authenticator {
 
   /** Verifies a token, and admits its bearer. */
   async #enter(token: string, address: string, memberOf: (claims: Claims) => Promise<Member>, isMcp = false): Promise<Authenticated> {
+    if (token.startsWith(ROOM_TOKEN)) throw notForVisitors();
     const claims = await this.#verifier.verify(token, address);
+    if (isVisitor(claims.userId))
+      throw new GatewayError("AUTH_FAILED", `User IDs that begin with "${VISITOR}" are reserved for room tokens.`);
     const { scopes } = claims;
     if (scopes !== undefined && !isMcp) throw new GatewayError("AUTH_FAILED", "The token is valid only at the MCP endpoint.");
     // The verifier may have answered from its cache.

@@ -8,6 +8,7 @@ import type { Call } from "../../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { limitPageBytes } from "../../../core/request/paging.ts";
 import { customGrant, isPredefined, neededToGrant, predefinedGrant, type RoleGrant, roleFields } from "../../../core/request/role-grant.ts";
+import { isVisitor, VISITOR } from "../../../core/request/visitor.ts";
 import { type EntryDraft, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Queue } from "../../../core/util/queues.ts";
@@ -117,6 +118,7 @@ export class MembersService implements MembersHandlers<Call> {
   async #add(userId: string, grant: RoleGrant, call: Call): Promise<void> {
     const { name: role } = grant;
     rejectOwnersToAdmins(call, role);
+    if (isVisitor(userId)) throw invalidField("/userId", `must not begin with "${VISITOR}"`);
     if (!(await this.#canSignIn(call.membership.tenantId, userId))) {
       const reason = "No account with this ID was found, and no former member with this email address. Invite the person.";
       throw invalidField("/userId", "must be a user ID, or the address of a former member", reason);

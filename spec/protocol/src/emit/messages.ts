@@ -98,7 +98,7 @@ export function emitDispatch(protocol: ProtocolModel): string {
     permissionWhen: ${conditional},
     isPublic: ${message.publicAccess === true || message.beforeAuthentication},
     sessionScoped: ${message.sessionProperty !== null},
-    beforeAuthentication: ${message.beforeAuthentication},
+    beforeAuthentication: ${message.beforeAuthentication},${message.forVisitors ? "\n    forVisitors: true," : ""}
     reply: ${literal(answers.length > 0 ? message.reply : null)},
     serializeReply: ${serializer(protocol, answers)},
     handle: (handlers, message, call) => handlers.${camelCase(message.service)}.${camelCase(message.type)}(message as handler.${receivedName(message)}, call),
@@ -132,6 +132,8 @@ export interface MessageRow {
   /** True if \`sessionId\` must belong to the caller's tenant. */
   readonly sessionScoped: boolean;
   readonly beforeAuthentication: boolean;
+  /** True if visitors can send it. */
+  readonly forVisitors?: true;
   /** The \`type\` of the reply${isAnswered ? "" : "; null if the message is not answered"}. */
   readonly reply: string${isAnswered ? "" : " | null"};
   readonly serializeReply: ${isAnswered ? "(reply: never) => string" : "((reply: never) => string) | null"};

@@ -128,7 +128,7 @@ public final class RoomsService {
    * <p><code>GET /api/v1/rooms/{roomId}/events</code>. Requires {@code room:read}.
    */
   public RoomEventPage events(String roomId, RoomsEventsParams params, CallOption... options) {
-    return caller.fetch(RoomEventPage.class, new Call("GET", "/api/v1/rooms/{roomId}/events", Call.Mode.PLAIN, options, 200).path("roomId", roomId).query("limit", params.limit()).query("cursor", params.cursor()).query("event", params.event()).query("order", params.order()).query("afterSeq", params.afterSeq()).query("epoch", params.epoch()));
+    return caller.fetch(RoomEventPage.class, new Call("GET", "/api/v1/rooms/{roomId}/events", Call.Mode.PLAIN, options, 200).path("roomId", roomId).query("limit", params.limit()).query("cursor", params.cursor()).query("event", params.event()).query("order", params.order()).query("afterSeq", params.afterSeq()).query("epoch", params.epoch()).query("roomToken", params.roomToken()));
   }
 
   /**
@@ -149,7 +149,7 @@ public final class RoomsService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/rooms/{roomId}/events</code>, and loads the pages on demand. */
   public Items<RoomEvent> eventsAll(String roomId, RoomsEventsParams params, CallOption... options) {
-    return new Items<>(caller, RoomEvent.class, () -> new Call("GET", "/api/v1/rooms/{roomId}/events", Call.Mode.PLAIN, options, 200).path("roomId", roomId).query("limit", params.limit()).query("cursor", params.cursor()).query("event", params.event()).query("order", params.order()).query("afterSeq", params.afterSeq()).query("epoch", params.epoch()));
+    return new Items<>(caller, RoomEvent.class, () -> new Call("GET", "/api/v1/rooms/{roomId}/events", Call.Mode.PLAIN, options, 200).path("roomId", roomId).query("limit", params.limit()).query("cursor", params.cursor()).query("event", params.event()).query("order", params.order()).query("afterSeq", params.afterSeq()).query("epoch", params.epoch()).query("roomToken", params.roomToken()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/rooms/{roomId}/events</code>, and loads the pages on demand. */
@@ -159,7 +159,7 @@ public final class RoomsService {
 
   /** Follows the server-sent events of <code>GET /api/v1/rooms/{roomId}/events</code>. After a lost connection, it reconnects and resumes. */
   public EventStream<RoomStreamEvent> eventsStream(String roomId, RoomsEventsStreamParams params, CallOption... options) {
-    return caller.follow(RoomStreamEvent.class, new Call("GET", "/api/v1/rooms/{roomId}/events", Call.Mode.PLAIN, options, 200).path("roomId", roomId).query("event", params.event()).query("order", params.order()).query("afterSeq", params.afterSeq()).query("epoch", params.epoch()).header("last-event-id", params.lastEventId()));
+    return caller.follow(RoomStreamEvent.class, new Call("GET", "/api/v1/rooms/{roomId}/events", Call.Mode.PLAIN, options, 200).path("roomId", roomId).query("event", params.event()).query("order", params.order()).query("afterSeq", params.afterSeq()).query("epoch", params.epoch()).query("roomToken", params.roomToken()).header("last-event-id", params.lastEventId()));
   }
 
   /** Follows the server-sent events of <code>GET /api/v1/rooms/{roomId}/events</code>. After a lost connection, it reconnects and resumes. */

@@ -61,6 +61,7 @@ public abstract class Services {
   public RetentionService retention() { return new RetentionService(caller); }
   public ReviewsService reviews() { return new ReviewsService(caller); }
   public RolesService roles() { return new RolesService(caller); }
+  public RoomTokensService roomTokens() { return new RoomTokensService(caller); }
   public RoomsService rooms() { return new RoomsService(caller); }
   public SearchService search() { return new SearchService(caller); }
   public SessionBranchService sessionBranch() { return new SessionBranchService(caller); }

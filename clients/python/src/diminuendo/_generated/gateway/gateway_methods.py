@@ -87,14 +87,14 @@ class GatewayMethods(ABC):
         *,
         token: str,
     ) -> Authenticated:
-        """Authenticates the connection. In dev mode any token is accepted and yields the same identity. To keep the connection
+        """Authenticates the connection. In dev mode any token but a room token yields the same identity. To keep the connection
         open beyond the expiry of its token, send the message again with a new token of the same user.
 
         The reply is `authenticated`.
 
         Arguments:
 
-        - token: Access token from the gateway's token issuer, a JSON Web Token (JWT).
+        - token: Access token from the gateway's token issuer, a JSON Web Token (JWT); or an API key or a room token.
         """
         reply: Authenticated = await self.request(
             "authenticate",

@@ -379,6 +379,15 @@ PREVIEW_CONNECTIONS: Final = 512
 TRIGGERS_PER_WINDOW: Final = 600
 """Maximum number of events that a connection can send to rooms within `messageWindow`. In events."""
 
+VISITOR_EVENTS_PER_WINDOW: Final = 300
+"""Maximum number of events that a visitor can send to rooms within `messageWindow`, on all connections and over REST together. In events."""
+
+VISITOR_REQUESTS_PER_MINUTE: Final = 120
+"""Maximum number of REST requests of a visitor in a minute. In requests."""
+
+ROOM_TOKEN_BYTES: Final = 7680
+"""Maximum size of a room token. Its rooms can take about 5,000 bytes as JSON. In bytes."""
+
 ROOM_RETENTION: Final = 120000
 """Time for which a room keeps all its events, including those without `history`. A room with very many events keeps them shorter. In ms."""
 

@@ -297,6 +297,7 @@ from .types import (
     RoomEventDefinitions,
     RoomEventName,
     RoomEventPage,
+    RoomGrant,
     RoomId,
     RoomJoinHistory,
     RoomMembers,
@@ -307,6 +308,7 @@ from .types import (
     RoomStreamEvent,
     RoomSubscriptions,
     RoomSummary,
+    RoomToken,
     RoomVisibility,
     SavedFile,
     ScimToken,
@@ -390,6 +392,7 @@ from .types import (
     UserId,
     UserName,
     Uuid,
+    VisitorId,
     Webhook,
     WebhookDelivery,
     WebhookDeliveryId,
@@ -8523,6 +8526,7 @@ class RoomsOperations:
         order: Optional[Literal["oldest", "newest"]] = None,
         after_seq: Optional[Count] = None,
         epoch: Optional[Epoch] = None,
+        room_token: Optional[str] = None,
     ) -> RoomEventPage:
         """Returns the events of a room in pages, or streams them. Pages contain the events that the room stores, and all of the last
         `roomRetention`.
@@ -8545,6 +8549,7 @@ class RoomsOperations:
         - order: Order of the events in pages.
         - after_seq: Return only events after this sequence number. Ignored if `Last-Event-ID` is given.
         - epoch: Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are returned.
+        - room_token: A room token, for `EventSource`, which cannot send headers. It replaces `Authorization`. Any other token fails with `AUTH_FAILED`.
         """
         request = Request(
             "GET",
@@ -8561,6 +8566,7 @@ class RoomsOperations:
                     "order": order,
                     "afterSeq": after_seq,
                     "epoch": epoch,
+                    "roomToken": room_token,
                 },
             ),
         )
@@ -8577,6 +8583,7 @@ class RoomsOperations:
         order: Optional[Literal["oldest", "newest"]] = None,
         after_seq: Optional[Count] = None,
         epoch: Optional[Epoch] = None,
+        room_token: Optional[str] = None,
     ) -> AsyncIterator[RoomEvent]:
         """Iterates over all items of `events` and loads pages on demand. `limit` is the page size."""
         request = Request(
@@ -8593,6 +8600,7 @@ class RoomsOperations:
                     "order": order,
                     "afterSeq": after_seq,
                     "epoch": epoch,
+                    "roomToken": room_token,
                 },
             ),
         )
@@ -8606,6 +8614,7 @@ class RoomsOperations:
         order: Optional[Literal["oldest", "newest"]] = None,
         after_seq: Optional[Count] = None,
         epoch: Optional[Epoch] = None,
+        room_token: Optional[str] = None,
         last_event_id: Optional[Count] = None,
     ) -> AsyncIterator[ServerSentEvent[RoomStreamEvent]]:
         """Streams `events`. After a lost connection it reconnects and resumes after the last event."""
@@ -8622,6 +8631,7 @@ class RoomsOperations:
                     "order": order,
                     "afterSeq": after_seq,
                     "epoch": epoch,
+                    "roomToken": room_token,
                 },
             ),
             headers=gathered(
@@ -8685,6 +8695,64 @@ class RoomsOperations:
         answer = await self._requester.request(request)
         body: SentRoomEvent = answer.body
         return body
+
+
+class RoomTokensOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def create(
+        self,
+        *,
+        visitor_id: VisitorId,
+        rooms: Sequence[RoomGrant],
+        expires_in_seconds: Optional[int] = None,
+    ) -> RoomToken:
+        """Issues a room token for a visitor. Requires `room:write` if the visitor may send events. The gateway stores nothing. The token is valid
+        only as long as the caller's API key or membership, and its permissions.
+
+        `POST /api/v1/room-tokens`. Requires `room:manage` and `room:read`.
+
+        Arguments:
+
+        - rooms: Rooms of the visitor, each named once. They have to fit into `roomTokenBytes`. Requests for any other fail with `ROOM_NOT_FOUND`.
+        - expires_in_seconds: Time for which the token is valid, in seconds.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/room-tokens",
+            body=gathered(
+                {
+                    "visitorId": visitor_id,
+                    "rooms": rooms,
+                },
+                {
+                    "expiresInSeconds": expires_in_seconds,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: RoomToken = answer.body
+        return body
+
+    async def revoke(
+        self,
+        *,
+        visitor_id: VisitorId,
+    ) -> None:
+        """Revokes the room tokens of a visitor. Closes their connections and streams. Tokens that are issued afterwards are valid.
+
+        `POST /api/v1/room-tokens/revoke`. Requires `room:manage`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/room-tokens/revoke",
+            statuses=[204],
+            body={
+                "visitorId": visitor_id,
+            },
+        )
+        await self._requester.request(request)
 
 
 class ApiKeysOperations:
@@ -14146,6 +14214,7 @@ class GatewayOperations:
         self.retention = RetentionOperations(requester)
         self.projects = ProjectsOperations(requester)
         self.rooms = RoomsOperations(requester)
+        self.room_tokens = RoomTokensOperations(requester)
         self.api_keys = ApiKeysOperations(requester)
         self.roles = RolesOperations(requester)
         self.jobs = JobsOperations(requester)

@@ -296,6 +296,7 @@ from .types import (
     RoomEventDefinitions,
     RoomEventName,
     RoomEventPage,
+    RoomGrant,
     RoomId,
     RoomJoinHistory,
     RoomMembers,
@@ -306,6 +307,7 @@ from .types import (
     RoomStreamEvent,
     RoomSubscriptions,
     RoomSummary,
+    RoomToken,
     RoomVisibility,
     SavedFile,
     ScimToken,
@@ -389,6 +391,7 @@ from .types import (
     UserId,
     UserName,
     Uuid,
+    VisitorId,
     Webhook,
     WebhookDelivery,
     WebhookDeliveryId,
@@ -8522,6 +8525,7 @@ class SyncRoomsOperations:
         order: Optional[Literal["oldest", "newest"]] = None,
         after_seq: Optional[Count] = None,
         epoch: Optional[Epoch] = None,
+        room_token: Optional[str] = None,
     ) -> RoomEventPage:
         """Returns the events of a room in pages, or streams them. Pages contain the events that the room stores, and all of the last
         `roomRetention`.
@@ -8544,6 +8548,7 @@ class SyncRoomsOperations:
         - order: Order of the events in pages.
         - after_seq: Return only events after this sequence number. Ignored if `Last-Event-ID` is given.
         - epoch: Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are returned.
+        - room_token: A room token, for `EventSource`, which cannot send headers. It replaces `Authorization`. Any other token fails with `AUTH_FAILED`.
         """
         request = Request(
             "GET",
@@ -8560,6 +8565,7 @@ class SyncRoomsOperations:
                     "order": order,
                     "afterSeq": after_seq,
                     "epoch": epoch,
+                    "roomToken": room_token,
                 },
             ),
         )
@@ -8576,6 +8582,7 @@ class SyncRoomsOperations:
         order: Optional[Literal["oldest", "newest"]] = None,
         after_seq: Optional[Count] = None,
         epoch: Optional[Epoch] = None,
+        room_token: Optional[str] = None,
     ) -> Generator[RoomEvent, None, None]:
         """Iterates over all items of `events` and loads pages on demand. `limit` is the page size."""
         request = Request(
@@ -8592,6 +8599,7 @@ class SyncRoomsOperations:
                     "order": order,
                     "afterSeq": after_seq,
                     "epoch": epoch,
+                    "roomToken": room_token,
                 },
             ),
         )
@@ -8605,6 +8613,7 @@ class SyncRoomsOperations:
         order: Optional[Literal["oldest", "newest"]] = None,
         after_seq: Optional[Count] = None,
         epoch: Optional[Epoch] = None,
+        room_token: Optional[str] = None,
         last_event_id: Optional[Count] = None,
     ) -> Generator[ServerSentEvent[RoomStreamEvent], None, None]:
         """Streams `events`. After a lost connection it reconnects and resumes after the last event."""
@@ -8621,6 +8630,7 @@ class SyncRoomsOperations:
                     "order": order,
                     "afterSeq": after_seq,
                     "epoch": epoch,
+                    "roomToken": room_token,
                 },
             ),
             headers=gathered(
@@ -8684,6 +8694,64 @@ class SyncRoomsOperations:
         answer = self._requester.request(request)
         body: SentRoomEvent = answer.body
         return body
+
+
+class SyncRoomTokensOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def create(
+        self,
+        *,
+        visitor_id: VisitorId,
+        rooms: Sequence[RoomGrant],
+        expires_in_seconds: Optional[int] = None,
+    ) -> RoomToken:
+        """Issues a room token for a visitor. Requires `room:write` if the visitor may send events. The gateway stores nothing. The token is valid
+        only as long as the caller's API key or membership, and its permissions.
+
+        `POST /api/v1/room-tokens`. Requires `room:manage` and `room:read`.
+
+        Arguments:
+
+        - rooms: Rooms of the visitor, each named once. They have to fit into `roomTokenBytes`. Requests for any other fail with `ROOM_NOT_FOUND`.
+        - expires_in_seconds: Time for which the token is valid, in seconds.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/room-tokens",
+            body=gathered(
+                {
+                    "visitorId": visitor_id,
+                    "rooms": rooms,
+                },
+                {
+                    "expiresInSeconds": expires_in_seconds,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: RoomToken = answer.body
+        return body
+
+    def revoke(
+        self,
+        *,
+        visitor_id: VisitorId,
+    ) -> None:
+        """Revokes the room tokens of a visitor. Closes their connections and streams. Tokens that are issued afterwards are valid.
+
+        `POST /api/v1/room-tokens/revoke`. Requires `room:manage`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/room-tokens/revoke",
+            statuses=[204],
+            body={
+                "visitorId": visitor_id,
+            },
+        )
+        self._requester.request(request)
 
 
 class SyncApiKeysOperations:
@@ -14145,6 +14213,7 @@ class SyncGatewayOperations:
         self.retention = SyncRetentionOperations(requester)
         self.projects = SyncProjectsOperations(requester)
         self.rooms = SyncRoomsOperations(requester)
+        self.room_tokens = SyncRoomTokensOperations(requester)
         self.api_keys = SyncApiKeysOperations(requester)
         self.roles = SyncRolesOperations(requester)
         self.jobs = SyncJobsOperations(requester)

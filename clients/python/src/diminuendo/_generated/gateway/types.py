@@ -3569,7 +3569,7 @@ AuditStreamEvent: TypeAlias = Union[
 
 
 class Authenticate(TypedDict):
-    """Authenticates the connection. In dev mode any token is accepted and yields the same identity. To keep the connection
+    """Authenticates the connection. In dev mode any token but a room token yields the same identity. To keep the connection
     open beyond the expiry of its token, send the message again with a new token of the same user.
     """
 
@@ -3577,7 +3577,7 @@ class Authenticate(TypedDict):
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
     token: str
-    """Access token from the gateway's token issuer, a JSON Web Token (JWT)."""
+    """Access token from the gateway's token issuer, a JSON Web Token (JWT); or an API key or a room token."""
 
 
 class Identity(TypedDict):
@@ -3602,6 +3602,8 @@ class Authenticated(TypedDict):
     ref: NotRequired[Ref]
     """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
     identity: Identity
+    expiresInMs: NotRequired[Count]
+    """Time until the token expires, in milliseconds. Only for a room token."""
 
 
 CreditAmount: TypeAlias = str
@@ -7603,6 +7605,32 @@ class NewRoomEvent(TypedDict):
     clientEventId: NotRequired[ClientEventId]
 
 
+VisitorId: TypeAlias = str
+"""ID of a visitor in your application. Others in their rooms see it, and the journal records it with a revocation."""
+
+
+class RoomGrant(TypedDict):
+    """Rights of a visitor in a room, which may be private, and need not exist yet."""
+
+    roomId: RoomId
+    send: list[RoomEventFilter]
+    """Names of the events that the visitor may send; `*` for all. Others fail with `FORBIDDEN`."""
+    receive: list[RoomEventFilter]
+    """Names of the events that the visitor may receive, live or stored; `*` for all."""
+    presence: NotRequired[bool]
+    """Whether the visitor learns who else is in the room; false by default."""
+
+
+class NewRoomToken(TypedDict):
+    """Request body for issuing a room token."""
+
+    visitorId: VisitorId
+    rooms: list[RoomGrant]
+    """Rooms of the visitor, each named once. They have to fit into `roomTokenBytes`. Requests for any other fail with `ROOM_NOT_FOUND`."""
+    expiresInSeconds: NotRequired[int]
+    """Time for which the token is valid, in seconds."""
+
+
 class NewSession(TypedDict):
     """Request body for creating a session."""
 
@@ -8948,6 +8976,25 @@ RoomStreamEvent: TypeAlias = Union[
     Error,
 ]
 """An event of a room's stream."""
+
+
+class RoomToken(TypedDict):
+    """A token that admits a visitor to certain rooms, and to nothing else."""
+
+    token: str
+    """The token. Clients send it like an access token."""
+    userId: UserId
+    """ID of the visitor in rooms: `visitor:` and the `visitorId`."""
+    expiresAt: Instant
+    """Time at which the token expires; at the latest when the API key of its issuer does."""
+    expiresInMs: Count
+    """Time until the token expires, in milliseconds."""
+
+
+class RoomTokenRevocation(TypedDict):
+    """Request body for revoking the room tokens of a visitor."""
+
+    visitorId: VisitorId
 
 
 class RunTurn(TypedDict):

@@ -11,6 +11,7 @@ package diminuendo.model;
  * @param order Order of the events in pages. Values: {@code oldest}, {@code newest}. Default: {@code "oldest"}. Optional.
  * @param afterSeq Return only events after this sequence number. Ignored if {@code Last-Event-ID} is given. Optional.
  * @param epoch Epoch of the log that {@code afterSeq} or {@code Last-Event-ID} refers to. If the log has a different epoch now, all its events are returned. Optional.
+ * @param roomToken A room token, for {@code EventSource}, which cannot send headers. It replaces {@code Authorization}. Any other token fails with {@code AUTH_FAILED}. Optional.
  */
 public record RoomsEventsParams(
     Long limit,
@@ -18,7 +19,8 @@ public record RoomsEventsParams(
     String event,
     String order,
     Long afterSeq,
-    String epoch) {
+    String epoch,
+    String roomToken) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
@@ -28,6 +30,7 @@ public record RoomsEventsParams(
     private String order;
     private Long afterSeq;
     private String epoch;
+    private String roomToken;
 
     private Builder() {}
 
@@ -46,7 +49,9 @@ public record RoomsEventsParams(
     public Builder afterSeq(long value) { this.afterSeq = value; return this; }
     /** Epoch of the log that {@code afterSeq} or {@code Last-Event-ID} refers to. If the log has a different epoch now, all its events are returned. Optional. */
     public Builder epoch(String value) { this.epoch = value; return this; }
+    /** A room token, for {@code EventSource}, which cannot send headers. It replaces {@code Authorization}. Any other token fails with {@code AUTH_FAILED}. Optional. */
+    public Builder roomToken(String value) { this.roomToken = value; return this; }
 
-    public RoomsEventsParams build() { return new RoomsEventsParams(limit, cursor, event, order, afterSeq, epoch); }
+    public RoomsEventsParams build() { return new RoomsEventsParams(limit, cursor, event, order, afterSeq, epoch, roomToken); }
   }
 }

@@ -9,6 +9,7 @@ package diminuendo.model;
  * @param order Order of the events in pages. Values: {@code oldest}, {@code newest}. Default: {@code "oldest"}. Optional.
  * @param afterSeq Return only events after this sequence number. Ignored if {@code Last-Event-ID} is given. Optional.
  * @param epoch Epoch of the log that {@code afterSeq} or {@code Last-Event-ID} refers to. If the log has a different epoch now, all its events are returned. Optional.
+ * @param roomToken A room token, for {@code EventSource}, which cannot send headers. It replaces {@code Authorization}. Any other token fails with {@code AUTH_FAILED}. Optional.
  * @param lastEventId Sequence number of the last event that the client has received. An empty value is ignored. Optional.
  */
 public record RoomsEventsStreamParams(
@@ -16,6 +17,7 @@ public record RoomsEventsStreamParams(
     String order,
     Long afterSeq,
     String epoch,
+    String roomToken,
     Long lastEventId) {
   public static Builder builder() { return new Builder(); }
 
@@ -24,6 +26,7 @@ public record RoomsEventsStreamParams(
     private String order;
     private Long afterSeq;
     private String epoch;
+    private String roomToken;
     private Long lastEventId;
 
     private Builder() {}
@@ -39,9 +42,11 @@ public record RoomsEventsStreamParams(
     public Builder afterSeq(long value) { this.afterSeq = value; return this; }
     /** Epoch of the log that {@code afterSeq} or {@code Last-Event-ID} refers to. If the log has a different epoch now, all its events are returned. Optional. */
     public Builder epoch(String value) { this.epoch = value; return this; }
+    /** A room token, for {@code EventSource}, which cannot send headers. It replaces {@code Authorization}. Any other token fails with {@code AUTH_FAILED}. Optional. */
+    public Builder roomToken(String value) { this.roomToken = value; return this; }
     /** Sequence number of the last event that the client has received. An empty value is ignored. Optional. */
     public Builder lastEventId(long value) { this.lastEventId = value; return this; }
 
-    public RoomsEventsStreamParams build() { return new RoomsEventsStreamParams(event, order, afterSeq, epoch, lastEventId); }
+    public RoomsEventsStreamParams build() { return new RoomsEventsStreamParams(event, order, afterSeq, epoch, roomToken, lastEventId); }
   }
 }

@@ -1,0 +1,90 @@
+using TypeSpec.Http;
+using Protocol;
+
+namespace Diminuendo;
+
+/** ID of a visitor in your application. Others in their rooms see it, and the journal records it with a revocation. */
+@minLength(1)
+@maxLength(128)
+@pattern("^[A-Za-z0-9._:@|+-]*$")
+scalar VisitorId extends string;
+
+/** Rights of a visitor in a room, which may be private, and need not exist yet. */
+model RoomGrant {
+  roomId: RoomId;
+
+  /** Names of the events that the visitor may send; `*` for all. Others fail with `FORBIDDEN`. */
+  @maxItems(50)
+  send: RoomEventFilter[];
+
+  /** Names of the events that the visitor may receive, live or stored; `*` for all. */
+  @maxItems(50)
+  receive: RoomEventFilter[];
+
+  /** Whether the visitor learns who else is in the room; false by default. */
+  presence?: boolean;
+}
+
+/** Request body for issuing a room token. */
+model NewRoomToken {
+  visitorId: VisitorId;
+
+  /** Rooms of the visitor, each named once. They have to fit into `roomTokenBytes`. Requests for any other fail with `ROOM_NOT_FOUND`. */
+  @minItems(1)
+  @maxItems(50)
+  rooms: RoomGrant[];
+
+  /** Time for which the token is valid, in seconds. */
+  @minValue(1)
+  @maxValue(3600)
+  expiresInSeconds?: safeint = 600;
+}
+
+/** A token that admits a visitor to certain rooms, and to nothing else. */
+model RoomToken {
+  /** The token. Clients send it like an access token. */
+  token: string;
+
+  /** ID of the visitor in rooms: `visitor:` and the `visitorId`. */
+  userId: UserId;
+
+  /** Time at which the token expires; at the latest when the API key of its issuer does. */
+  expiresAt: Instant;
+
+  /** Time until the token expires, in milliseconds. */
+  expiresInMs: Count;
+}
+
+/** Request body for revoking the room tokens of a visitor. */
+model RoomTokenRevocation {
+  visitorId: VisitorId;
+}
+
+/** Entries about the visitors of rooms. Their subject is `visitors/{visitorId}`. */
+@journalEntries
+model VisitorEntries {
+  /** The room tokens of a visitor were revoked. */
+  `visitor.revoked`: RoomTokenRevocation;
+}
+
+/** Room tokens admit the customers of an application to its rooms. They are visitors, and no members of the tenant. */
+@route("/api/v1/room-tokens")
+@tag("Rooms")
+interface RoomTokens {
+  /**
+   * Issues a room token for a visitor. Requires `room:write` if the visitor may send events. The gateway stores nothing. The token is valid
+   * only as long as the caller's API key or membership, and its permissions.
+   */
+  @post
+  @permission(Permission.roomManage, Permission.roomRead)
+  @countsAsRead
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE)
+  create(@body body: NewRoomToken): RoomToken | Problem;
+
+  /** Revokes the room tokens of a visitor. Closes their connections and streams. Tokens that are issued afterwards are valid. */
+  @post
+  @route("/revoke")
+  @permission(Permission.roomManage)
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE)
+  revoke(@body body: RoomTokenRevocation): Deleted | Problem;
+}
