@@ -7631,6 +7631,9 @@ type RoomEventDefinition struct {
 	Schema map[string]any `json:"schema,omitzero"`
 	// Storage of these events.
 	History *RoomHistory `json:"history,omitzero"`
+	// Whether the event is reserved for the backend; false by default. Only the room's agents, callers with `room:manage`, and its creator
+	// with `room:create` can send it. For all others, including visitors, it fails with `FORBIDDEN`.
+	BackendOnly *bool `json:"backendOnly,omitzero"`
 }
 
 // RoomHistory: Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.
@@ -7918,7 +7921,7 @@ type RoomsEventsStreamParams struct {
 
 // NewRoomEvent: An event that a client sends to a room.
 type NewRoomEvent struct {
-	// Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.
+	// Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it, and with `FORBIDDEN` if `backendOnly` excludes the caller.
 	Event string `json:"event"`
 	// Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.
 	Data json.RawMessage `json:"data,omitzero"`

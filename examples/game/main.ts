@@ -7,7 +7,7 @@ const Move = z.object({ column: z.int().gte(0).lt(COLUMNS) });
 const Drop = defineEvent("drop", { schema: Move });
 const Again = defineEvent("again");
 /** The newest board is stored, so that everybody who joins sees it at once. */
-const Board = defineEvent("board", { schema: z.custom<Game>(), history: { enabled: true, limit: 1 } });
+const Board = defineEvent("board", { schema: z.custom<Game>(), history: { enabled: true, limit: 1 }, backendOnly: true });
 
 let game = NEW_GAME;
 
@@ -35,7 +35,7 @@ function judge(message: EventMessage): Result<EventMessage> {
 function after({ event, from, data }: EventMessage): Game | string {
   if (event === Drop.name) return drop(game, from, Move.parse(data).column, (userId): boolean => dialogue.isInRoom(userId, "table"));
   if (event === Again.name) return game.isOver ? NEW_GAME : "The round is not over.";
-  return from === "system" ? game : "Only the server sends this event.";
+  return game;
 }
 
 const sendBoard = () => dialogue.trigger("table", Board, game);

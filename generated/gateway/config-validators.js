@@ -7191,6 +7191,19 @@ var valid0 = _errs10 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.backendOnly !== undefined){
+const _errs17 = errors;
+if(typeof data.backendOnly !== "boolean"){
+validate_type_RoomEventDefinition.errors = [{instancePath:instancePath+"/backendOnly",schemaPath:"#/properties/backendOnly/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs17 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }

@@ -2312,6 +2312,7 @@ export function serializeRoomEventDefinition(value: RoomEventDefinition): string
   if (value.description !== undefined) json += ",\"description\":" + JSON.stringify(value.description);
   if (value.schema !== undefined) json += ",\"schema\":" + (JSON.stringify(value.schema) ?? "null");
   if (value.history !== undefined) json += ",\"history\":" + serializeRoomHistory(value.history);
+  if (value.backendOnly !== undefined) json += ",\"backendOnly\":" + value.backendOnly;
   return json + "}";
 }
 

@@ -53,7 +53,7 @@ model RoomMessage<Type extends string> {
 
 /** An event that a client sends to a room. */
 model NewRoomEvent {
-  /** Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it. */
+  /** Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it, and with `FORBIDDEN` if `backendOnly` excludes the caller. */
   event: RoomEventName;
 
   /** Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event. */

@@ -42,6 +42,13 @@ enum RoomRules {
   `WS-ROOM-AGENT-2`,
 }
 
+/** Kinds of events in rooms. */
+@requirements("gateway-v3")
+enum RoomEventRules {
+  /** An event with `backendOnly` fails with `FORBIDDEN` and reaches nobody, unless its sender has `room:manage` or may change the room. */
+  `WS-ROOM-BACKEND-1`,
+}
+
 /** Rooms over REST. */
 @requirements("rest-v2")
 enum RestRoomRules {

@@ -64,6 +64,12 @@ model RoomEventDefinition {
 
   /** Storage of these events. */
   history?: RoomHistory;
+
+  /**
+   * Whether the event is reserved for the backend; false by default. Only the room's agents, callers with `room:manage`, and its creator
+   * with `room:create` can send it. For all others, including visitors, it fails with `FORBIDDEN`.
+   */
+  backendOnly?: boolean;
 }
 
 /** Events that a room accepts. An empty list rejects all. */

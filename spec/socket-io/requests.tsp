@@ -100,7 +100,7 @@ model Unsubscribe {
 model Trigger {
   ...OfRoom;
 
-  /** Name of the event. */
+  /** Name of the event. Fails with `PERMISSION_DENIED` if it is reserved for the backend, unless the user may manage the room. */
   event: string;
 
   /** Data, which the schema of the event checks. */

@@ -21,6 +21,7 @@ const CREATE_OPTIONS = {
   name: { type: "string", value: "NAME", about: "display name (default: the ID)" },
   description: { type: "string", value: "TEXT", about: "purpose of the room" },
   event: { type: "string", value: "NAME", about: "event that the room accepts; repeat it for several", multiple: true },
+  "backend-only": { type: "string", value: "NAME", about: "like --event, for one that is reserved for the backend", multiple: true },
   history: { type: "string", value: "COUNT", about: "number of events of each name that the room stores (default: none)", isCount: true },
   "max-size": { type: "string", value: "COUNT", about: "maximum number of people (default: unlimited)", isCount: true },
   private: { type: "boolean", about: "admit only those who are invited" },
@@ -81,7 +82,7 @@ export const COMMANDS = [
   command({
     name: "rooms create",
     about: "create a room",
-    details: "Without --event and --file, the room accepts any event. Options replace the same fields of the file.",
+    details: "Without events and --file, the room accepts any event. Options replace the same fields of the file.",
     example: "diminuendo rooms create lobby --name Lobby --event message --history 100",
     arguments: [ROOM],
     options: CREATE_OPTIONS,
@@ -130,14 +131,19 @@ export const COMMANDS = [
 
 /** Returns the room that file and options describe. The gateway checks it. @throws UsageError */
 function newRoom(id: string, options: OptionValues<typeof CREATE_OPTIONS>): NewRoom {
-  const { file, name, description, "max-size": maxSize, history: limit, event: names } = options;
+  const { file, name, description, "max-size": maxSize, history: limit, "backend-only": reserved } = options;
+  const names = [...new Set([...options.event, ...reserved])];
   const fields = file === undefined ? {} : readJson(file);
   if (typeof fields !== "object" || fields === null || Array.isArray(fields)) throw new UsageError(`${file} must contain a JSON object.`);
   if (limit !== undefined && names.length === 0 && "events" in fields) {
     throw new UsageError(`--history applies to --event. Set the history of the events in ${file}.`);
   }
   const history = limit === undefined ? {} : { history: { enabled: true, limit } };
-  const events = (names.length === 0 && limit !== undefined ? ["*"] : names).map((each) => ({ name: each, ...history }));
+  const events = (names.length === 0 && limit !== undefined ? ["*"] : names).map((each) => ({
+    name: each,
+    ...history,
+    ...(reserved.includes(each) && { backendOnly: true }),
+  }));
   return {
     name: id,
     ...fields,
@@ -164,8 +170,12 @@ function occupancyText({ size, maxSize }: Pick<Room, "maxSize"> & { size: number
   return maxSize === undefined ? String(size) : `${size} of ${maxSize}`;
 }
 
-function eventLine({ name, schema, history }: RoomEventDefinition): string {
-  const details = [...(schema === undefined ? [] : ["with a schema"]), ...(history?.enabled ? [`the last ${history.limit} stored`] : [])];
+function eventLine({ name, schema, history, backendOnly }: RoomEventDefinition): string {
+  const details = [
+    ...(schema === undefined ? [] : ["with a schema"]),
+    ...(history?.enabled ? [`the last ${history.limit} stored`] : []),
+    ...(backendOnly ? ["backend only"] : []),
+  ];
   return [name === "*" ? "* (any name)" : name, ...details].join(", ");
 }
 

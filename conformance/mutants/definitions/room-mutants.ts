@@ -48,6 +48,11 @@ export const ROOM_MUTANTS: readonly Mutant[] = [
       ? [frame, changed(frame, { seq: Number(frame["seq"]) + 1 })]
       : [frame],
   ),
+  creating(
+    { name: "room-reserves-nothing", rule: "WS-ROOM-BACKEND-1", about: "Takes reserved events of everybody." },
+    '"backendOnly":true',
+    '"backendOnly":false',
+  ),
   creating({ name: "room-always-public", rule: "REST-ROOM-1", about: "Shows private rooms to all members." }, '"private"', '"public"'),
   onHttp({ name: "room-deleted-by-anybody", rule: "REST-ROOM-2", about: "Lets every member delete a room." }, () => ({
     answer: ({ method, path }, answer) =>

@@ -16,6 +16,8 @@ export interface EventDefinition<Name extends string = string, In = unknown, Out
   readonly description?: string;
   /** Without it, events are kept for two minutes, for clients that reconnect. */
   readonly history?: EventHistoryConfig;
+  /** Whether only the server, and users who may `manage` rooms, can send it. */
+  readonly backendOnly?: boolean;
 }
 
 /** A room and the events that it accepts. */

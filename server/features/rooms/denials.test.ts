@@ -38,6 +38,23 @@ test.each(["update", "delete"] as const)("nobody changes a predefined room: %s",
   expect([await change({}), await change({ createdBy: "bob" })]).toEqual([expect.stringMatching(/^FORBIDDEN: .*predefined/), "passed"]);
 });
 
+test("a reserved event needs room:manage, or room:create in the sender's own room", async () => {
+  const tenant = await AccessTenant.open();
+  const events = [{ name: "message" }, { name: "*", backendOnly: true }];
+  for (const id of ["bob", "eve"]) await tenant.ok(id, "POST rooms", { ...ROOM, id, events });
+  const status = (id: string): ApiRequest => [`POST rooms/${id}/events`, { event: "status", data: "refunded" }];
+  await tenant.ok("bob", ...status("eve"));
+  await tenant.limitBob("room:manage");
+  await tenant.ok("bob", ...status("bob"));
+  await tenant.expectDenied("bob", status("eve"), "reserved for the backend", "rooms/eve/events");
+  await tenant.limitBob("room:manage", "room:create");
+  await tenant.expectDenied("bob", status("bob"), "reserved for the backend", "rooms/bob/events");
+  const socket = openSocket(tenant.gateway.url, { auth: { token: "acme~bob" }, transports: ["websocket"] });
+  await socket.emitWithAck("dialogue:join", { roomId: "eve" });
+  const send = (event: string) => socket.emitWithAck("dialogue:trigger", { roomId: "eve", event });
+  expect([await send("status"), await send("message")]).toMatchObject([{ code: "PERMISSION_DENIED" }, { seq: 2 }]);
+});
+
 test("only its owner reads an inbox", async () => {
   const tenant = await AccessTenant.open();
   await tenant.ok("ada", "POST rooms/inbox:eve/events", { event: "note", data: "Hello" });

@@ -24,9 +24,9 @@ export function settingsOf(fields: PredefinedRoom): RoomSettings {
   const { name, description, maxSize, visibility, defaultSubscriptions, syncHistoryOnJoin: sync } = fields;
   const syncHistoryOnJoin = typeof sync === "boolean" ? Number(sync) * HISTORY_EVENTS : sync;
   const members = fields.members && [...new Set(fields.members)];
-  const events = fields.events?.map(({ name, description, schema, history }) => ({
+  const events = fields.events?.map(({ name, description, schema, history, backendOnly }) => ({
     name,
-    ...omitUndefined({ description, schema, history: history && { enabled: history.enabled, limit: history.limit } }),
+    ...omitUndefined({ description, schema, history: history && { enabled: history.enabled, limit: history.limit }, backendOnly }),
   }));
   const agents = fields.agents?.map(({ agentType, events, answerEvent, instructions, visitors }) => ({
     agentType,
@@ -41,8 +41,7 @@ export function settingsOf(fields: PredefinedRoom): RoomSettings {
 }
 
 /** Converts the definition of an event. Its schema is compiled for the first event, because a tenant may have thousands. */
-function toEventDefinition(tenantId: string, { name, schema, history }: RoomEventDefinition): EventDefinition {
-  const plain = { name, ...omitUndefined({ history }) };
+function toEventDefinition(tenantId: string, { schema, ...plain }: RoomEventDefinition): EventDefinition {
   if (schema === undefined) return plain;
   let checker: EventSchema | undefined;
   const validate = (value: unknown = null) => {

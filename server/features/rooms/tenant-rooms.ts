@@ -50,6 +50,7 @@ export class TenantRooms {
       definitions: this.stored,
       permits,
       roomsPerHour: options.config.roomsPerHour,
+      creatorsChangeRooms: true,
       admitStored: (room, bytes, event) => this.quota.admit(room, bytes, event),
       hasUser: (userId) => this.hasUser(userId),
       onError: (error, where) => logger.warn({ where, error }, "room operation failed"),

@@ -12,7 +12,10 @@ const ROOM: Room = {
   members: ["bob"],
   defaultSubscriptions: ["a", "b"],
   syncHistoryOnJoin: 5,
-  events: [{ name: "a", description: "First", schema: { type: "object" }, history: { enabled: true, limit: 7 } }, { name: "b" }],
+  events: [
+    { name: "a", description: "First", schema: { type: "object" }, history: { enabled: true, limit: 7 } },
+    { name: "b", backendOnly: true },
+  ],
   agents: [{ agentType: "echo", events: ["a", "b"], answerEvent: "b", instructions: "Be brief." }],
   predefined: false,
 };

@@ -7,6 +7,7 @@ export interface EventDraft {
   /** Number of events to store; empty for none. */
   readonly history: string;
   readonly schema: string;
+  readonly backendOnly: boolean;
 }
 
 /** An agent as it is typed. */
@@ -34,7 +35,7 @@ export interface Draft {
   readonly joinHistory: string;
 }
 
-export const NEW_EVENT: EventDraft = { name: "", description: "", history: "", schema: "" };
+export const NEW_EVENT: EventDraft = { name: "", description: "", history: "", schema: "", backendOnly: false };
 
 /** A chat, as the beginning of a new room. */
 export const NEW_ROOM: Draft = {
@@ -63,11 +64,12 @@ export function roomDraft(room: Room): Draft {
   return {
     ...{ id, name, description, visibility, members },
     maxSize: String(maxSize),
-    events: room.events.map(({ name: event, description: about = "", history, schema }) => ({
+    events: room.events.map(({ name: event, description: about = "", history, schema, backendOnly = false }) => ({
       name: event,
       description: about,
       history: history?.enabled ? String(history.limit) : "",
       schema: schema === undefined ? "" : JSON.stringify(schema, null, 2),
+      backendOnly,
     })),
     agents: room.agents.map(({ events, instructions = "", visitors, ...agent }) => ({
       ...agent,
@@ -103,12 +105,13 @@ export function roomPatch(draft: Draft, room: Room): RoomPatch {
   return Object.fromEntries(Object.entries(after ?? {}).filter(isChanged));
 }
 
-function eventOf({ name, description, history, schema }: EventDraft): RoomEventDefinition {
+function eventOf({ name, description, history, schema, backendOnly }: EventDraft): RoomEventDefinition {
   return {
     name: name.trim(),
     ...(description.trim() === "" ? {} : { description: description.trim() }),
     ...(Number(history) === 0 ? {} : { history: { enabled: true, limit: Number(history) } }),
     ...(schema.trim() === "" ? {} : { schema: schemaOf(schema, name) }),
+    ...(backendOnly && { backendOnly }),
   };
 }
 

@@ -33,7 +33,7 @@ export function EventsField({
       parts={events}
       onChange={onChange}
     >
-      {({ name, history, description, schema }, change) => (
+      {({ name, history, description, schema, backendOnly }, change) => (
         <>
           <FieldRow>
             <TextField label="Event name" value={name} onChange={(next) => change({ name: next })} input={NAME} />
@@ -59,6 +59,10 @@ export function EventsField({
               spellcheck={false}
               onInput={({ currentTarget }) => change({ schema: currentTarget.value })}
             />
+          </label>
+          <label class="check">
+            <input type="checkbox" checked={backendOnly} onChange={() => change({ backendOnly: !backendOnly })} /> Backend only: sent by
+            agents and by those who manage the room
           </label>
         </>
       )}

@@ -5663,7 +5663,7 @@ export interface NewRoom {
 
 /** An event that a client sends to a room. */
 export interface NewRoomEvent {
-  /** Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it. */
+  /** Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it, and with `FORBIDDEN` if `backendOnly` excludes the caller. */
   event: RoomEventName;
   /** Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event. */
   data?: unknown;
@@ -7241,6 +7241,11 @@ export interface RoomEventDefinition {
   schema?: Record<string, unknown>;
   /** Storage of these events. */
   history?: RoomHistory;
+  /**
+   * Whether the event is reserved for the backend; false by default. Only the room's agents, callers with `room:manage`, and its creator
+   * with `room:create` can send it. For all others, including visitors, it fails with `FORBIDDEN`.
+   */
+  backendOnly?: boolean;
 }
 
 /** Events that a room accepts. An empty list rejects all. */
@@ -9346,7 +9351,7 @@ export interface TriggerEvent {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   roomId: RoomAddress;
-  /** Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it. */
+  /** Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it, and with `FORBIDDEN` if `backendOnly` excludes the caller. */
   event: RoomEventName;
   /** Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event. */
   data?: unknown;

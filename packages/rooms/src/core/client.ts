@@ -132,6 +132,7 @@ export class Client implements RoomClient {
     if (!room.isInbox) this.#membership(roomId);
     this.#triggers ??= new RateWindow(TRIGGER_RATE);
     admit(this.#triggers, "events");
+    this.#rooms.assertNotReserved(this.user, room, event.event);
     if (room.isInbox) await this.#rooms.assertUserOf(room);
     return room.intake.send({ ...event, from: this.user.id });
   }

@@ -12,6 +12,8 @@ export interface EventDefinition {
   readonly description?: string;
   /** Number of newest events that the room stores. Without it, events are available for two minutes. */
   readonly history?: { readonly enabled: boolean; readonly limit: number };
+  /** Whether only the server, and users who may `manage` rooms, can send it. */
+  readonly backendOnly?: boolean;
 }
 
 /** A room as it is configured. */

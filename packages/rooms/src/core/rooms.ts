@@ -5,7 +5,7 @@ import { admit } from "./admit.ts";
 import { notify } from "./audience.ts";
 import { Channel, type OpenLog, type PublicationClock } from "./channel.ts";
 import { type CursorProgress, readCursor } from "./cursor.ts";
-import { ANY_EVENT, checkEvents, type NewRoom, newDefinition, type RoomDefinition } from "./definitions.ts";
+import { ANY_EVENT, checkEventName, checkEvents, definitionOf, type NewRoom, newDefinition, type RoomDefinition } from "./definitions.ts";
 import { EventIntake, type IntakeParts } from "./event-intake.ts";
 import type { DraftEvent, RoomEvent } from "./events.ts";
 import { History, type HistoryQuery } from "./history.ts";
@@ -31,7 +31,7 @@ export type RoomAction =
   | "write"
   /** Create rooms, and delete those that the user has created. */
   | "create"
-  /** See all rooms, and delete those of others. */
+  /** See all rooms, delete those of others, and send events that are reserved for the backend. */
   | "manage";
 
 /** Options of `Rooms`. */
@@ -44,6 +44,8 @@ export interface RoomsOptions extends Pick<IntakeParts, "admitStored"> {
   readonly hooks?: RoomHooks;
   /** Whether a user may do something. Called for each request. Default: everything but `manage`. */
   readonly permits?: (user: RoomUser, action: RoomAction) => boolean;
+  /** Whether users with `create` can change the rooms that they have created, and therefore send their reserved events. */
+  readonly creatorsChangeRooms?: boolean;
   /** Whether there is a user, who has an inbox. Default: any. */
   readonly hasUser?: (userId: string) => boolean | Promise<boolean>;
   /** Number of rooms that a user may create within an hour. */
@@ -270,6 +272,14 @@ export class Rooms {
   /** For the core. @throws RoomError PERMISSION_DENIED */
   assertPermitted(user: RoomUser, action: RoomAction): void {
     if (!this.#permits(user, action)) throw new RoomError("PERMISSION_DENIED", DENIALS[action]);
+  }
+
+  /** @throws RoomError PERMISSION_DENIED if an event is reserved for the backend, and the user may not manage the room */
+  assertNotReserved(user: RoomUser, { definition }: Room, event: string): void {
+    if (!definitionOf(definition, event)?.backendOnly || this.#permits(user, "manage")) return;
+    if (this.#options.creatorsChangeRooms && definition.createdBy === user.id && this.#permits(user, "create")) return;
+    checkEventName(event);
+    throw new RoomError("PERMISSION_DENIED", `Event '${event}' of room '${definition.id}' is reserved for the backend.`);
   }
 
   /** Reads the cursor of a client. For the core. */

@@ -45,7 +45,7 @@ export interface Done {
 /** An event of a room. Its second argument is its cursor, `epoch.seq`. */
 export interface EventMessage {
   roomId: RoomId;
-  /** Name of the event. */
+  /** Name of the event. Fails with `PERMISSION_DENIED` if it is reserved for the backend, unless the user may manage the room. */
   event: string;
   /** Additional data of the sender, which no schema checks. */
   meta?: Record<string, unknown>;
@@ -175,7 +175,7 @@ export interface ListRooms {
 /** A committed event, with its number in the room. */
 export interface NumberedMessage {
   roomId: RoomId;
-  /** Name of the event. */
+  /** Name of the event. Fails with `PERMISSION_DENIED` if it is reserved for the backend, unless the user may manage the room. */
   event: string;
   /** Additional data of the sender, which no schema checks. */
   meta?: Record<string, unknown>;
@@ -297,7 +297,7 @@ export interface TokenLifetime {
 /** Sends an event. It is acknowledged once it is committed, and subscribers receive it as `dialogue:event`. */
 export interface Trigger {
   roomId: RoomId;
-  /** Name of the event. */
+  /** Name of the event. Fails with `PERMISSION_DENIED` if it is reserved for the backend, unless the user may manage the room. */
   event: string;
   /** Data, which the schema of the event checks. */
   data?: unknown;

@@ -1122,7 +1122,7 @@ class GatewayMethods(ABC):
 
         Arguments:
 
-        - event: Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.
+        - event: Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it, and with `FORBIDDEN` if `backendOnly` excludes the caller.
         - data: Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.
         - meta: Additional data, which no schema checks.
         """

@@ -8661,7 +8661,7 @@ class SyncRoomsOperations:
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
           different request, or if the first request is still being processed.
-        - event: Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.
+        - event: Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it, and with `FORBIDDEN` if `backendOnly` excludes the caller.
         - data: Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.
         - meta: Additional data, which no schema checks.
         """

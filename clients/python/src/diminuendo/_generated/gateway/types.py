@@ -7530,6 +7530,10 @@ class RoomEventDefinition(TypedDict):
     """
     history: NotRequired[RoomHistory]
     """Storage of these events."""
+    backendOnly: NotRequired[bool]
+    """Whether the event is reserved for the backend; false by default. Only the room's agents, callers with `room:manage`, and its creator
+    with `room:create` can send it. For all others, including visitors, it fails with `FORBIDDEN`.
+    """
 
 
 RoomEventDefinitions: TypeAlias = list[RoomEventDefinition]
@@ -7597,7 +7601,7 @@ class NewRoomEvent(TypedDict):
     """An event that a client sends to a room."""
 
     event: RoomEventName
-    """Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it."""
+    """Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it, and with `FORBIDDEN` if `backendOnly` excludes the caller."""
     data: NotRequired[Any]
     """Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event."""
     meta: NotRequired[dict[str, Any]]
@@ -9991,7 +9995,7 @@ class TriggerEvent(TypedDict):
     """Correlation ID. The reply or error echoes it."""
     roomId: RoomAddress
     event: RoomEventName
-    """Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it."""
+    """Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it, and with `FORBIDDEN` if `backendOnly` excludes the caller."""
     data: NotRequired[Any]
     """Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event."""
     meta: NotRequired[dict[str, Any]]

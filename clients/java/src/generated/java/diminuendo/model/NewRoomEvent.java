@@ -9,7 +9,7 @@ import java.util.Objects;
 
 /**
  * An event that a client sends to a room.
- * @param event Name of the event. Fails with {@code EVENT_NOT_ALLOWED} if the room does not define it.
+ * @param event Name of the event. Fails with {@code EVENT_NOT_ALLOWED} if the room does not define it, and with {@code FORBIDDEN} if {@code backendOnly} excludes the caller.
  * @param data Content of the event; null by default. Fails with {@code VALIDATION_FAILED} if it does not match the schema of the event. Optional.
  * @param meta Additional data, which no schema checks. Optional.
  * @param clientEventId Event ID chosen by the sender, to make a retry safe. Within {@code roomRetention}, a room takes one event of a sender for each value. Optional.
@@ -29,7 +29,7 @@ public record NewRoomEvent(
 
     private Builder() {}
 
-    /** Name of the event. Fails with {@code EVENT_NOT_ALLOWED} if the room does not define it. */
+    /** Name of the event. Fails with {@code EVENT_NOT_ALLOWED} if the room does not define it, and with {@code FORBIDDEN} if {@code backendOnly} excludes the caller. */
     public Builder event(String value) { this.event = value; return this; }
     /** Content of the event; null by default. Fails with {@code VALIDATION_FAILED} if it does not match the schema of the event. Optional. */
     public Builder data(Object value) { this.data = Json.tree(value); return this; }

@@ -13,12 +13,15 @@ import java.util.Objects;
  * {@code patternProperties} and {@code uniqueItems} fail with {@code INVALID_MESSAGE}, because checking them can take very long. So does a new schema with a
  * misspelt constraint, or with unknown keywords and no constraint but {@code type}. Optional.
  * @param history Storage of these events. Optional.
+ * @param backendOnly Whether the event is reserved for the backend; false by default. Only the room's agents, callers with {@code room:manage}, and its creator
+ * with {@code room:create} can send it. For all others, including visitors, it fails with {@code FORBIDDEN}. Optional.
  */
 public record RoomEventDefinition(
     String name,
     String description,
     Map<String, Object> schema,
-    RoomHistory history) {
+    RoomHistory history,
+    Boolean backendOnly) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
@@ -26,6 +29,7 @@ public record RoomEventDefinition(
     private String description;
     private Map<String, Object> schema;
     private RoomHistory history;
+    private Boolean backendOnly;
 
     private Builder() {}
 
@@ -41,7 +45,12 @@ public record RoomEventDefinition(
     public Builder schema(Map<String, Object> value) { this.schema = value; return this; }
     /** Storage of these events. Optional. */
     public Builder history(RoomHistory value) { this.history = value; return this; }
+    /**
+     * Whether the event is reserved for the backend; false by default. Only the room's agents, callers with {@code room:manage}, and its creator
+     * with {@code room:create} can send it. For all others, including visitors, it fails with {@code FORBIDDEN}. Optional.
+     */
+    public Builder backendOnly(boolean value) { this.backendOnly = value; return this; }
 
-    public RoomEventDefinition build() { return new RoomEventDefinition(Objects.requireNonNull(name, "name is required"), description, schema, history); }
+    public RoomEventDefinition build() { return new RoomEventDefinition(Objects.requireNonNull(name, "name is required"), description, schema, history, backendOnly); }
   }
 }
