@@ -69,3 +69,18 @@ untyped.on<{ text: string }>("any", ({ data }) => expectTypeOf(data.text).toBeSt
 const Typed = defineEvent<{ text: string }>("typed");
 // @ts-expect-error The data does not match the type argument.
 dialogue.trigger("made-later", Typed, { text: 1 });
+
+const listed = createDialogue({
+  rooms: [
+    { id: "chat", name: "Chat", events: [Message] },
+    { id: "game", name: "Game", events: [Move] },
+  ],
+  onConnect: (connected) => connected.join("chat"),
+});
+listed.on("game", "move", ({ data }) => expectTypeOf(data).toEqualTypeOf<number>());
+// @ts-expect-error The rooms of a list have their own events.
+(await createDialogueClient<typeof listed>({ url: "" }).join("chat")).trigger("move", "1");
+// @ts-expect-error The data does not match.
+listed.createRoom({ id: "new", name: "New", events: [Move] })?.trigger("move", 1);
+const widened = [{ id: "chat", name: "Chat", events: [Message] }];
+createDialogue({ rooms: widened }).trigger("made-later", Move, "1");

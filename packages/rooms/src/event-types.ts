@@ -43,6 +43,19 @@ export interface RoomConfig {
 /** Rooms by their ID. */
 export type RoomConfigs = Readonly<Record<string, RoomConfig>>;
 
+/** A room with its ID. */
+export interface IdentifiedRoomConfig extends RoomConfig {
+  readonly id: string;
+}
+
+/** Predefined rooms: by their ID, or as a list. */
+export type PredefinedRooms = RoomConfigs | readonly IdentifiedRoomConfig[];
+
+/** Predefined rooms by their ID, whichever form they were given in. */
+export type RoomsById<Rooms extends PredefinedRooms> = Rooms extends readonly (infer Room extends IdentifiedRoomConfig)[]
+  ? { readonly [Id in Room["id"]]: string extends Id ? RoomConfig : Extract<Room, { readonly id: Id }> }
+  : Extract<Rooms, RoomConfigs>;
+
 /** A room by its ID. Any other ID may be that of a room made at run time, of whose events nothing is known. */
 export type RoomOf<Rooms extends RoomConfigs, Id extends string> = Id extends keyof Rooms ? Rooms[Id] : RoomConfig;
 

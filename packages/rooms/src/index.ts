@@ -1,5 +1,14 @@
 export type { RoomAction } from "./core/rooms.ts";
-export type { EventDefinition, EventHistoryConfig, InputOf, NameOf, OutputOf, RoomConfig, RoomConfigs } from "./event-types.ts";
+export type {
+  EventDefinition,
+  EventHistoryConfig,
+  IdentifiedRoomConfig,
+  InputOf,
+  NameOf,
+  OutputOf,
+  RoomConfig,
+  RoomConfigs,
+} from "./event-types.ts";
 export type { EventMessage, NumberedMessage } from "./protocol.ts";
 export type { CorsConfig, DialogueConfig, DialogueContext, HooksConfig } from "./server/config.ts";
 export type { ConnectedClient } from "./server/connected-client.ts";

@@ -1,7 +1,8 @@
 import type { Server, Socket } from "socket.io";
 import type { RoomAction } from "../core/rooms.ts";
-import type { RoomConfigs } from "../event-types.ts";
+import type { PredefinedRooms, RoomConfigs } from "../event-types.ts";
 import type { EventMessage, NumberedMessage } from "../protocol.ts";
+import { checkOptions, type OptionChecks } from "./check-options.ts";
 import type { ConnectedClient } from "./connected-client.ts";
 import type { HostApp, HttpServer } from "./http.ts";
 import type { AuthData, Identity } from "./identity.ts";
@@ -11,8 +12,8 @@ import type { Room } from "./room.ts";
 import type { Runtime } from "./runtime.ts";
 
 /** Options of `createDialogue`. */
-export interface DialogueConfig<Rooms extends RoomConfigs = RoomConfigs, App extends HostApp = HostApp> {
-  /** Predefined rooms, by their ID. */
+export interface DialogueConfig<Rooms extends PredefinedRooms = RoomConfigs, App extends HostApp = HostApp> {
+  /** Predefined rooms: by their ID, or as a list in which each has an `id`. */
   readonly rooms: Rooms;
   /** Port that `start` opens; 0 for any free one. Default: 3000. */
   readonly port?: number;
@@ -25,6 +26,8 @@ export interface DialogueConfig<Rooms extends RoomConfigs = RoomConfigs, App ext
   /** Folder that keeps events, and the rooms of clients, across restarts. On Node.js, install `better-sqlite3`. Default: memory. */
   readonly folder?: string;
   readonly hooks?: HooksConfig;
+  /** Called for each connection, like `hooks.clients.onConnected`. It can put the client into rooms. */
+  readonly onConnect?: (client: ConnectedClient) => unknown;
   /** Whether a user may do something. Called for each request. Default: everything but `manage`. */
   readonly permits?: (user: Identity, action: RoomAction) => boolean;
   /** Whether a user exists, so that clients can send to `inbox:<userId>`. Default: whether the user is connected. */
@@ -95,4 +98,48 @@ export interface HooksConfig {
     /** Returns events that are older than the history, newest first. Both numbers count from the newest of them. Time limit: 5 s. */
     readonly onLoad?: (roomId: string, eventName: string, start: number, end: number) => Awaitable<readonly EventMessage[]>;
   };
+}
+
+const HOOKS: OptionChecks<HooksConfig> = {
+  socket: { authenticate: "function", onConnect: "function", onDisconnect: "function" } satisfies OptionChecks<HooksConfig["socket"]>,
+  clients: {
+    beforeJoin: "function",
+    onConnected: "function",
+    onDisconnected: "function",
+    onJoined: "function",
+    onLeft: "function",
+  } satisfies OptionChecks<HooksConfig["clients"]>,
+  rooms: { onCreated: "function", onUpdated: "function", onDeleted: "function" } satisfies OptionChecks<HooksConfig["rooms"]>,
+  events: {
+    beforeEach: "function",
+    afterEach: "function",
+    onTriggered: "function",
+    onCleanup: "function",
+    onLoad: "function",
+  } satisfies OptionChecks<HooksConfig["events"]>,
+};
+
+const OPTIONS: OptionChecks<DialogueConfig> = {
+  rooms: "any",
+  port: "any",
+  host: "string",
+  app: "any",
+  server: "any",
+  folder: "string",
+  hooks: HOOKS,
+  onConnect: "function",
+  permits: "function",
+  hasUser: "function",
+  logger: "any",
+  cors: "any",
+  sendBufferBytes: "any",
+  runtime: "string",
+};
+
+const CORS: OptionChecks<CorsConfig> = { origin: "any", methods: "any", credentials: "boolean" };
+
+/** @throws TypeError if an option of `createDialogue` would be ignored */
+export function checkConfig(config: DialogueConfig<PredefinedRooms>): void {
+  checkOptions(config, OPTIONS, "createDialogue");
+  if (config.cors !== undefined && typeof config.cors !== "boolean") checkOptions(config.cors, CORS, "cors");
 }

@@ -13,7 +13,7 @@ import { Err, Ok, type Result } from "./result.ts";
 export class ConnectedClient {
   readonly id: string;
   readonly userId: string;
-  /** Without the hook `authenticate`: what the client has sent as `auth`, except `token`. Nothing has checked it. */
+  /** The `meta` that `authenticate` has returned. Without that hook: the client's `auth` except `token`, which nothing has checked. */
   readonly meta: Record<string, unknown>;
   /** Result of the hook `authenticate`. */
   readonly auth: AuthData | undefined;

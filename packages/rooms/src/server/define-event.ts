@@ -1,5 +1,6 @@
 import { ANY_EVENT, checkEvents, describeIssues } from "../core/definitions.ts";
 import type { EventDefinition } from "../event-types.ts";
+import { checkOptions, EVENT_OPTIONS } from "./check-options.ts";
 import { Err, Ok, type Result } from "./result.ts";
 
 type EventOptions<In, Out> = Omit<EventDefinition<string, In, Out>, "name">;
@@ -17,15 +18,22 @@ export function defineEvent<const Name extends string, In = unknown, Out = In>(
 export function defineEvent<Data>(name: string, options?: EventOptions<Data, Data>): EventDefinition<string, Data>;
 export function defineEvent(name: string, options: EventOptions<unknown, unknown> = {}): EventDefinition {
   const definition = { ...options, name };
+  checkEvent(definition);
+  return Object.freeze(definition);
+}
+
+/** @throws Error if the definition of an event is invalid */
+export function checkEvent(definition: EventDefinition): void {
+  if (typeof definition?.name !== "string") throw new TypeError("An event needs a name. Create it with defineEvent.");
+  const { name, schema, history } = definition;
+  checkOptions(definition, EVENT_OPTIONS, `event '${name}'`);
   checkEvents([definition]);
-  const { schema, history } = options;
   if (schema !== undefined && typeof schema["~standard"]?.validate !== "function") {
     throw new TypeError(`The schema of event '${name}' does not implement Standard Schema. Use zod 3.24 or newer, Valibot or ArkType.`);
   }
   if (history?.enabled && !(Number.isSafeInteger(history.limit) && history.limit > 0)) {
     throw new TypeError(`history.limit of event '${name}' must be a positive integer.`);
   }
-  return Object.freeze(definition);
 }
 
 /** Checks data against the schema of an event, and returns what the schema makes of it. @throws TypeError if the schema is asynchronous */

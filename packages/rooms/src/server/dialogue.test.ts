@@ -302,8 +302,43 @@ test.each(["websocket", "polling"])("a client that does not read by %s is cut of
   expect(slow.events.map(({ data }) => (data as { count: number }).count)).toEqual(Array.from({ length: sent }, (_, index) => index + 1));
 });
 
+test("rooms can carry their IDs, and onConnect admits clients by their meta", async () => {
+  const connected: string[] = [];
+  const { dialogue, connect } = await testDialogue({
+    rooms: [{ id: "staff", ...open, visibility: "private" }],
+    onConnect: (client) => client.meta["role"] === "admin" && client.join("staff"),
+    hooks: {
+      socket: { authenticate: ({ authData: { token } }) => Ok({ jwt: { sub: String(token) }, meta: { role: token } }) },
+      clients: { onConnected: ({ userId }) => connected.push(userId) },
+    },
+  });
+  await connect("customer");
+  await (await connect("admin")).next("joined");
+  expect(connected.map((userId) => dialogue.isInRoom(userId, "staff"))).toEqual([false, true]);
+  expect(dialogue.createRoom({ id: "game-V1_x", ...open, maxSize: 4 })?.maxSize).toBe(4);
+  expect(dialogue.createRoom("game-V1_x", open)).toBeNull();
+});
+
+test("a reserved event is for the server and for users who manage rooms, not for the room's creator", async () => {
+  const { dialogue, connect } = await testDialogue({
+    rooms: { order: { name: "Order", createdById: "bob", events: [defineEvent("status", { backendOnly: true })] } },
+    permits: ({ userId }, action) => action !== "manage" || userId === "ada",
+  });
+  const send = async (user: string) =>
+    (await (await connect(user)).join("order")).socket.emitWithAck("dialogue:trigger", { roomId: "order", event: "status" });
+  expect([await send("bob"), await send("ada")]).toMatchObject([{ code: "PERMISSION_DENIED" }, { seq: 1 }]);
+  expect(await dialogue.trigger("order", "status", "paid", "bob")).toMatchObject({ value: { seq: 2 } });
+});
+
 test.each([
-  [() => createDialogue({ rooms: [] as never }), "rooms must be an object"],
+  [() => createDialogue({ rooms: null as never }), "rooms must be an array"],
+  [() => createDialogue({ rooms: [chat] as never }), "A room needs an id"],
+  [() => createDialogue({ rooms: [chat, open].map((room) => ({ ...room, id: "a" })) }), "Room 'a' is defined twice."],
+  [() => createDialogue({ rooms: { a: { ...chat, id: "b" } } }), "cannot have the id 'b'"],
+  [() => createDialogue({ rooms: { a: { ...chat, maxsize: 1 } } }), "'maxsize' is not an option of room 'a'."],
+  [() => createDialogue({ rooms: [], persistence: {} } as never), "'persistence' is not an option of createDialogue."],
+  [() => createDialogue({ rooms: [], hooks: { authenticate: Ok } as never }), "'authenticate' is not an option of hooks"],
+  [() => defineEvent("status", { backendOnly: "yes" as never }), "backendOnly of event 'status' must be a boolean."],
   [() => createDialogue({ rooms: { chat: { name: "Chat" } as never } }), "Room 'chat' needs a list of events."],
   [() => createDialogue({ rooms: { chat: { ...chat, maxSize: 0 } } }), "maxSize must be a positive integer."],
   [() => defineEvent("two words"), "The name of an event must"],

@@ -6,19 +6,29 @@ import { roomNotFound } from "../core/room.ts";
 import type { ErrorHandler } from "../core/room-error.ts";
 import { Rooms } from "../core/rooms.ts";
 import type { DefinitionStore, RoomStorage } from "../core/storage.ts";
-import type { EventRef, InputOf, RoomConfig, RoomConfigs, RoomId, RoomOf } from "../event-types.ts";
+import type {
+  EventRef,
+  IdentifiedRoomConfig,
+  InputOf,
+  PredefinedRooms,
+  RoomConfig,
+  RoomConfigs,
+  RoomId,
+  RoomOf,
+  RoomsById,
+} from "../event-types.ts";
 import { folderStorage } from "../folder.ts";
 import { memoryStorage } from "../memory.ts";
 import type { NumberedMessage } from "../protocol.ts";
 import { SocketIoBinding } from "../socket-io/binding.ts";
-import type { CorsConfig, DialogueConfig } from "./config.ts";
+import { type CorsConfig, checkConfig, type DialogueConfig } from "./config.ts";
 import type { ConnectedClient } from "./connected-client.ts";
 import { Handles } from "./handles.ts";
 import { authenticate, roomHooks } from "./hooks.ts";
 import { type HostApp, HttpHost } from "./http.ts";
 import { identityOf } from "./identity.ts";
 import { createDefaultLogger, type Logger } from "./logger.ts";
-import { type EventHandler, type Room, rejected, type TriggerResult, toRoomDefinition } from "./room.ts";
+import { checkRoomOptions, type EventHandler, type Room, rejected, roomsById, type TriggerResult, toRoomDefinition } from "./room.ts";
 
 const DEFAULT_PORT = 3000;
 
@@ -31,20 +41,20 @@ export interface ClientRooms {
 }
 
 /** Creates a server of rooms. Pass `typeof` the result to `createDialogueClient`, so that the compiler checks the events of clients. */
-export function createDialogue<const Configs extends RoomConfigs, App extends HostApp = Hono>(
+export function createDialogue<const Configs extends PredefinedRooms, App extends HostApp = Hono>(
   config: DialogueConfig<Configs, App>,
-): Dialogue<Configs, App> {
+): Dialogue<RoomsById<Configs>, App> {
   return new Dialogue(config);
 }
 
 /** A server of rooms. */
 export class Dialogue<Configs extends RoomConfigs = RoomConfigs, App extends HostApp = Hono> {
-  /** The predefined rooms. */
+  /** The predefined rooms, by their ID. */
   readonly definitions: Configs;
   /** The app that answers all other requests. */
   readonly app: App;
   readonly io: Server;
-  readonly #config: DialogueConfig<Configs, App>;
+  readonly #config: DialogueConfig<PredefinedRooms, App>;
   readonly #logger: Logger;
   readonly #binding: SocketIoBinding;
   readonly #handles: Handles;
@@ -53,16 +63,15 @@ export class Dialogue<Configs extends RoomConfigs = RoomConfigs, App extends Hos
   readonly #http: HttpHost;
   #stopped: Promise<void> | null = null;
 
-  constructor(config: DialogueConfig<Configs, App>) {
+  constructor(config: DialogueConfig<PredefinedRooms, App>) {
+    checkConfig(config);
     const { hooks = {}, sendBufferBytes } = config;
-    if (typeof config.rooms !== "object" || Array.isArray(config.rooms))
-      throw new TypeError("rooms must be an object of rooms by their ID.");
-    const predefined = Object.entries(config.rooms).map(([id, room]) => toRoomDefinition(id, room));
+    this.definitions = roomsById(config.rooms) as Configs;
+    const predefined = Object.entries(this.definitions).map(([id, room]) => toRoomDefinition(id, room));
     const storage = config.folder === undefined ? memoryStorage() : folderStorage(config.folder);
     const cors = corsOf(config.cors);
     this.#config = config;
     this.#logger = config.logger ?? createDefaultLogger();
-    this.definitions = config.rooms;
     this.app = config.app ?? (new Hono() as HostApp as App);
     this.#binding = new SocketIoBinding({
       authenticate: async (socket, earlier) => ({ rooms: this.#rooms, user: await authenticate(hooks, this.#handles, socket, earlier) }),
@@ -75,7 +84,7 @@ export class Dialogue<Configs extends RoomConfigs = RoomConfigs, App extends Hos
     this.#handles = new Handles(this.io, this.#onError);
     this.#stored = storage.definitions;
     this.#rooms = this.#createRooms(storage);
-    const stored = this.#stored?.all?.().filter(({ id }) => !Object.hasOwn(config.rooms, id)) ?? [];
+    const stored = this.#stored?.all?.().filter(({ id }) => !Object.hasOwn(this.definitions, id)) ?? [];
     for (const definition of [...predefined, ...stored]) this.#rooms.define(definition);
     const allowsOrigin = (origin: string) => cors.origin === true || (cors.origin !== false && cors.origin.includes(origin));
     this.#http = new HttpHost(this.#binding, { app: this.app, server: config.server, allowsOrigin });
@@ -119,15 +128,20 @@ export class Dialogue<Configs extends RoomConfigs = RoomConfigs, App extends Hos
   }
 
   /** Adds a room. Returns null if the ID is taken. A folder keeps its events, but the application has to create it again after a restart. */
-  createRoom<const Config extends RoomConfig>(id: string, config: Config): Room<Config> | null {
+  createRoom<const Config extends RoomConfig>(id: string, config: Config): Room<Config> | null;
+  createRoom<const Config extends IdentifiedRoomConfig>(config: Config): Room<Config> | null;
+  createRoom(room: string | IdentifiedRoomConfig, options?: RoomConfig): Room | null {
+    const [id, config] = typeof room === "string" ? [room, options as RoomConfig] : [room?.id, room];
+    checkRoomOptions(id, config);
     if (this.#rooms.get(id) !== undefined) return null;
-    return this.#handles.room(this.#rooms.define(toRoomDefinition(id, config))) as Room<Config>;
+    return this.#handles.room(this.#rooms.define(toRoomDefinition(id, config)));
   }
 
   /** Changes a room until the process ends. Users who may not see it any longer leave it. Returns null if there is none. */
   updateRoom(id: string, changes: Partial<RoomConfig>): Room | null {
     const room = this.#rooms.get(id);
     if (room === undefined || room.isInbox) return null;
+    checkRoomOptions(id, changes);
     return this.#handles.room(this.#rooms.define(toRoomDefinition(id, { ...room.definition, ...changes })));
   }
 
@@ -197,7 +211,7 @@ export class Dialogue<Configs extends RoomConfigs = RoomConfigs, App extends Hos
     const stored = this.#stored;
     const rooms: Rooms = new Rooms({
       storage,
-      hooks: roomHooks(hooks, this.#handles),
+      hooks: roomHooks(this.#config, this.#handles),
       hasUser: hasUser ?? ((userId) => rooms.clientsOf(userId).length > 0),
       onError: this.#onError,
       // Without `all`: predefined rooms come first, and hooks need the finished object.

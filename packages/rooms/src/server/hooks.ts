@@ -9,26 +9,30 @@ import type { RoomClient } from "../core/wire.ts";
 import type { EventMessage } from "../protocol.ts";
 import { ConnectionRejected } from "../socket-io/host.ts";
 import { numberedMessageOf } from "../socket-io/packets.ts";
-import type { HooksConfig } from "./config.ts";
+import type { DialogueConfig, HooksConfig } from "./config.ts";
 import type { Handles } from "./handles.ts";
 import type { Identity } from "./identity.ts";
 import type { Result } from "./result.ts";
 
 /** Converts the hooks of an application to those of the core. Hooks that it does not have stay absent, as they would cost time. */
-export function roomHooks({ socket = {}, clients = {}, rooms = {}, events = {} }: HooksConfig, handles: Handles): RoomHooks {
+export function roomHooks(config: Pick<DialogueConfig, "hooks" | "onConnect">, handles: Handles): RoomHooks {
+  const { socket = {}, clients = {}, rooms = {}, events = {} } = config.hooks ?? {};
   const { context } = handles;
   const { beforeJoin, onJoined, onLeft } = clients;
   const { onCreated, onUpdated, onDeleted } = rooms;
   const { beforeEach, afterEach, onCleanup, onLoad } = events;
-  const ofConnection = (ofSocket: NonNullable<HooksConfig["socket"]>["onConnect"], ofClient: typeof clients.onConnected) =>
-    (ofSocket ?? ofClient) &&
+  const ofConnection = (ofSocket: NonNullable<HooksConfig["socket"]>["onConnect"], ...ofClient: DialogueConfig["onConnect"][]) =>
+    (ofSocket ?? ofClient.find(Boolean)) &&
     (async (client: RoomClient) => {
       const handle = handles.client(client);
-      // Each runs even if the other throws.
-      await Promise.all([(async () => ofSocket?.({ context, clientSocket: handle.socket }))(), (async () => ofClient?.(handle))()]);
+      // Each runs even if another throws.
+      await Promise.all([
+        (async () => ofSocket?.({ context, clientSocket: handle.socket }))(),
+        ...ofClient.map(async (hook) => hook?.(handle)),
+      ]);
     });
   const hooks: { [Name in keyof RoomHooks]-?: ((...args: Parameters<NonNullable<RoomHooks[Name]>>) => unknown) | undefined } = {
-    onConnected: ofConnection(socket.onConnect, clients.onConnected),
+    onConnected: ofConnection(socket.onConnect, clients.onConnected, config.onConnect),
     onDisconnected: ofConnection(socket.onDisconnect, clients.onDisconnected),
     beforeJoin:
       beforeJoin &&
@@ -85,7 +89,7 @@ export async function authenticate(
   const { sub: userId, name } = auth?.jwt ?? {};
   if (typeof userId !== "string" || userId === "")
     throw new TypeError("authenticate must return Ok({ jwt: { sub } }) with the ID of the user.");
-  return { id: userId, ...(typeof name === "string" && { name }), auth: { userId, meta: {}, auth } satisfies Identity };
+  return { id: userId, ...(typeof name === "string" && { name }), auth: { userId, meta: { ...auth.meta }, auth } satisfies Identity };
 }
 
 /** Returns the value of a hook's result. @throws RoomError if it is an error */

@@ -13,13 +13,15 @@ export interface JwtClaims {
 /** Result of authenticating a client. It stays on the server. */
 export interface AuthData {
   readonly jwt: JwtClaims;
+  /** Becomes the `meta` of the client. */
+  readonly meta?: object;
   readonly [key: string]: unknown;
 }
 
 export interface AuthenticateResult {
   /** `jwt.sub`; without the hook `authenticate`, an ID that begins with `guest-`. */
   readonly userId: string;
-  /** Without the hook `authenticate`: what the client has sent as `auth`, except `token`. Nothing has checked it. */
+  /** The `meta` that `authenticate` has returned. Without that hook: the client's `auth` except `token`, which nothing has checked. */
   readonly meta: Record<string, unknown>;
 }
 

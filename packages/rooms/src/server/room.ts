@@ -1,16 +1,28 @@
 import type { EventListener } from "../core/channel.ts";
-import { checkEvents, checkRoom, type RoomDefinition } from "../core/definitions.ts";
+import { checkRoom, type RoomDefinition } from "../core/definitions.ts";
 import { HOOK_MS } from "../core/limits.ts";
 import type { Room as CoreRoom } from "../core/room.ts";
 import type { ErrorHandler } from "../core/room-error.ts";
 import type { Rooms } from "../core/rooms.ts";
 import { withTimeLimit } from "../core/time-limit.ts";
 import type { RoomClient } from "../core/wire.ts";
-import { type EventRef, eventNameOf, type InputOf, type NameIn, type NameOf, type OutputOf, type RoomConfig } from "../event-types.ts";
+import {
+  type EventRef,
+  eventNameOf,
+  type InputOf,
+  type NameIn,
+  type NameOf,
+  type OutputOf,
+  type PredefinedRooms,
+  type RoomConfig,
+  type RoomConfigs,
+} from "../event-types.ts";
 import type { EventMessage, NumberedMessage } from "../protocol.ts";
 import { failureOf } from "../socket-io/host.ts";
 import { numberedMessageOf } from "../socket-io/packets.ts";
+import { checkOptions, ROOM_OPTIONS } from "./check-options.ts";
 import type { ConnectedClient } from "./connected-client.ts";
+import { checkEvent } from "./define-event.ts";
 import { Err, Ok, type Result } from "./result.ts";
 
 /**
@@ -129,11 +141,34 @@ export function rejected(error: string): TriggerResult {
   return Object.assign(Promise.resolve(Err(error)), Err(error));
 }
 
+/** Returns predefined rooms by their ID. @throws TypeError if one has no unique ID, or an unknown option */
+export function roomsById(rooms: PredefinedRooms): RoomConfigs {
+  if (typeof rooms !== "object" || rooms === null)
+    throw new TypeError("rooms must be an array of rooms, or an object of rooms by their ID.");
+  const entries: [string, RoomConfig][] = Array.isArray(rooms) ? rooms.map((room) => [room?.id, room]) : Object.entries(rooms);
+  const ids = new Set<string>();
+  for (const [id, room] of entries) {
+    checkRoomOptions(id, room);
+    if (ids.has(id)) throw new TypeError(`Room '${id}' is defined twice.`);
+    ids.add(id);
+  }
+  return Object.fromEntries(entries);
+}
+
+/** @throws TypeError if a room has no ID, two different ones, or an unknown option */
+export function checkRoomOptions(id: string, options: Partial<RoomConfig>): void {
+  if (typeof id !== "string" || id === "") throw new TypeError("A room needs an id, which must be a string that is not empty.");
+  checkOptions(options, { id: "string", ...ROOM_OPTIONS }, `room '${id}'`);
+  if ("id" in options && options.id !== id) throw new TypeError(`Room '${id}' cannot have the id '${options.id}'.`);
+  if (![undefined, "public", "private"].includes(options.visibility))
+    throw new TypeError(`visibility of room '${id}' must be "public" or "private".`);
+}
+
 /** Converts the configuration of a room. The application's IDs may have any characters. @throws Error if it is invalid */
 export function toRoomDefinition(id: string, { createdById, ...config }: RoomConfig): RoomDefinition {
   if (!Array.isArray(config.events)) throw new TypeError(`Room '${id}' needs a list of events.`);
   const definition = { ...config, id, ...(createdById !== undefined && { createdBy: createdById }) };
   checkRoom(definition);
-  checkEvents(definition.events);
+  for (const event of config.events) checkEvent(event);
   return definition;
 }
