@@ -2025,7 +2025,7 @@ func (s *RoomsService) ParticipantsAll(ctx context.Context, roomID string, param
 }
 
 // Events returns the events of a room in pages, or streams them. Pages contain the events that the room stores, and all of the last
-// `roomRetention`.
+// `roomRetention` that are not droppable.
 //
 // With `Accept: text/event-stream`, the caller joins the room as by `join_room`, and the response is a stream of server-sent events:
 //

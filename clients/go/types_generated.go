@@ -7634,6 +7634,10 @@ type RoomEventDefinition struct {
 	// Whether the event is reserved for the backend; false by default. Only the room's agents, callers with `room:manage`, and its creator
 	// with `room:create` can send it. For all others, including visitors, it fails with `FORBIDDEN`.
 	BackendOnly *bool `json:"backendOnly,omitzero"`
+	// Whether the event may be lost so that it does not delay others, like the position of a cursor; false by default. Slow clients skip it,
+	// replays and pages omit it, and a connection has a separate `triggersPerWindow` for such events. Fails with `INVALID_MESSAGE` if it has a
+	// `history`, or if an agent names it.
+	Droppable *bool `json:"droppable,omitzero"`
 }
 
 // RoomHistory: Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.
@@ -7648,7 +7652,7 @@ type RoomHistory struct {
 type RoomAgent struct {
 	// Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
 	AgentType string `json:"agentType"`
-	// Names of the events that start a turn; `*` for all. Events of agents start none.
+	// Names of the events that start a turn; `*` for all. Droppable events and those of agents start none.
 	Events []string `json:"events" zero:"[]"`
 	// Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.
 	AnswerEvent string `json:"answerEvent"`
@@ -7811,7 +7815,7 @@ type RoomEvent struct {
 	// ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all
 	// members send events of any name to it without joining. It stores the last 100.
 	RoomID string `json:"roomId"`
-	// Sequence number in the log of the room. Numbers are missing where the client does not subscribe to an event, or it was removed.
+	// Sequence number in the log of the room. Numbers are missing where the client does not subscribe to an event, or it was removed or dropped.
 	Seq int64 `json:"seq"`
 	// Time of the event.
 	Ts int64 `json:"ts"`
@@ -7856,6 +7860,8 @@ type RoomJoined struct {
 	Participants []RoomParticipant `json:"participants" zero:"[]"`
 	// Stored events, newest first, within `eventsPageBytes` and `jsonValues`. Only with `syncHistoryOnJoin`, if `resume` is `live`.
 	History []RoomEvent `json:"history,omitzero"`
+	// For each of the room's definitions of events, whether it is droppable; `*` stands for other names. Absent if none is.
+	Droppable map[string]bool `json:"droppable,omitzero"`
 }
 
 func (v *RoomJoined) GetType() string { return v.Type }

@@ -7203,6 +7203,19 @@ var valid0 = _errs17 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.droppable !== undefined){
+const _errs19 = errors;
+if(typeof data.droppable !== "boolean"){
+validate_type_RoomEventDefinition.errors = [{instancePath:instancePath+"/droppable",schemaPath:"#/properties/droppable/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs19 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }

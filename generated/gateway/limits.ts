@@ -264,7 +264,7 @@ export const LIMITS = {
   previewAccess: 43200000,
   /** Maximum number of open requests and WebSockets in the previews of a session. Further ones get status 503. In connections. */
   previewConnections: 512,
-  /** Maximum number of events that a connection can send to rooms within `messageWindow`. In events. */
+  /** Maximum number of events that a connection can send to rooms within `messageWindow`. Droppable events count separately. In events. */
   triggersPerWindow: 600,
   /** Maximum number of events that a visitor can send to rooms within `messageWindow`, on all connections and over REST together. In events. */
   visitorEventsPerWindow: 300,

@@ -643,6 +643,7 @@ export function serializeRoomJoined(value: Untyped<RoomJoined>): string {
   let json = "{\"type\":\"room_joined\",\"roomId\":" + JSON.stringify(value.roomId) + ",\"room\":" + serializeRoomSummary(value.room) + ",\"epoch\":" + JSON.stringify(value.epoch) + ",\"lastSeq\":" + jsonNumber(value.lastSeq) + ",\"resume\":\"" + value.resume + "\",\"events\":" + (JSON.stringify(value.events) ?? "null") + ",\"participants\":" + `[${value.participants.map(serializeRoomParticipant).join(",")}]`;
   if (value.ref !== undefined) json += ",\"ref\":" + JSON.stringify(value.ref);
   if (value.history !== undefined) json += ",\"history\":" + `[${value.history.map(serializeRoomEvent).join(",")}]`;
+  if (value.droppable !== undefined) json += ",\"droppable\":" + (JSON.stringify(value.droppable) ?? "null");
   return json + "}";
 }
 
@@ -2313,6 +2314,7 @@ export function serializeRoomEventDefinition(value: RoomEventDefinition): string
   if (value.schema !== undefined) json += ",\"schema\":" + (JSON.stringify(value.schema) ?? "null");
   if (value.history !== undefined) json += ",\"history\":" + serializeRoomHistory(value.history);
   if (value.backendOnly !== undefined) json += ",\"backendOnly\":" + value.backendOnly;
+  if (value.droppable !== undefined) json += ",\"droppable\":" + value.droppable;
   return json + "}";
 }
 

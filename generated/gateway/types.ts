@@ -5109,7 +5109,7 @@ export type JobType = string;
 
 /**
  * Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client
- * subscribes to is lost or sent twice in between. A client that is rejected receives nothing of the room.
+ * subscribes to is lost or sent twice in between, except that droppable ones are not replayed. A client that is rejected receives nothing of the room.
  *
  * Fails with `ROOM_NOT_FOUND` for a private room that the caller may not see, with `ROOM_FULL` if it holds `maxSize` other people, and with
  * `JOIN_DENIED` for the inbox of another member.
@@ -8430,7 +8430,7 @@ export type RoomAddress = string;
 export interface RoomAgent {
   /** Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it. */
   agentType: AgentType;
-  /** Names of the events that start a turn; `*` for all. Events of agents start none. */
+  /** Names of the events that start a turn; `*` for all. Droppable events and those of agents start none. */
   events: RoomEventFilter[];
   /** Name of the event that contains an answer. The room has to accept it, with data that has only a `text`. */
   answerEvent: RoomEventName;
@@ -8485,7 +8485,7 @@ export type RoomDescription = string;
 export interface RoomEvent {
   type: "room_event";
   roomId: RoomAddress;
-  /** Sequence number in the log of the room. Numbers are missing where the client does not subscribe to an event, or it was removed. */
+  /** Sequence number in the log of the room. Numbers are missing where the client does not subscribe to an event, or it was removed or dropped. */
   seq: Seq;
   /** Time of the event. */
   ts: UnixMillis;
@@ -8518,6 +8518,12 @@ export interface RoomEventDefinition {
    * with `room:create` can send it. For all others, including visitors, it fails with `FORBIDDEN`.
    */
   backendOnly?: boolean;
+  /**
+   * Whether the event may be lost so that it does not delay others, like the position of a cursor; false by default. Slow clients skip it,
+   * replays and pages omit it, and a connection has a separate `triggersPerWindow` for such events. Fails with `INVALID_MESSAGE` if it has a
+   * `history`, or if an agent names it.
+   */
+  droppable?: boolean;
 }
 
 /** Events that a room accepts. An empty list rejects all. */
@@ -8592,6 +8598,8 @@ export interface RoomJoined {
   participants: RoomParticipant[];
   /** Stored events, newest first, within `eventsPageBytes` and `jsonValues`. Only with `syncHistoryOnJoin`, if `resume` is `live`. */
   history?: RoomEvent[];
+  /** For each of the room's definitions of events, whether it is droppable; `*` stands for other names. Absent if none is. */
+  droppable?: Record<string, boolean>;
 }
 
 /** Users who are invited to a private room. */
@@ -10711,7 +10719,7 @@ export type TransferState = "queued" | "running" | "done" | "failed" | "cancelle
  * Sends an event to a room that the connection has joined, or to an inbox. The reply follows once the event is committed. The sender
  * receives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.
  *
- * These messages count towards `triggersPerWindow` instead of `messagesPerWindow`.
+ * These messages count towards `triggersPerWindow` instead of `messagesPerWindow`. The reply to a droppable event does not wait for its commit.
  */
 export interface TriggerEvent {
   type: "trigger";

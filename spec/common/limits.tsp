@@ -386,7 +386,7 @@ enum Limit {
   /** Maximum number of open requests and WebSockets in the previews of a session. Further ones get status 503. */
   @unit("connections") previewConnections: 512,
 
-  /** Maximum number of events that a connection can send to rooms within `messageWindow`. */
+  /** Maximum number of events that a connection can send to rooms within `messageWindow`. Droppable events count separately. */
   @unit("events") triggersPerWindow: 600,
 
   /** Maximum number of events that a visitor can send to rooms within `messageWindow`, on all connections and over REST together. */

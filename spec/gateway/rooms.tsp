@@ -84,7 +84,7 @@ model SentRoomEvent {
 
 /**
  * Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client
- * subscribes to is lost or sent twice in between. A client that is rejected receives nothing of the room.
+ * subscribes to is lost or sent twice in between, except that droppable ones are not replayed. A client that is rejected receives nothing of the room.
  *
  * Fails with `ROOM_NOT_FOUND` for a private room that the caller may not see, with `ROOM_FULL` if it holds `maxSize` other people, and with
  * `JOIN_DENIED` for the inbox of another member.
@@ -139,7 +139,7 @@ model SubscribeRoom {
  * Sends an event to a room that the connection has joined, or to an inbox. The reply follows once the event is committed. The sender
  * receives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.
  *
- * These messages count towards `triggersPerWindow` instead of `messagesPerWindow`.
+ * These messages count towards `triggersPerWindow` instead of `messagesPerWindow`. The reply to a droppable event does not wait for its commit.
  */
 @message
 @chapter("Rooms")
@@ -186,6 +186,9 @@ model RoomJoined {
 
   /** Stored events, newest first, within `eventsPageBytes` and `jsonValues`. Only with `syncHistoryOnJoin`, if `resume` is `live`. */
   history?: RoomEvent[];
+
+  /** For each of the room's definitions of events, whether it is droppable; `*` stands for other names. Absent if none is. */
+  droppable?: Record<boolean>;
 }
 
 /** An event was committed to the log of a room. */
@@ -204,7 +207,7 @@ model RoomEvent {
   type: "room_event";
   roomId: RoomAddress;
 
-  /** Sequence number in the log of the room. Numbers are missing where the client does not subscribe to an event, or it was removed. */
+  /** Sequence number in the log of the room. Numbers are missing where the client does not subscribe to an event, or it was removed or dropped. */
   seq: Seq;
 
   /** Time of the event. */

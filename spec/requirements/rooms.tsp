@@ -47,6 +47,9 @@ enum RoomRules {
 enum RoomEventRules {
   /** An event with `backendOnly` fails with `FORBIDDEN` and reaches nobody, unless its sender has `room:manage` or may change the room. */
   `WS-ROOM-BACKEND-1`,
+
+  /** An event with `droppable` is exempt from the rules of delivery: a connection may miss it, and it is never replayed. */
+  `WS-ROOM-DROP-1`,
 }
 
 /** Rooms over REST. */

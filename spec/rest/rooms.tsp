@@ -70,6 +70,13 @@ model RoomEventDefinition {
    * with `room:create` can send it. For all others, including visitors, it fails with `FORBIDDEN`.
    */
   backendOnly?: boolean;
+
+  /**
+   * Whether the event may be lost so that it does not delay others, like the position of a cursor; false by default. Slow clients skip it,
+   * replays and pages omit it, and a connection has a separate `triggersPerWindow` for such events. Fails with `INVALID_MESSAGE` if it has a
+   * `history`, or if an agent names it.
+   */
+  droppable?: boolean;
 }
 
 /** Events that a room accepts. An empty list rejects all. */
@@ -95,7 +102,7 @@ model RoomAgent {
   /** Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it. */
   agentType: AgentType;
 
-  /** Names of the events that start a turn; `*` for all. Events of agents start none. */
+  /** Names of the events that start a turn; `*` for all. Droppable events and those of agents start none. */
   @minItems(1)
   @maxItems(20)
   events: RoomEventFilter[];
@@ -427,7 +434,7 @@ interface Rooms {
 
   /**
    * Returns the events of a room in pages, or streams them. Pages contain the events that the room stores, and all of the last
-   * `roomRetention`.
+   * `roomRetention` that are not droppable.
    *
    * With `Accept: text/event-stream`, the caller joins the room as by `join_room`, and the response is a stream of server-sent events:
    *

@@ -51,6 +51,9 @@ model ExtendedJoinReply {
 
   /** Stored events, newest first, if the room sends them. */
   history?: NumberedMessage[];
+
+  /** For each of the room's definitions of events, whether it is droppable; `*` stands for other names. Absent if none is. */
+  droppable?: Record<boolean>;
 }
 
 /** An acknowledgement without further fields. */
@@ -93,7 +96,7 @@ model Unsubscribe {
   ...Subscribe;
 }
 
-/** Sends an event. It is acknowledged once it is committed, and subscribers receive it as `dialogue:event`. */
+/** Sends an event. It is acknowledged once it is committed, or if it is droppable once it is accepted. Subscribers receive it as `dialogue:event`. */
 @rpcMethod("dialogue:trigger")
 @chapter("Requests")
 @returns(TriggerReply)

@@ -22,6 +22,7 @@ const CREATE_OPTIONS = {
   description: { type: "string", value: "TEXT", about: "purpose of the room" },
   event: { type: "string", value: "NAME", about: "event that the room accepts; repeat it for several", multiple: true },
   "backend-only": { type: "string", value: "NAME", about: "like --event, for one that is reserved for the backend", multiple: true },
+  droppable: { type: "string", value: "NAME", about: "like --event, for one that slow clients skip; never stored", multiple: true },
   history: { type: "string", value: "COUNT", about: "number of events of each name that the room stores (default: none)", isCount: true },
   "max-size": { type: "string", value: "COUNT", about: "maximum number of people (default: unlimited)", isCount: true },
   private: { type: "boolean", about: "admit only those who are invited" },
@@ -131,17 +132,20 @@ export const COMMANDS = [
 
 /** Returns the room that file and options describe. The gateway checks it. @throws UsageError */
 function newRoom(id: string, options: OptionValues<typeof CREATE_OPTIONS>): NewRoom {
-  const { file, name, description, "max-size": maxSize, history: limit, "backend-only": reserved } = options;
-  const names = [...new Set([...options.event, ...reserved])];
+  const { file, name, description, "max-size": maxSize, history: limit, "backend-only": reserved, droppable } = options;
+  const names = [...new Set([...options.event, ...reserved, ...droppable])];
   const fields = file === undefined ? {} : readJson(file);
   if (typeof fields !== "object" || fields === null || Array.isArray(fields)) throw new UsageError(`${file} must contain a JSON object.`);
   if (limit !== undefined && names.length === 0 && "events" in fields) {
     throw new UsageError(`--history applies to --event. Set the history of the events in ${file}.`);
   }
+  if (limit !== undefined && names.length > 0 && names.every((each) => droppable.includes(each))) {
+    throw new UsageError("--history applies to --event. Droppable events are never stored.");
+  }
   const history = limit === undefined ? {} : { history: { enabled: true, limit } };
   const events = (names.length === 0 && limit !== undefined ? ["*"] : names).map((each) => ({
     name: each,
-    ...history,
+    ...(droppable.includes(each) ? { droppable: true } : history),
     ...(reserved.includes(each) && { backendOnly: true }),
   }));
   return {
@@ -170,11 +174,12 @@ function occupancyText({ size, maxSize }: Pick<Room, "maxSize"> & { size: number
   return maxSize === undefined ? String(size) : `${size} of ${maxSize}`;
 }
 
-function eventLine({ name, schema, history, backendOnly }: RoomEventDefinition): string {
+function eventLine({ name, schema, history, backendOnly, droppable }: RoomEventDefinition): string {
   const details = [
     ...(schema === undefined ? [] : ["with a schema"]),
     ...(history?.enabled ? [`the last ${history.limit} stored`] : []),
     ...(backendOnly ? ["backend only"] : []),
+    ...(droppable ? ["droppable"] : []),
   ];
   return [name === "*" ? "* (any name)" : name, ...details].join(", ");
 }

@@ -20,7 +20,7 @@ test("a room is created, shown, written to, watched and deleted", async () => {
     file,
     JSON.stringify({ name: "Help \u001b[2Jdesk", agents: [{ agentType: "echo", events: ["ask"], answerEvent: "say" }] }),
   );
-  const options = ["--event", "ask", "--event", "say", "--history", "5", "--max-size", "3", "--file", file];
+  const options = ["--event", "ask", "--backend-only", "say", "--droppable", "typing", "--history", "5", "--max-size", "3", "--file", file];
   expect(await run("create", "help", ...options)).toMatchObject({ code: 0, errors: "Created the room help.\n" });
   const rest = new RestClient({ url: (await gateway()).url });
   const { createdBy = "" } = (await rest.rooms.read({ roomId: "help" })).body;
@@ -39,7 +39,9 @@ test("a room is created, shown, written to, watched and deleted", async () => {
   expect(unknown).toMatchObject({ code: 1, errors: expect.stringContaining("does not accept events named 'jump'") });
 
   const [shown, stored] = await Promise.all([run("show", "help"), run("watch", "help", "--all", "--limit", "1")]);
-  expect(shown.output).toMatch(/^Events +ask, the last 5 stored\n +say, .*\nAgents +echo answers ask with say\nInvited +\S+\nPresent /m);
+  expect(shown.output).toMatch(
+    /^Events +ask, the last 5 stored\n +say, .*, backend only\n +typing, droppable\nAgents +echo answers ask with say\nInvited +\S+\nPresent /m,
+  );
   expect(stored).toMatchObject({ code: 0, output: expect.stringMatching(/^[\d:]{8} {2}\S+ {2}say {2}\{"text":"Hi\\n"\}\n$/) });
 
   const watching = await start(["watch", "help", "--all", "--json"]);

@@ -13,6 +13,7 @@ test("a member creates a room with an agent, talks in it, changes it and deletes
   await page.getByRole("link", { name: "New room" }).click();
   await page.getByLabel("Name", { exact: true }).fill("Help desk");
   await page.getByLabel("Capacity").fill("5");
+  await page.getByLabel("Backend only").check();
   await page.getByRole("button", { name: "Add an agent" }).click();
   await page.getByRole("group", { name: "Agent 1" }).getByRole("combobox").selectOption("echo");
   await page.getByLabel("Daily turns for visitors").fill("20");
@@ -25,7 +26,7 @@ test("a member creates a room with an agent, talks in it, changes it and deletes
 
   await page.getByText("help-desk · 1 of 5 people").waitFor();
   expect(await stored()).toMatchObject({
-    events: [{ name: "message", schema: { type: "object" } }],
+    events: [{ name: "message", schema: { type: "object" }, backendOnly: true }],
     agents: [{ visitors: { maxTurnsPerDay: 20 } }],
   });
   const send = async (data: string) => {

@@ -53,6 +53,11 @@ export const ROOM_MUTANTS: readonly Mutant[] = [
     '"backendOnly":true',
     '"backendOnly":false',
   ),
+  creating(
+    { name: "room-drops-nothing", rule: "WS-ROOM-DROP-1", about: "Replays droppable events." },
+    '"droppable":true',
+    '"droppable":false',
+  ),
   creating({ name: "room-always-public", rule: "REST-ROOM-1", about: "Shows private rooms to all members." }, '"private"', '"public"'),
   onHttp({ name: "room-deleted-by-anybody", rule: "REST-ROOM-2", about: "Lets every member delete a room." }, () => ({
     answer: ({ method, path }, answer) =>

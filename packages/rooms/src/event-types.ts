@@ -18,6 +18,8 @@ export interface EventDefinition<Name extends string = string, In = unknown, Out
   readonly history?: EventHistoryConfig;
   /** Whether only the server, and users who may `manage` rooms, can send it. */
   readonly backendOnly?: boolean;
+  /** Whether it may be lost so that it does not delay others: slow clients skip it, and it is not replayed. Excludes `history`. */
+  readonly droppable?: boolean;
 }
 
 /** A room and the events that it accepts. */

@@ -39,6 +39,8 @@ export type SignalFromOwner =
   | { readonly type: "holdings"; readonly holdings: RelayedClientState }
   /** Asks for `drained` once the client has read most of what was sent before. It paces replays and large replies. */
   | { readonly type: "probe" }
+  /** Selects the rate limit for further events of this name. */
+  | { readonly type: "droppable"; readonly roomId: string; readonly event: string; readonly isDroppable: boolean }
   /** The next frame is a reply, which may exceed the send buffer of the client. */
   | { readonly type: "reply" };
 

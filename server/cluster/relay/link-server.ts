@@ -179,6 +179,12 @@ class RelayedConnection extends ClientConnection {
     return ADMITTED;
   }
 
+  override noteDroppable(roomId: string, event: string, isDroppable: boolean): boolean {
+    const isChange = super.noteDroppable(roomId, event, isDroppable);
+    if (isChange) this.signal({ type: "droppable", roomId, event, isDroppable });
+    return isChange;
+  }
+
   /** Sends a signal after all frames that were delivered before. */
   signal(signal: SignalFromOwner): void {
     const frame = textFrame(JSON.stringify(signal));

@@ -112,6 +112,7 @@ class OwnerLink {
     this.#socket = new PeerSocket(owner, `${LINK_PATH}?${new URLSearchParams(query)}`, peers, {
       timeoutMs,
       received: (data, isBinary) => (isBinary ? this.#obey(JSON.parse(data.toString())) : this.#deliver(data)),
+      confirmRead: () => client.confirmRead(),
       isUnused: () => this.#pending === null && this.#holdsNothing,
       onIdle: () => this.close(false),
       closed: (code, reason) => this.#closed(code, reason),
@@ -174,6 +175,7 @@ class OwnerLink {
     if ("holdings" in signal) this.holdings = signal.holdings;
     if (signal.type === "handled" || signal.type === "declined") this.#settle(signal);
     else if (signal.type === "reply") this.#isReplyNext = true;
+    else if (signal.type === "droppable") this.#client.noteDroppable(signal.roomId, signal.event, signal.isDroppable);
     else if (signal.type === "probe") void this.#client.drained().then(() => this.#socket.send(encodeSignal({ type: "drained" }), true));
   }
 

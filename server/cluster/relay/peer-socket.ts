@@ -1,4 +1,5 @@
 import { WebSocket } from "ws";
+import { relayPings } from "../../../packages/async/ping.ts";
 import { type Peer, Unreachable } from "../../core/util/gateways.ts";
 import type { PeerAccess } from "./owner-search.ts";
 
@@ -16,6 +17,8 @@ export interface PeerSocketOptions {
   /** Time in which the owner has to accept the link, in ms. */
   readonly timeoutMs: number;
   readonly received: (data: Buffer, isBinary: boolean) => void;
+  /** Resolves when the client has read all that was received for it. */
+  readonly confirmRead?: () => Promise<void>;
   /** Whether the client would lose nothing with the link. */
   readonly isUnused: () => boolean;
   /** Called when the link has been unused for some time. It should be closed then. */
@@ -42,6 +45,7 @@ export class PeerSocket {
       perMessageDeflate: false,
       skipUTF8Validation: true,
       maxPayload: 0,
+      autoPong: false,
     });
     const cancel = search.whenGone(owner.id, () => socket.terminate());
     this.#socket = socket;
@@ -53,6 +57,7 @@ export class PeerSocket {
       socket.on("error", (cause) => reject(new Unreachable(`The gateway ${owner.id} accepts no link.`, { cause })));
     });
     socket.once("upgrade", (response) => socket.once("open", () => response.socket.on("data", () => (this.#silentTicks = 0))));
+    relayPings(socket, () => options.confirmRead?.());
     socket.on("message", options.received);
     socket.once("close", (code, reason) => {
       cancel();

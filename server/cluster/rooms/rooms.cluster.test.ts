@@ -15,6 +15,7 @@ import {
   startRoomsGateway,
   trigger,
 } from "../../features/rooms/testing/rooms-gateway.ts";
+import { expectCursorsToYield } from "../../features/rooms/testing/slow-receivers.ts";
 import { collect, nextEvent, openSocket } from "../../features/rooms/testing/socket-io-client.ts";
 import { apiOf, OPERATOR, whenPurged } from "../../features/tenants/testing/test-tenants.ts";
 import { SseClient } from "../../test/fixtures/sse-client.ts";
@@ -95,7 +96,7 @@ test("clients of every protocol share events, people, inboxes and definitions, w
   expect([await count("room_logs"), await count("log")]).toEqual([1, 1]);
 });
 
-test("a relayed client of Socket.IO resumes without a cursor, and polls a replay that exceeds its send buffer", async () => {
+test("relayed clients resume without a cursor, poll a replay that exceeds the send buffer, and skip droppable events", async () => {
   const { first, second } = await start();
   const join = async (url: string, transport: string, cursor = {}) => {
     const socket = openSocket(url, { auth: { token: BOB }, transports: [transport], reconnection: false });
@@ -119,6 +120,7 @@ test("a relayed client of Socket.IO resumes without a cursor, and polls a replay
   await Promise.all(Array.from({ length: count }, () => send(large)));
   const late = await join(second.url, "polling", { epoch: sender.epoch, afterSeq: 1 });
   expect(await Promise.race([late.until(count), nextEvent(late.socket, "disconnect")])).toHaveLength(count);
+  await expectCursorsToYield(second);
 });
 
 test("retention removes events from PostgreSQL, and the next owner knows the epoch, the history and what was removed", async () => {

@@ -14,6 +14,7 @@ import { pipeline } from "node:stream";
 import type { Socket } from "socket.io";
 import { WebSocket } from "ws";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { relayPings } from "../../../packages/async/ping.ts";
 import { ConnectionTaken } from "../../../packages/rooms/src/socket-io/host.ts";
 import { type EngineSocket, PacketWriter } from "../../../packages/rooms/src/socket-io/packet-writer.ts";
 import { type Peer, Unreachable } from "../../core/util/gateways.ts";
@@ -183,7 +184,7 @@ class SocketIoBridge {
 
   /** Connects to the owner. @throws Error if it does not accept the connection before the signal is aborted */
   static async open(client: EngineSocket, url: URL, headers: Record<string, string>, signal: AbortSignal): Promise<SocketIoBridge> {
-    const owner = new WebSocket(url, { headers, perMessageDeflate: false, skipUTF8Validation: true, maxPayload: 0 });
+    const owner = new WebSocket(url, { headers, perMessageDeflate: false, skipUTF8Validation: true, maxPayload: 0, autoPong: false });
     const closed = new AbortController();
     // `close` follows each error.
     owner.on("error", () => undefined).once("close", () => closed.abort());
@@ -202,6 +203,7 @@ class SocketIoBridge {
     const client = this.#client;
     const owner = this.#owner;
     const outlet = PacketWriter.of(client, LIMITS.sendBufferBytes);
+    relayPings(owner, () => outlet.confirmRead());
     const silence = setTimeout(() => this.cut(), OWNER_SILENCE_MS).unref();
     const ended = Promise.withResolvers();
     client.on("data", (data: string | Buffer) => this.#toOwner(data)).once("close", ended.resolve);

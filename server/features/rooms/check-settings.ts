@@ -51,24 +51,29 @@ export function settingsProblems(settings: RoomSettings, problemOf: SchemaCheck)
 
 function* eventProblems(settings: RoomSettings, problemOf: SchemaCheck): Generator<ErrorDetail> {
   const names = new Set<string>();
-  for (const [index, { name, schema }] of eventsOf(settings).entries()) {
+  for (const [index, { name, schema, history, droppable }] of eventsOf(settings).entries()) {
     if (names.has(name)) yield { path: `/events/${index}/name`, message: "must be unique in the room" };
     names.add(name);
+    if (droppable && history?.enabled) yield { path: `/events/${index}/history`, message: "must not be enabled for a droppable event" };
     const message = schema === undefined ? null : problemOf(schema);
     if (message !== null) yield { path: `/events/${index}/schema`, message };
   }
 }
 
 function* agentProblems(settings: RoomSettings): Generator<ErrorDetail> {
-  const names = new Set(eventsOf(settings).map(({ name }) => name));
-  const accepts = (name: string) => name === ANY_EVENT || names.has(name) || names.has(ANY_EVENT);
-  const message = "must be an event that the room accepts";
+  const defined = new Map(eventsOf(settings).map((event) => [event.name, event]));
+  function* nameProblems(name: string, path: string): Generator<ErrorDetail> {
+    if (name === ANY_EVENT) return;
+    const event = defined.get(name) ?? defined.get(ANY_EVENT);
+    if (event === undefined) yield { path, message: "must be an event that the room accepts" };
+    else if (event.droppable) yield { path, message: "must not be a droppable event" };
+  }
   const types = new Set<string>();
   for (const [index, { agentType, events, answerEvent }] of (settings.agents ?? []).entries()) {
     if (types.has(agentType)) yield { path: `/agents/${index}/agentType`, message: "must be unique in the room" };
     types.add(agentType);
-    for (const [at, name] of events.entries()) if (!accepts(name)) yield { path: `/agents/${index}/events/${at}`, message };
-    if (!accepts(answerEvent)) yield { path: `/agents/${index}/answerEvent`, message };
+    for (const [at, name] of events.entries()) yield* nameProblems(name, `/agents/${index}/events/${at}`);
+    yield* nameProblems(answerEvent, `/agents/${index}/answerEvent`);
   }
 }
 

@@ -3,7 +3,7 @@ import type { RoomsEventsInput } from "../../../generated/gateway/operations.ts"
 import { serializeRoomJoined } from "../../../generated/gateway/serializers.ts";
 import type { RoomEvent, RoomEventPage } from "../../../generated/gateway/types.ts";
 import type { JoinRequest } from "../../../packages/rooms/src/core/client.ts";
-import { ANY_EVENT } from "../../../packages/rooms/src/core/definitions.ts";
+import { ANY_EVENT, isDroppable, type RoomDefinition } from "../../../packages/rooms/src/core/definitions.ts";
 import type { Room } from "../../../packages/rooms/src/core/room.ts";
 import type { Transport, Wire } from "../../../packages/rooms/src/core/wire.ts";
 import type { Call } from "../../core/request/call.ts";
@@ -30,7 +30,7 @@ const SERVER_SENT: Wire = {
 const FINAL_EVENT = /^event: (room_deleted|error)\n/;
 
 /** Reads a page of the events of a room. */
-export async function readEventPage(logs: RoomLogs, { channel }: Room, request: RoomsEventsInput): Promise<RoomEventPage> {
+export async function readEventPage(logs: RoomLogs, { channel, definition }: Room, request: RoomsEventsInput): Promise<RoomEventPage> {
   const { limit, cursor, event = ANY_EVENT, order, afterSeq, lastEventId } = request;
   const names = event.split(",");
   const [position] = cursor === undefined ? [] : decodeCursor<[number]>(cursor, ["number"]);
@@ -42,7 +42,7 @@ export async function readEventPage(logs: RoomLogs, { channel }: Room, request: 
     logId: log.id,
     afterSeq: isNewestFirst ? from : (position ?? from),
     untilSeq: isNewestFirst && position !== undefined ? Math.min(position - 1, lastSeq) : lastSeq,
-    ...(names.includes(ANY_EVENT) ? {} : { names }),
+    ...withoutDroppable(names, definition),
     isNewestFirst,
     maxCount: limit,
     maxBytes: LIMITS.eventsPageBytes,
@@ -50,6 +50,14 @@ export async function readEventPage(logs: RoomLogs, { channel }: Room, request: 
   const items = texts.slice(0, logs.pageLength(texts)).map((json) => JSON.parse(json) as RoomEvent);
   const next = items.length < texts.length ? (items.at(-1)?.seq ?? null) : stoppedAt;
   return { items, nextCursor: next === null ? null : encodeCursor([next]), lastSeq, epoch };
+}
+
+/** Selects the events with some names, except droppable ones. */
+function withoutDroppable(names: readonly string[], room: RoomDefinition): { names: string[] } | { except: string[] } {
+  const defined = room.events.map(({ name }) => name);
+  const wantsAll = names.includes(ANY_EVENT);
+  if (wantsAll && !isDroppable(room, ANY_EVENT)) return { except: defined.filter((name) => isDroppable(room, name)) };
+  return { names: (wantsAll ? defined : names).filter((name) => !isDroppable(room, name)) };
 }
 
 /** Writes the events of a room to a stream, which opens only when the response is read. */
@@ -76,6 +84,10 @@ class StreamTransport implements Transport {
 
   flush(): void {
     // Nothing to do: `push` wakes the reader.
+  }
+
+  get isBehind(): boolean {
+    return this.#stream?.isBehind ?? false;
   }
 
   async drained(): Promise<void> {

@@ -7,6 +7,7 @@ import {
 } from "../../../generated/gateway/serializers.ts";
 import type { RoomJoined, RoomSummary } from "../../../generated/gateway/types.ts";
 import type { Joined } from "../../../packages/rooms/src/core/client.ts";
+import { droppableByName } from "../../../packages/rooms/src/core/definitions.ts";
 import type { Room } from "../../../packages/rooms/src/core/room.ts";
 import type { Notice } from "../../../packages/rooms/src/core/wire.ts";
 import { limitPageBytes } from "../../core/request/paging.ts";
@@ -31,7 +32,7 @@ export function joinedMessage({ room, epoch, seq, resume, events, participants, 
     events,
     // The newest ones, so that the caller is among them.
     participants: participants.slice(-LIMITS.roomNamedPeople),
-    ...omitUndefined({ history: stored && limitPageBytes(stored) }),
+    ...omitUndefined({ history: stored && limitPageBytes(stored), droppable: droppableByName(room.definition) }),
   };
 }
 

@@ -24,9 +24,15 @@ export function settingsOf(fields: PredefinedRoom): RoomSettings {
   const { name, description, maxSize, visibility, defaultSubscriptions, syncHistoryOnJoin: sync } = fields;
   const syncHistoryOnJoin = typeof sync === "boolean" ? Number(sync) * HISTORY_EVENTS : sync;
   const members = fields.members && [...new Set(fields.members)];
-  const events = fields.events?.map(({ name, description, schema, history, backendOnly }) => ({
+  const events = fields.events?.map(({ name, description, schema, history, backendOnly, droppable }) => ({
     name,
-    ...omitUndefined({ description, schema, history: history && { enabled: history.enabled, limit: history.limit }, backendOnly }),
+    ...omitUndefined({
+      description,
+      schema,
+      history: history && { enabled: history.enabled, limit: history.limit },
+      backendOnly,
+      droppable,
+    }),
   }));
   const agents = fields.agents?.map(({ agentType, events, answerEvent, instructions, visitors }) => ({
     agentType,

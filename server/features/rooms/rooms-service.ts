@@ -19,6 +19,9 @@ export interface RoomConnection extends AccessHolder {
   deliverMessage(frame: Buffer): void;
   flush(): void;
   drained(): Promise<void>;
+  confirmRead(): Promise<void>;
+  /** Selects the rate limit for further events of a name. Returns whether that is a change. */
+  noteDroppable(roomId: string, event: string, isDroppable: boolean): boolean;
 }
 
 type RoomCall = Call<SessionRef, RoomConnection>;
@@ -80,6 +83,10 @@ export class RoomSeat implements Transport, MemberUser {
   drained(): Promise<void> {
     return this.#connection.drained();
   }
+
+  confirmRead(): Promise<void> {
+    return this.#connection.confirmRead();
+  }
 }
 
 /** Handles the messages about rooms on `/ws`. */
@@ -116,6 +123,7 @@ export class RoomsService implements messages.RoomsHandlers<RoomCall> {
 
   trigger({ roomId, event, data = null, meta, clientEventId }: messages.TriggerEventReceived, call: RoomCall) {
     return this.#asClient(call, roomId, async (client) => {
+      call.connection?.noteDroppable(roomId, event, client.isDroppable(roomId, event));
       return { roomId, ...(await client.trigger({ roomId, event, data, ...omitUndefined({ meta, clientEventId }) })) };
     });
   }

@@ -29,7 +29,7 @@ export interface MessageConnection extends Subscriber {
   /** Whether the gateway has closed it, rather than its client. */
   readonly wasClosed: boolean;
   /** Counts a message towards its rate limit. */
-  admit(type: string, arrivedAt: number): RateLimitResult;
+  admit(type: string, arrivedAt: number, message?: DecodedMessage["message"]): RateLimitResult;
   send(json: string): void;
   reply(json: string): Promise<void> | undefined;
   close(code: CloseCode, reason: string): void;
@@ -80,7 +80,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
     const start = performance.now();
     const decoded = isBinary || frame.length <= SMALL_JSON ? decode(frame, isBinary) : await decodeLarge(frame);
     const type = "row" in decoded ? decoded.row.type : "";
-    const rateLimit = connection.admit(type, arrivedAt);
+    const rateLimit = connection.admit(type, arrivedAt, "row" in decoded ? decoded.message : undefined);
     const span = this.#options.tracing.start(`ws ${type}`, { "diminuendo.message": type, "diminuendo.client_id": connection.clientId });
     const outcome =
       "refusal" in decoded ? this.#reject(connection, rateLimit, decoded) : await this.#route(connection, rateLimit, frame, decoded);

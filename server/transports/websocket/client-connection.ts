@@ -3,6 +3,7 @@ import type { WebSocket } from "ws";
 import { CLOSE_CODES, type CloseCode } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { serializeError, serializeSessionSynced } from "../../../generated/gateway/serializers.ts";
+import { confirmByPing } from "../../../packages/async/ping.ts";
 import { startTimeout } from "../../../packages/async/timeout.ts";
 import type { Committed } from "../../../packages/event-log/event-log.ts";
 import { type EventSource, Replay } from "../../../packages/event-log/replay.ts";
@@ -16,6 +17,7 @@ import type { SessionLog } from "../../sessions/log/session-log.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { MessageRate, type RateLimitResult } from "../pipeline/message-rate.ts";
 import type { WatchedConnection } from "./heartbeat.ts";
+import { TriggerRate } from "./trigger-rate.ts";
 
 /** Deferred replies and replays continue once the send buffer holds no more than this, in bytes. */
 const WATERMARK_BYTES = 1024 * 1024;
@@ -51,7 +53,7 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
   /** Null until one of its messages is passed on to another gateway. */
   relays: Relays | null = null;
   #rate: MessageRate | null = null;
-  #triggerRate: MessageRate | null = null;
+  #triggerRate: TriggerRate | null = null;
   #inputRate: MessageRate | null = null;
   #joined: Map<string, Replay> | null = null;
   #outbox: Buffer[] = [];
@@ -109,10 +111,10 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
   }
 
   /** Counts a message towards its rate limit. @param arrivedAt time on the clock of `performance.now()` */
-  admit(type: string, arrivedAt: number): RateLimitResult {
+  admit(type: string, arrivedAt: number, message: Readonly<Record<string, unknown>> = {}): RateLimitResult {
     if (type === "trigger" && this.membership?.may("room:write")) {
-      this.#triggerRate ??= new MessageRate(LIMITS.triggersPerWindow);
-      return this.#triggerRate.admit(arrivedAt);
+      this.#triggerRate ??= new TriggerRate();
+      return this.#triggerRate.admit(message, arrivedAt);
     }
     if ((type === "write_process" || type === "resize_process") && this.membership?.may("session:write")) {
       this.#inputRate ??= new MessageRate(LIMITS.processInputsPerWindow);
@@ -120,6 +122,17 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
     }
     this.#rate ??= new MessageRate();
     return this.#rate.admit(arrivedAt);
+  }
+
+  noteDroppable(roomId: string, event: string, isDroppable: boolean): boolean {
+    this.#triggerRate ??= new TriggerRate();
+    return this.#triggerRate.learn(roomId, event, isDroppable);
+  }
+
+  /** Resolves when the client has read all that was delivered. Stays pending if the connection closes first. */
+  confirmRead(): Promise<void> {
+    this.flush();
+    return confirmByPing(this.#webSocket);
   }
 
   /** Sends a JSON message. */

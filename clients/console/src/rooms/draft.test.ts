@@ -15,6 +15,7 @@ const ROOM: Room = {
   events: [
     { name: "a", description: "First", schema: { type: "object" }, history: { enabled: true, limit: 7 } },
     { name: "b", backendOnly: true },
+    { name: "c", droppable: true },
   ],
   agents: [{ agentType: "echo", events: ["a", "b"], answerEvent: "b", instructions: "Be brief." }],
   predefined: false,

@@ -8,6 +8,7 @@ export interface EventDraft {
   readonly history: string;
   readonly schema: string;
   readonly backendOnly: boolean;
+  readonly droppable: boolean;
 }
 
 /** An agent as it is typed. */
@@ -35,7 +36,7 @@ export interface Draft {
   readonly joinHistory: string;
 }
 
-export const NEW_EVENT: EventDraft = { name: "", description: "", history: "", schema: "", backendOnly: false };
+export const NEW_EVENT: EventDraft = { name: "", description: "", history: "", schema: "", backendOnly: false, droppable: false };
 
 /** A chat, as the beginning of a new room. */
 export const NEW_ROOM: Draft = {
@@ -64,12 +65,13 @@ export function roomDraft(room: Room): Draft {
   return {
     ...{ id, name, description, visibility, members },
     maxSize: String(maxSize),
-    events: room.events.map(({ name: event, description: about = "", history, schema, backendOnly = false }) => ({
+    events: room.events.map(({ name: event, description: about = "", history, schema, backendOnly = false, droppable = false }) => ({
       name: event,
       description: about,
       history: history?.enabled ? String(history.limit) : "",
       schema: schema === undefined ? "" : JSON.stringify(schema, null, 2),
       backendOnly,
+      droppable,
     })),
     agents: room.agents.map(({ events, instructions = "", visitors, ...agent }) => ({
       ...agent,
@@ -105,13 +107,14 @@ export function roomPatch(draft: Draft, room: Room): RoomPatch {
   return Object.fromEntries(Object.entries(after ?? {}).filter(isChanged));
 }
 
-function eventOf({ name, description, history, schema, backendOnly }: EventDraft): RoomEventDefinition {
+function eventOf({ name, description, history, schema, backendOnly, droppable }: EventDraft): RoomEventDefinition {
   return {
     name: name.trim(),
     ...(description.trim() === "" ? {} : { description: description.trim() }),
     ...(Number(history) === 0 ? {} : { history: { enabled: true, limit: Number(history) } }),
     ...(schema.trim() === "" ? {} : { schema: schemaOf(schema, name) }),
     ...(backendOnly && { backendOnly }),
+    ...(droppable && { droppable }),
   };
 }
 

@@ -33,7 +33,7 @@ export function EventsField({
       parts={events}
       onChange={onChange}
     >
-      {({ name, history, description, schema, backendOnly }, change) => (
+      {({ name, history, description, schema, backendOnly, droppable }, change) => (
         <>
           <FieldRow>
             <TextField label="Event name" value={name} onChange={(next) => change({ name: next })} input={NAME} />
@@ -63,6 +63,10 @@ export function EventsField({
           <label class="check">
             <input type="checkbox" checked={backendOnly} onChange={() => change({ backendOnly: !backendOnly })} /> Backend only: sent by
             agents and by those who manage the room
+          </label>
+          <label class="check">
+            <input type="checkbox" checked={droppable} onChange={() => change({ droppable: !droppable })} /> Droppable: slow clients skip
+            it, and it cannot be stored
           </label>
         </>
       )}

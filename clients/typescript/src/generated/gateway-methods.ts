@@ -356,7 +356,7 @@ export abstract class GatewayMethods {
 
   /**
    * Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client
-   * subscribes to is lost or sent twice in between. A client that is rejected receives nothing of the room.
+   * subscribes to is lost or sent twice in between, except that droppable ones are not replayed. A client that is rejected receives nothing of the room.
    *
    * Fails with `ROOM_NOT_FOUND` for a private room that the caller may not see, with `ROOM_FULL` if it holds `maxSize` other people, and with
    * `JOIN_DENIED` for the inbox of another member.
@@ -389,7 +389,7 @@ export abstract class GatewayMethods {
    * Sends an event to a room that the connection has joined, or to an inbox. The reply follows once the event is committed. The sender
    * receives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.
    *
-   * These messages count towards `triggersPerWindow` instead of `messagesPerWindow`.
+   * These messages count towards `triggersPerWindow` instead of `messagesPerWindow`. The reply to a droppable event does not wait for its commit.
    *
    * Requires `room:write`. The reply is `triggered`.
    */

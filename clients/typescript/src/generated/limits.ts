@@ -5,7 +5,7 @@ export const LIMITS = {
   frameBytes: 16777216,
   /** Maximum number of messages on a connection within `messageWindow`, including `ping`. In messages. */
   messagesPerWindow: 60,
-  /** Maximum number of events that a connection can send to rooms within `messageWindow`. In events. */
+  /** Maximum number of events that a connection can send to rooms within `messageWindow`. Droppable events count separately. In events. */
   triggersPerWindow: 600,
   /** Maximum number of `write_process` and `resize_process` messages on a connection within `messageWindow`. In messages. */
   processInputsPerWindow: 2000,

@@ -1,5 +1,6 @@
 import { ANY_EVENT } from "./definitions.ts";
-import type { EventRun, Notice, Transport, Wire } from "./wire.ts";
+import { DropWindow } from "./drop-window.ts";
+import type { EventRun, EventSpan, Notice, Transport, Wire } from "./wire.ts";
 
 /** Names of events that a client receives. Clients with the same names may share the set, so it never changes. */
 export type Subscriptions = ReadonlySet<string>;
@@ -16,6 +17,9 @@ export class Audience {
   readonly #views = new Map<Wire, Map<string, View>>();
   /** Views that have received events since the last flush. */
   readonly #written: View[] = [];
+
+  /** Windows that have taken events since the last flush. */
+  readonly #taken: DropWindow[] = [];
 
   /** Adds a client. Returns its subscriptions, which it shares with others. */
   add(transport: Transport, names: Subscriptions): Subscriptions {
@@ -38,9 +42,13 @@ export class Audience {
     if (views?.size === 0) this.#views.delete(transport.wire);
   }
 
-  /** Sends events to all who have subscribed to them. Call `flush` afterwards. */
-  deliver(run: EventRun): void {
+  /** Sends events to all who have subscribed to them. Call `flush` afterwards. @param droppable those of them that slow clients skip */
+  deliver(run: EventRun, droppable: readonly EventSpan[]): void {
     for (const view of this.#all()) {
+      if (droppable.length > 0 && droppable.some(({ name }) => includes(view.names, name))) {
+        this.#deliverWithinWindows(run, droppable, view);
+        continue;
+      }
       const bytes = encode(run, view);
       if (bytes === null) continue;
       for (const transport of view.transports) transport.write(bytes);
@@ -51,6 +59,8 @@ export class Audience {
   flush(): void {
     for (const { transports } of this.#written) for (const transport of transports) transport.flush();
     this.#written.length = 0;
+    for (const window of this.#taken) window.sent();
+    this.#taken.length = 0;
   }
 
   /** Counts the clients that receive an event. */
@@ -60,15 +70,32 @@ export class Audience {
     return count;
   }
 
+  /** Sends events, and of the droppable ones the newest that fit into each client's window. */
+  #deliverWithinWindows(run: EventRun, droppable: readonly EventSpan[], view: View): void {
+    const newestFirst = droppable.filter(({ name }) => includes(view.names, name)).reverse();
+    const sizes = newestFirst.map(({ frame, end }) => end - frame);
+    const encoded = new Map<number, Buffer | null>();
+    for (const transport of view.transports) {
+      const window = DropWindow.of(transport);
+      const count = window.take(sizes);
+      if (count > 0) this.#taken.push(window);
+      if (!encoded.has(count)) encoded.set(count, encode(run, view, newestFirst.slice(count)));
+      const bytes = encoded.get(count);
+      if (bytes) transport.write(bytes);
+    }
+    this.#written.push(view);
+  }
+
   *#all(): Generator<View> {
     for (const views of this.#views.values()) yield* views.values();
   }
 }
 
-/** Encodes the events of a run that a client has subscribed to. Returns null if there are none. */
-export function encode(run: EventRun, { wire, names }: Pick<View, "wire" | "names">): Buffer | null {
-  if (names.has(ANY_EVENT)) return wire.encode === null ? run.frames : wire.encode(run);
-  const events = run.events.filter(({ name }) => names.has(name));
+/** Encodes the events of a run that a client has subscribed to, except dropped ones. Returns null if there are none. */
+export function encode(run: EventRun, { wire, names }: Pick<View, "wire" | "names">, dropped: readonly EventSpan[] = []): Buffer | null {
+  if (names.has(ANY_EVENT) && dropped.length === 0) return wire.encode === null ? run.frames : wire.encode(run);
+  const omitted = new Set(dropped);
+  const events = run.events.filter((event) => includes(names, event.name) && !omitted.has(event));
   if (events.length === 0) return null;
   if (wire.encode !== null) return wire.encode({ roomId: run.roomId, epoch: run.epoch, frames: run.frames, events });
   if (events.length === run.events.length) return run.frames;

@@ -58,6 +58,8 @@ export class Channel implements LogSubscriber {
   /** Members that still receive what they have missed. */
   readonly replaying = new Set<{ deliver(committed: Committed): void }>();
   readonly listeners = new Set<EventListener>();
+  /** Whether the events of a name are droppable; null if none are. The room sets it. */
+  isDroppable: ((name: string) => boolean) | null = null;
   /** Removal of old events that is in progress. */
   pruning: Promise<void> | null = null;
   readonly unpruned: UnprunedEvents = { since: null, until: 0, bytes: 0 };
@@ -123,7 +125,7 @@ export class Channel implements LogSubscriber {
     this.unpruned.bytes += committed.frames.length;
     for (const member of this.replaying) member.deliver(committed);
     const run = this.runOf(committed.frames);
-    this.audience.deliver(run);
+    this.audience.deliver(run, this.droppableIn(run));
     if (this.listeners.size > 0) this.#callListeners(run);
   }
 
@@ -153,6 +155,12 @@ export class Channel implements LogSubscriber {
         return events;
       },
     };
+  }
+
+  /** Returns the droppable events of a run. */
+  droppableIn(run: EventRun): EventSpan[] {
+    const { isDroppable } = this;
+    return isDroppable === null ? [] : run.events.filter(({ name }) => isDroppable(name));
   }
 
   async #openLog(): Promise<OpenLog> {

@@ -35,6 +35,7 @@ export class Client implements RoomClient {
   /** Rooms that it is entering. Null while there are none, to save memory. */
   #entering: Map<string, { readonly room: SuspendedRoom; readonly end: Promise<void> }> | null = null;
   #triggers: RateWindow | null = null;
+  #droppableTriggers: RateWindow | null = null;
   #historyRequests: RateWindow | null = null;
   /** Times at which the server has taken it out of rooms, oldest first. */
   #removals: Map<string, number> | null = null;
@@ -70,6 +71,11 @@ export class Client implements RoomClient {
 
   isGranted(roomId: string): boolean {
     return this.#granted?.has(roomId) ?? false;
+  }
+
+  /** Whether an event is droppable in a room that it is in. */
+  isDroppable(roomId: string, event: string): boolean {
+    return this.isIn(roomId) && this.#rooms.get(roomId)?.channel.isDroppable?.(event) === true;
   }
 
   /** Returns the names of the events that it receives in a room. */
@@ -122,6 +128,7 @@ export class Client implements RoomClient {
 
   /**
    * Sends an event to a room that it is in, or to the inbox of a user. Resolves when the event is committed and sent to the members.
+   * A droppable event resolves before its commit, so that the next request of the connection does not wait.
    *
    * @throws RoomError
    * @throws StorageError
@@ -130,11 +137,17 @@ export class Client implements RoomClient {
     const room = this.#find(roomId);
     this.#rooms.assertPermitted(this.user, "write");
     if (!room.isInbox) this.#membership(roomId);
-    this.#triggers ??= new RateWindow(TRIGGER_RATE);
-    admit(this.#triggers, "events");
+    const isDroppable = this.isDroppable(roomId, event.event);
+    if (isDroppable) {
+      this.#droppableTriggers ??= new RateWindow(TRIGGER_RATE);
+      admit(this.#droppableTriggers, "droppable events");
+    } else {
+      this.#triggers ??= new RateWindow(TRIGGER_RATE);
+      admit(this.#triggers, "events");
+    }
     this.#rooms.assertNotReserved(this.user, room, event.event);
     if (room.isInbox) await this.#rooms.assertUserOf(room);
-    return room.intake.send({ ...event, from: this.user.id });
+    return room.intake.send({ ...event, from: this.user.id }, !isDroppable);
   }
 
   /** Reads stored events of a room that it is in, newest first. @throws RoomError */

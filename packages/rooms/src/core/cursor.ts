@@ -1,7 +1,7 @@
 import { planReplay, type ReplayPlan } from "../../../event-log/replay.ts";
 import type { Subscriptions } from "./audience.ts";
 import type { OpenLog } from "./channel.ts";
-import { ANY_EVENT, type RoomDefinition } from "./definitions.ts";
+import { ANY_EVENT, isDroppable, type RoomDefinition } from "./definitions.ts";
 
 /** Last event that a client has received in a room. */
 export interface RoomCursor {
@@ -80,7 +80,7 @@ export function continueAfter(
   return Math.max(fromSeq, trail.seqAt(position ?? 0));
 }
 
-/** Decides where a client that joins a room starts. A cursor is valid unless an event after it was removed that the client wants. */
+/** Decides where a client that joins a room starts. A cursor is valid unless an event after it was removed that the client would get. */
 export function planJoin(
   cursor: RoomCursor,
   { log, epoch, removed }: OpenLog,
@@ -91,6 +91,6 @@ export function planJoin(
   if (plan.resume !== "continued") return plan;
   const defined = new Set(definition.events.map(({ name }) => name));
   const wanted = names.has(ANY_EVENT) ? Object.keys(removed) : Array.from(names, (name) => (defined.has(name) ? name : ANY_EVENT));
-  const isComplete = wanted.every((name) => (removed[name] ?? 0) <= plan.afterSeq);
+  const isComplete = wanted.every((name) => isDroppable(definition, name) || (removed[name] ?? 0) <= plan.afterSeq);
   return isComplete ? plan : { resume: "reset", afterSeq: 0 };
 }

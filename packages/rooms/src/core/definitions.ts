@@ -14,6 +14,8 @@ export interface EventDefinition {
   readonly history?: { readonly enabled: boolean; readonly limit: number };
   /** Whether only the server, and users who may `manage` rooms, can send it. */
   readonly backendOnly?: boolean;
+  /** Whether it may be lost so that it does not delay others: slow clients skip it, and it is not replayed. Excludes `history`. */
+  readonly droppable?: boolean;
 }
 
 /** A room as it is configured. */
@@ -87,6 +89,16 @@ export function checkEventName(name: string): void {
 /** Returns the definition of an event in a room; undefined if the room does not accept it. */
 export function definitionOf({ events }: RoomDefinition, name: string): EventDefinition | undefined {
   return events.find((event) => event.name === name) ?? events.find((event) => event.name === ANY_EVENT);
+}
+
+export function isDroppable(room: RoomDefinition, name: string): boolean {
+  return definitionOf(room, name)?.droppable === true;
+}
+
+/** Returns for each event of a room whether it is droppable; undefined if none is. */
+export function droppableByName({ events }: RoomDefinition): Record<string, boolean> | undefined {
+  if (!events.some(({ droppable }) => droppable)) return undefined;
+  return Object.fromEntries(events.map(({ name, droppable = false }) => [name, droppable]));
 }
 
 /** Returns the number of events that a definition stores. */

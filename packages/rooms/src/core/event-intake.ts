@@ -29,8 +29,9 @@ interface CheckedEvent {
 export class EventIntake implements Intake {
   readonly #room: Room;
   readonly #parts: IntakeParts;
-  readonly #checks = new OrderedTasks();
-  readonly #appends = new OrderedTasks();
+  readonly #reliable = { checks: new OrderedTasks(), appends: new OrderedTasks() };
+  /** Droppable events have their own order, so that others do not wait for their schemas and hooks. */
+  readonly #droppable = { checks: new OrderedTasks(), appends: new OrderedTasks() };
 
   constructor(room: Room, parts: IntakeParts) {
     this.#room = room;
@@ -38,14 +39,14 @@ export class EventIntake implements Intake {
   }
 
   get isIdle(): boolean {
-    return this.#appends.length === 0;
+    return this.#reliable.appends.length + this.#droppable.appends.length === 0;
   }
 
-  async send(draft: DraftEvent): Promise<Triggered> {
-    return await this.submit(draft);
+  async send(draft: DraftEvent, awaitsCommit = true): Promise<Triggered> {
+    return await this.submit(draft, awaitsCommit);
   }
 
-  submit(draft: DraftEvent): Promise<Triggered> {
+  submit(draft: DraftEvent, awaitsCommit = true): Promise<Triggered> {
     const { channel, id, definition } = this.#room;
     checkEventName(draft.event);
     const event = definitionOf(definition, draft.event);
@@ -53,11 +54,12 @@ export class EventIntake implements Intake {
     if ((draft.clientEventId?.length ?? 0) > CLIENT_EVENT_ID_LENGTH) {
       throw new RoomError("INVALID_REQUEST", `clientEventId must have at most ${CLIENT_EVENT_ID_LENGTH} characters.`);
     }
-    if (this.#checks.length >= WAITING_EVENTS) {
+    const { checks, appends } = event.droppable ? this.#droppable : this.#reliable;
+    if (checks.length >= WAITING_EVENTS) {
       throw new RoomError("RATE_LIMITED", `${WAITING_EVENTS} events of room '${id}' wait for the application.`, HOOK_MS.beforeEach);
     }
-    const checking = this.#checks.run(() => this.#check(draft, event));
-    const appended = this.#appends.run(() =>
+    const checking = checks.run(() => this.#check(draft, event));
+    const appended = appends.run(() =>
       andThen(checking, (checked) => {
         this.#room.assertExists();
         return andThen(channel.opened ?? channel.open(), (open) =>
@@ -66,7 +68,7 @@ export class EventIntake implements Intake {
       }),
     );
     return andThen(appended, async (triggered) => {
-      await channel.opened?.log.whenPersisted(triggered.seq);
+      if (awaitsCommit) await channel.opened?.log.whenPersisted(triggered.seq);
       return triggered;
     }) as Promise<Triggered>;
   }

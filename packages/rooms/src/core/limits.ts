@@ -6,7 +6,7 @@ export const DATA_BYTES = 64 * 1024;
 export const META_BYTES = 4 * 1024;
 /** Maximum length of a `clientEventId`. */
 export const CLIENT_EVENT_ID_LENGTH = 64;
-/** Events that a connection may send. */
+/** Events that a connection may send. Droppable ones count separately. */
 export const TRIGGER_RATE: RateLimit = { count: 600, windowMs: 10_000 };
 /** Requests of a Socket.IO connection other than events. */
 export const REQUEST_RATE: RateLimit = { count: 2000, windowMs: 10_000 };

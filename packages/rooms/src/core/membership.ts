@@ -67,7 +67,8 @@ export class Membership implements ReplaySink {
   }
 
   write(frames: Buffer): void {
-    const bytes = encode(this.#channel.runOf(frames), { wire: this.#transport.wire, names: this.#names });
+    const run = this.#channel.runOf(frames);
+    const bytes = encode(run, { wire: this.#transport.wire, names: this.#names }, this.#channel.droppableIn(run));
     if (bytes === null) return;
     this.#transport.write(bytes);
     this.#transport.flush();

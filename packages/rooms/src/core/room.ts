@@ -1,6 +1,6 @@
 import { notify } from "./audience.ts";
 import type { Channel } from "./channel.ts";
-import type { RoomDefinition } from "./definitions.ts";
+import { isDroppable, type RoomDefinition } from "./definitions.ts";
 import type { DraftEvent } from "./events.ts";
 import { NAMED_PEOPLE } from "./limits.ts";
 import type { RoomUser } from "./participant.ts";
@@ -25,10 +25,11 @@ export interface Intake {
   /**
    * Sends an event. Resolves when it is committed and sent to the members.
    *
+   * @param awaitsCommit false to resolve as soon as it has its number
    * @throws RoomError
    * @throws StorageError
    */
-  send(draft: DraftEvent): Promise<Triggered>;
+  send(draft: DraftEvent, awaitsCommit?: boolean): Promise<Triggered>;
   /** Like `send`, but throws synchronously if the event is rejected without waiting for an asynchronous schema or hook. */
   submit(draft: DraftEvent): Promise<Triggered>;
 }
@@ -52,6 +53,7 @@ export class Room {
   constructor(definition: RoomDefinition, channel: Channel, createIntake: (room: Room) => Intake) {
     this.#definition = definition;
     this.channel = channel;
+    this.change(definition);
     this.intake = createIntake(this);
   }
 
@@ -111,6 +113,7 @@ export class Room {
   /** For the core. */
   change(definition: RoomDefinition): void {
     this.#definition = definition;
+    this.channel.isDroppable = definition.events.some(({ droppable }) => droppable) ? (name) => isDroppable(definition, name) : null;
   }
 
   /** Adds a connection. For the core. @throws RoomError */

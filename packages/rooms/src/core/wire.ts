@@ -59,6 +59,10 @@ export interface Transport {
   flush(): void;
   /** Resolves when the client has read most of what was sent, or has disconnected. */
   drained(): Promise<void>;
+  /** Resolves when the client confirms that it has read all that was flushed; possibly never if it disconnects. Absent if it cannot confirm. */
+  confirmRead?(): Promise<void>;
+  /** Without `confirmRead`: whether data waits in this process for the client. */
+  readonly isBehind?: boolean;
 }
 
 /** A client as rooms and hooks see it. `Client` adds its requests. */

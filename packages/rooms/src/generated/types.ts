@@ -78,6 +78,8 @@ export interface ExtendedJoinReply {
   participants?: Participant[];
   /** Stored events, newest first, if the room sends them. */
   history?: NumberedMessage[];
+  /** For each of the room's definitions of events, whether it is droppable; `*` stands for other names. Absent if none is. */
+  droppable?: Record<string, boolean>;
 }
 
 /** Reason for which a request or the connection has failed. A `connect_error` has the `code` in its `data`. */
@@ -294,7 +296,7 @@ export interface TokenLifetime {
   expiresInMs?: Count;
 }
 
-/** Sends an event. It is acknowledged once it is committed, and subscribers receive it as `dialogue:event`. */
+/** Sends an event. It is acknowledged once it is committed, or if it is droppable once it is accepted. Subscribers receive it as `dialogue:event`. */
 export interface Trigger {
   roomId: RoomId;
   /** Name of the event. Fails with `PERMISSION_DENIED` if it is reserved for the backend, unless the user may manage the room. */

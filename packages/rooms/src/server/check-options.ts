@@ -12,6 +12,7 @@ export const EVENT_OPTIONS: OptionChecks<EventDefinition> = {
   description: "string",
   history: { enabled: "boolean", limit: "any" } satisfies OptionChecks<EventHistoryConfig>,
   backendOnly: "boolean",
+  droppable: "boolean",
 };
 
 export const ROOM_OPTIONS: OptionChecks<RoomConfig> = {

@@ -31,6 +31,7 @@ export function checkEvent(definition: EventDefinition): void {
   if (schema !== undefined && typeof schema["~standard"]?.validate !== "function") {
     throw new TypeError(`The schema of event '${name}' does not implement Standard Schema. Use zod 3.24 or newer, Valibot or ArkType.`);
   }
+  if (history?.enabled && definition.droppable) throw new TypeError(`Event '${name}' is droppable, so it cannot have a history.`);
   if (history?.enabled && !(Number.isSafeInteger(history.limit) && history.limit > 0)) {
     throw new TypeError(`history.limit of event '${name}' must be a positive integer.`);
   }

@@ -341,6 +341,7 @@ test.each([
   [() => defineEvent("status", { backendOnly: "yes" as never }), "backendOnly of event 'status' must be a boolean."],
   [() => createDialogue({ rooms: { chat: { name: "Chat" } as never } }), "Room 'chat' needs a list of events."],
   [() => createDialogue({ rooms: { chat: { ...chat, maxSize: 0 } } }), "maxSize must be a positive integer."],
+  [() => defineEvent("cursor", { droppable: true, history: { enabled: true, limit: 1 } }), "cannot have a history"],
   [() => defineEvent("two words"), "The name of an event must"],
   [() => defineEvent("message", { schema: { type: "string" } as never }), "does not implement Standard Schema"],
   [() => defineEvent("message", { history: { enabled: true, limit: 0 } }), "must be a positive integer"],

@@ -4,6 +4,7 @@ import { payloads, textFrames } from "../../../event-log/text-frame.ts";
 import { admit } from "../core/admit.ts";
 import type { Client, Joined, SuspendedClient } from "../core/client.ts";
 import { cursorAt, NO_CURSOR } from "../core/cursor.ts";
+import { droppableByName } from "../core/definitions.ts";
 import { NAMED_PEOPLE, REQUEST_RATE, WAITING_REQUESTS } from "../core/limits.ts";
 import type { RoomUser } from "../core/participant.ts";
 import { RoomError } from "../core/room-error.ts";
@@ -125,7 +126,7 @@ export class Connection implements Transport {
     }
     const payload = isPayload(args[0]) ? args[0] : {};
     try {
-      this.#admit(kind);
+      this.#admit(kind, payload);
     } catch (error) {
       this.#reject(error, name, kind, acknowledge);
       return;
@@ -140,12 +141,14 @@ export class Connection implements Transport {
     const { room, seq, epoch, resume, history } = joined;
     const fields: JoinReply = { seq, epoch, resume };
     if (this.#isExtended) {
+      const droppable = droppableByName(room.definition);
       const extended: ExtendedJoinReply = {
         ...fields,
         roomId: room.id,
         roomName: room.definition.name,
         events: joined.events,
         size: room.size,
+        ...(droppable && { droppable }),
         ...(room.size <= NAMED_PEOPLE && { participants: joined.participants }),
         ...(history !== null && { history: history.map(numberedMessageOf) }),
       };
@@ -195,10 +198,17 @@ export class Connection implements Transport {
     return this.#outlet.drained();
   }
 
+  confirmRead(): Promise<void> {
+    return this.#outlet.confirmRead();
+  }
+
   /** @throws RoomError RATE_LIMITED */
-  #admit({ ordering }: RequestKind): void {
-    if (this.#queue.size >= WAITING_REQUESTS) {
-      throw new RoomError("RATE_LIMITED", `${WAITING_REQUESTS} requests of the connection wait. Wait for their replies.`, 1000);
+  #admit({ ordering }: RequestKind, { roomId, event }: Payload): void {
+    const isDroppable = typeof roomId === "string" && typeof event === "string" && this.client.isDroppable(roomId, event);
+    // Droppable events leave room for other requests.
+    const limit = isDroppable ? WAITING_REQUESTS / 2 : WAITING_REQUESTS;
+    if (this.#queue.size >= limit) {
+      throw new RoomError("RATE_LIMITED", `${limit} requests of the connection wait. Wait for their replies.`, 1000);
     }
     // The room counts events.
     if (ordering === "pipelined") return;

@@ -1,13 +1,14 @@
 import type { Socket as TcpSocket } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Socket } from "socket.io";
+import { confirmByPing, type PingSocket } from "../../../async/ping.ts";
 import { payloads } from "../../../event-log/text-frame.ts";
 
 /** A connection of Engine.IO, on which Socket.IO sends its packets. */
 export type EngineSocket = Socket["conn"];
 
 /** The parts of a WebSocket of `ws` that are used here. Bun has its own `ws` without a sender, which does not write to the TCP socket. */
-interface LibraryWebSocket {
+interface LibraryWebSocket extends PingSocket {
   readonly readyState: number;
   readonly bufferedAmount: number;
   readonly _sender?: object | null;
@@ -32,6 +33,7 @@ export class PacketWriter {
   readonly #limit: number;
   /** Size of the packets that Engine.IO holds. */
   #queued = 0;
+  #flushes = 0;
 
   /** Returns the outlet of a connection. @param limit maximum size of unsent data, in bytes */
   static of(engine: EngineSocket, limit: number): PacketWriter {
@@ -69,6 +71,14 @@ export class PacketWriter {
     while (this.isBehind) await delay(DRAIN_CHECK_MS);
   }
 
+  /** Resolves when the client has read all that was sent: it answers a ping, or polls again. */
+  async confirmRead(): Promise<void> {
+    if (this.#queued > 0) await this.#untilWritable();
+    const webSocket = this.#webSocket;
+    if (webSocket === undefined) await this.#untilWritable();
+    else if (webSocket.readyState === OPEN) await confirmByPing(webSocket);
+  }
+
   /** Ends the connection at once, and discards what is unsent. */
   cut(): void {
     this.#webSocket?.terminate();
@@ -84,6 +94,14 @@ export class PacketWriter {
   /** Called when Engine.IO passes its packets to the transport. */
   flushed(): void {
     this.#queued = 0;
+    this.#flushes++;
+  }
+
+  /** Resolves when the transport accepts packets, or has accepted some meanwhile. */
+  async #untilWritable(): Promise<void> {
+    const engine = this.#engine;
+    const flushes = this.#flushes;
+    while (engine.readyState === "open" && !engine.transport.writable && this.#flushes === flushes) await delay(DRAIN_CHECK_MS);
   }
 
   get #webSocket(): LibraryWebSocket | undefined {

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { ANY_EVENT } from "../../../../packages/rooms/src/core/definitions.ts";
+import { ANY_EVENT, isDroppable } from "../../../../packages/rooms/src/core/definitions.ts";
 import type { Room } from "../../../../packages/rooms/src/core/room.ts";
 import type { Rooms } from "../../../../packages/rooms/src/core/rooms.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
@@ -55,7 +55,11 @@ export class AgentListener {
     for (const end of this.#subscriptions) end();
     this.#filter = filter;
     this.#subscriptions = filter.names.map((name) =>
-      rooms.on(room.id, name, ({ from }) => from.startsWith(AGENT_SENDER_PREFIX) || this.#wake()),
+      rooms.on(
+        room.id,
+        name,
+        ({ from, event }) => isDroppable(room.definition, event) || from.startsWith(AGENT_SENDER_PREFIX) || this.#wake(),
+      ),
     );
     this.#wake();
   }
@@ -104,6 +108,7 @@ export class AgentListener {
     // A log that was replaced holds events that the agent has answered before.
     const from = known === null && progress !== null ? Math.max(since, progress.turnAt) : since;
     const isWanted = ({ name, ts }: { name: string; ts: number }) =>
+      !isDroppable(room.definition, name) &&
       (ts >= from ? names : (known?.names ?? [])).some((each) => each === name || each === ANY_EVENT);
     let backlog = progress?.backlog ?? NO_EVENTS;
     for await (const events of readLog(room.channel, { afterSeq: known?.seq ?? 0, untilSeq }, isWanted)) {

@@ -117,7 +117,7 @@ public final class RoomsService {
 
   /**
    * Returns the events of a room in pages, or streams them. Pages contain the events that the room stores, and all of the last
-   * {@code roomRetention}.
+   * {@code roomRetention} that are not droppable.
    * <p>With {@code Accept: text/event-stream}, the caller joins the room as by {@code join_room}, and the response is a stream of server-sent events:
    * <ul>
    * <li>first {@code room_joined},
@@ -133,7 +133,7 @@ public final class RoomsService {
 
   /**
    * Returns the events of a room in pages, or streams them. Pages contain the events that the room stores, and all of the last
-   * {@code roomRetention}.
+   * {@code roomRetention} that are not droppable.
    * <p>With {@code Accept: text/event-stream}, the caller joins the room as by {@code join_room}, and the response is a stream of server-sent events:
    * <ul>
    * <li>first {@code room_joined},

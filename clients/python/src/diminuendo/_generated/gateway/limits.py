@@ -377,7 +377,7 @@ PREVIEW_CONNECTIONS: Final = 512
 """Maximum number of open requests and WebSockets in the previews of a session. Further ones get status 503. In connections."""
 
 TRIGGERS_PER_WINDOW: Final = 600
-"""Maximum number of events that a connection can send to rooms within `messageWindow`. In events."""
+"""Maximum number of events that a connection can send to rooms within `messageWindow`. Droppable events count separately. In events."""
 
 VISITOR_EVENTS_PER_WINDOW: Final = 300
 """Maximum number of events that a visitor can send to rooms within `messageWindow`, on all connections and over REST together. In events."""

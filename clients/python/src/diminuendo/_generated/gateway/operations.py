@@ -8529,7 +8529,7 @@ class RoomsOperations:
         room_token: Optional[str] = None,
     ) -> RoomEventPage:
         """Returns the events of a room in pages, or streams them. Pages contain the events that the room stores, and all of the last
-        `roomRetention`.
+        `roomRetention` that are not droppable.
 
         With `Accept: text/event-stream`, the caller joins the room as by `join_room`, and the response is a stream of server-sent events:
 

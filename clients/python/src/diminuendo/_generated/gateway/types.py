@@ -6563,7 +6563,7 @@ RoomSubscriptions: TypeAlias = list[RoomEventFilter]
 
 class JoinRoom(TypedDict):
     """Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client
-    subscribes to is lost or sent twice in between. A client that is rejected receives nothing of the room.
+    subscribes to is lost or sent twice in between, except that droppable ones are not replayed. A client that is rejected receives nothing of the room.
 
     Fails with `ROOM_NOT_FOUND` for a private room that the caller may not see, with `ROOM_FULL` if it holds `maxSize` other people, and with
     `JOIN_DENIED` for the inbox of another member.
@@ -7534,6 +7534,11 @@ class RoomEventDefinition(TypedDict):
     """Whether the event is reserved for the backend; false by default. Only the room's agents, callers with `room:manage`, and its creator
     with `room:create` can send it. For all others, including visitors, it fails with `FORBIDDEN`.
     """
+    droppable: NotRequired[bool]
+    """Whether the event may be lost so that it does not delay others, like the position of a cursor; false by default. Slow clients skip it,
+    replays and pages omit it, and a connection has a separate `triggersPerWindow` for such events. Fails with `INVALID_MESSAGE` if it has a
+    `history`, or if an agent names it.
+    """
 
 
 RoomEventDefinitions: TypeAlias = list[RoomEventDefinition]
@@ -7560,7 +7565,7 @@ class RoomAgent(TypedDict):
     agentType: AgentType
     """Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it."""
     events: list[RoomEventFilter]
-    """Names of the events that start a turn; `*` for all. Events of agents start none."""
+    """Names of the events that start a turn; `*` for all. Droppable events and those of agents start none."""
     answerEvent: RoomEventName
     """Name of the event that contains an answer. The room has to accept it, with data that has only a `text`."""
     instructions: NotRequired[str]
@@ -8901,6 +8906,8 @@ class RoomJoined(TypedDict):
     """People and agents in the room, including the caller; at most `roomNamedPeople`. `room.size` is the full number of people."""
     history: NotRequired[list[RoomEvent]]
     """Stored events, newest first, within `eventsPageBytes` and `jsonValues`. Only with `syncHistoryOnJoin`, if `resume` is `live`."""
+    droppable: NotRequired[dict[str, bool]]
+    """For each of the room's definitions of events, whether it is droppable; `*` stands for other names. Absent if none is."""
 
 
 class RoomPage(TypedDict):
@@ -9987,7 +9994,7 @@ class TriggerEvent(TypedDict):
     """Sends an event to a room that the connection has joined, or to an inbox. The reply follows once the event is committed. The sender
     receives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.
 
-    These messages count towards `triggersPerWindow` instead of `messagesPerWindow`.
+    These messages count towards `triggersPerWindow` instead of `messagesPerWindow`. The reply to a droppable event does not wait for its commit.
     """
 
     type: Literal["trigger"]

@@ -15,13 +15,17 @@ import java.util.Objects;
  * @param history Storage of these events. Optional.
  * @param backendOnly Whether the event is reserved for the backend; false by default. Only the room's agents, callers with {@code room:manage}, and its creator
  * with {@code room:create} can send it. For all others, including visitors, it fails with {@code FORBIDDEN}. Optional.
+ * @param droppable Whether the event may be lost so that it does not delay others, like the position of a cursor; false by default. Slow clients skip it,
+ * replays and pages omit it, and a connection has a separate {@code triggersPerWindow} for such events. Fails with {@code INVALID_MESSAGE} if it has a
+ * {@code history}, or if an agent names it. Optional.
  */
 public record RoomEventDefinition(
     String name,
     String description,
     Map<String, Object> schema,
     RoomHistory history,
-    Boolean backendOnly) {
+    Boolean backendOnly,
+    Boolean droppable) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
@@ -30,6 +34,7 @@ public record RoomEventDefinition(
     private Map<String, Object> schema;
     private RoomHistory history;
     private Boolean backendOnly;
+    private Boolean droppable;
 
     private Builder() {}
 
@@ -50,7 +55,13 @@ public record RoomEventDefinition(
      * with {@code room:create} can send it. For all others, including visitors, it fails with {@code FORBIDDEN}. Optional.
      */
     public Builder backendOnly(boolean value) { this.backendOnly = value; return this; }
+    /**
+     * Whether the event may be lost so that it does not delay others, like the position of a cursor; false by default. Slow clients skip it,
+     * replays and pages omit it, and a connection has a separate {@code triggersPerWindow} for such events. Fails with {@code INVALID_MESSAGE} if it has a
+     * {@code history}, or if an agent names it. Optional.
+     */
+    public Builder droppable(boolean value) { this.droppable = value; return this; }
 
-    public RoomEventDefinition build() { return new RoomEventDefinition(Objects.requireNonNull(name, "name is required"), description, schema, history, backendOnly); }
+    public RoomEventDefinition build() { return new RoomEventDefinition(Objects.requireNonNull(name, "name is required"), description, schema, history, backendOnly, droppable); }
   }
 }

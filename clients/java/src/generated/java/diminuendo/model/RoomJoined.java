@@ -4,6 +4,7 @@ package diminuendo.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The connection has joined a room.
@@ -22,6 +23,7 @@ import java.util.List;
  * @param events Names of the events that the connection receives.
  * @param participants People and agents in the room, including the caller; at most {@code roomNamedPeople}. {@code room.size} is the full number of people.
  * @param history Stored events, newest first, within {@code eventsPageBytes} and {@code jsonValues}. Only with {@code syncHistoryOnJoin}, if {@code resume} is {@code live}. Optional.
+ * @param droppable For each of the room's definitions of events, whether it is droppable; {@code *} stands for other names. Absent if none is. Optional.
  */
 public record RoomJoined(
     String ref,
@@ -32,7 +34,8 @@ public record RoomJoined(
     String resume,
     List<String> events,
     List<RoomParticipant> participants,
-    List<RoomEvent> history) implements RoomStreamEvent {
+    List<RoomEvent> history,
+    Map<String, Boolean> droppable) implements RoomStreamEvent {
   /** Always {@code room_joined}. */
   @JsonProperty("type") public String type() { return "room_joined"; }
 }
