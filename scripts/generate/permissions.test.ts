@@ -39,6 +39,10 @@ test("access to every call is as reviewed", async () => {
       ROUTES.map((row) => [row.operation, accessTo(row)]),
     ),
     section("Messages", messages),
+    section("Open to visitors", [
+      ["endpoints", ROUTES.filter((row) => row.forVisitors).map((row) => row.operation)],
+      ["messages", GATEWAY.messages.filter((message) => message.forVisitors).map((message) => message.type)],
+    ]),
     section("Methods of ACP", Object.entries(ACP_METHOD_NEEDS)),
     section("Scopes of configuration: read, write", Object.entries(CONFIG_SCOPE_NEEDS)),
     section(

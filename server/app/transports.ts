@@ -89,7 +89,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   const acp: AcpOnDemand = new AcpOnDemand(() => loadAcp({ lifecycle, routingFor: acpRelay?.routingFor }));
   const acpHttp = { gateway: () => acp.get(), guard, access };
   const acpSockets = new AcpWebSocketBinding({ gateway: () => acp.get(), guard, heartbeat });
-  const connection = new ConnectionService({ authenticator, admission, broadcaster, events: storage.sessionEvents, now });
+  const connection = new ConnectionService({ authenticator, admission, broadcaster, events: storage.sessionEvents, devMode, now });
   const handlers = { ...modules.messages, connection };
   const messages = { handlers, sessions: directory, tracing, logger, metrics, denials };
   const limits = new RequestLimits(config, new TenantLimits(configStore, now), now, core.gateways);
@@ -137,7 +137,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     metrics,
   });
   const peers = cluster && new (await import("../cluster/rooms/socket-io-relay.ts")).SocketIoRelay(cluster);
-  const socketIo = new SocketIoEndpoint({ guard, rooms, access, gate: core.gate, lifecycle, denials, devMode, peers, logger });
+  const socketIo = new SocketIoEndpoint({ guard, rooms, access, gate: core.gate, lifecycle, denials, devMode, peers, logger, now });
   const http = createHttpServer({
     server: listener.server,
     pipeline: relay?.requests ?? pipeline,

@@ -33,7 +33,8 @@ const HOMONYMS: ReadonlySet<string> = new Set(["Comparisons.feedback sessionId",
 
 const tenantFor = shareTenants();
 
-const queryOf = ({ parameters }: Endpoint) => parameters.filter((parameter) => parameter.in === "query");
+/** Returns the query parameters for the handler. `roomToken` is a credential, which never has to reach it. */
+const queryOf = ({ parameters }: Endpoint) => parameters.filter((parameter) => parameter.in === "query" && parameter.name !== "roomToken");
 const routeOf = ({ key }: Endpoint) => ROUTES.find(({ operation }) => operation === key) ?? expect.fail(`${key} has no route.`);
 
 /** Returns the code, without comments, of the folders whose files name the generated type of an input, and that of paging. */

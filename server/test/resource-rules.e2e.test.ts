@@ -29,6 +29,7 @@ import { readRows } from "./fixtures/disk-state.ts";
 /** Writes that add no entry with the ID of their request to the journal, by the reason. */
 const UNRECORDED: Readonly<Record<string, readonly string[]>> = {
   "Stores nothing: its link opens what the caller can already use.": ["SessionPreviews.create"],
+  "Stores nothing, because each page load of a visitor needs one.": ["RoomTokens.create"],
   "A prepared session is recorded when it is created.": ["PreparedSession.prepare", "PreparedSession.discard"],
   "Changes nothing.": [
     "Agents.check",

@@ -30,6 +30,20 @@ const CREATE_OPTIONS = {
   ...COMMON,
 } as const satisfies Options;
 
+const TOKEN_OPTIONS = {
+  room: { type: "string", value: "ROOM", about: "room of the visitor; repeat it for several", multiple: true },
+  send: { type: "string", value: "NAME", about: "event that the visitor may send; repeat it for several (default: none)", multiple: true },
+  receive: {
+    type: "string",
+    value: "NAME",
+    about: "event that the visitor receives; repeat it for several (default: all)",
+    multiple: true,
+  },
+  presence: { type: "boolean", about: "show the visitor who else is in the rooms" },
+  seconds: { type: "string", value: "COUNT", about: "lifetime of the token (default: 600)", isCount: true },
+  ...COMMON,
+} as const satisfies Options;
+
 export const COMMANDS = [
   command({
     name: "rooms list",
@@ -126,6 +140,33 @@ export const COMMANDS = [
       const invitation = { roomId, userId };
       await rest.rooms.uninvite(invitation);
       return { json: { ...invitation, deleted: true }, note: "Withdrew the invitation." };
+    },
+  }),
+  command({
+    name: "rooms token",
+    about: "print a token that admits a visitor only to certain rooms",
+    example: "diminuendo rooms token customer-17 --room lobby --send message",
+    arguments: [{ name: "VISITOR" }],
+    options: TOKEN_OPTIONS,
+    async run({ args: [visitorId], options: { room, send, receive, presence, seconds }, rest }) {
+      if (room.length === 0) throw new UsageError("Name at least one room with --room.");
+      const rights = { send: [...send], receive: receive.length === 0 ? ["*"] : [...receive], ...(presence ? { presence } : {}) };
+      const rooms = room.map((roomId) => ({ roomId, ...rights }));
+      const { body } = await rest.roomTokens.create({
+        body: { visitorId, rooms, ...(seconds === undefined ? {} : { expiresInSeconds: seconds }) },
+      });
+      return { json: body, text: body.token };
+    },
+  }),
+  command({
+    name: "rooms revoke",
+    about: "revoke the tokens of a visitor, and close their connections",
+    example: "diminuendo rooms revoke customer-17",
+    arguments: [{ name: "VISITOR" }],
+    options: COMMON,
+    async run({ args: [visitorId], rest }) {
+      await rest.roomTokens.revoke({ body: { visitorId } });
+      return { json: { visitorId, revoked: true }, note: "Revoked the tokens of the visitor." };
     },
   }),
 ];

@@ -44,6 +44,9 @@ test("a room is created, shown, written to, watched and deleted", async () => {
   );
   expect(stored).toMatchObject({ code: 0, output: expect.stringMatching(/^[\d:]{8} {2}\S+ {2}say {2}\{"text":"Hi\\n"\}\n$/) });
 
+  const issued = await run("token", "eve", "--room", "help", "--send", "say", "--seconds", "60");
+  expect([issued.output, (await run("revoke", "eve")).code]).toEqual([expect.stringMatching(/^dimrt\.\S+\n$/), 0]);
+
   const watching = await start(["watch", "help", "--all", "--json"]);
   await once(watching.child.stdout ?? watching.child, "readable");
   await rest.rooms.trigger({ roomId: "help", body: { event: "say", data: 2 } });

@@ -11,11 +11,10 @@ function confirming(about: Pick<Mutant, "name" | "rule" | "about">, code: string
   );
 }
 
-/** Creates a mutant that changes the body with which rooms are created. */
-function creating(about: Pick<Mutant, "name" | "rule" | "about">, from: string, to: string): Mutant {
+/** Creates a mutant that changes the body with which rooms are created, or that of another path. */
+function creating(about: Pick<Mutant, "name" | "rule" | "about">, from: string, to: string, path = "/api/v1/rooms"): Mutant {
   return onHttp(about, () => ({
-    request: (request) =>
-      request.path === "/api/v1/rooms" ? { ...request, body: Buffer.from(request.body.toString().replace(from, to)) } : request,
+    request: (request) => (request.path === path ? { ...request, body: Buffer.from(request.body.toString().replace(from, to)) } : request),
   }));
 }
 
@@ -63,6 +62,18 @@ export const ROOM_MUTANTS: readonly Mutant[] = [
     answer: ({ method, path }, answer) =>
       method === "DELETE" && path.startsWith("/api/v1/rooms/") && answer.status === 403 ? { status: 204, headers: {}, body: "" } : answer,
   })),
+  creating(
+    { name: "room-token-allows-all", rule: "REST-VISITOR-1", about: "Lets visitors send any event." },
+    '"message"',
+    '"*"',
+    "/api/v1/room-tokens",
+  ),
+  creating(
+    { name: "room-token-stays-valid", rule: "REST-VISITOR-2", about: "Accepts revoked tokens." },
+    '"eve"',
+    '"other"',
+    "/api/v1/room-tokens/revoke",
+  ),
   onHttp({ name: "room-stream-starts-live", rule: "REST-ROOM-3", about: "Ignores Last-Event-ID." }, () => ({
     request: (request) => (request.path.startsWith("/api/v1/rooms/") ? withoutHeader(request, "last-event-id") : request),
   })),

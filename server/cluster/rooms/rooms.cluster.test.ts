@@ -17,6 +17,7 @@ import {
 } from "../../features/rooms/testing/rooms-gateway.ts";
 import { expectCursorsToYield } from "../../features/rooms/testing/slow-receivers.ts";
 import { collect, nextEvent, openSocket } from "../../features/rooms/testing/socket-io-client.ts";
+import { issue, revoke, visit } from "../../features/rooms/testing/visitors.ts";
 import { apiOf, OPERATOR, whenPurged } from "../../features/tenants/testing/test-tenants.ts";
 import { SseClient } from "../../test/fixtures/sse-client.ts";
 import type { TestGatewayOptions } from "../../test/fixtures/test-gateway.ts";
@@ -209,4 +210,30 @@ test("turns on a draining gateway answer in rooms that have moved, and stop when
   await first.app.drain.done;
   await trigger(carol, "chat", "message", "Next");
   expect((await agents.next()).input.text).toMatch(/\n\n\{"event":"message","from":"carol","data":"Next"\}$/);
+});
+
+test("a visitor keeps their restriction through a relay, and loses access on all gateways", async () => {
+  const { first, second } = await start({ config: { operators: ["olga"] } });
+  const send = (event: string) => first.call(BOB, "POST", "/chat/events", { event, data: event });
+  const token = await issue(first);
+  const { client, received, stream, renew, ended } = await visit(second, token);
+  for (const event of ["typing", "message"]) await send(event);
+  expect((await stream.next("room_event")).data).toMatchObject({ event: "message" });
+  expect((await second.call(token, "POST", "/chat/events", { event: "typing" })).status).toBe(403);
+  await renew(await issue(second, { rooms: [{ roomId: "chat", send: [], receive: ["typing"] }] }));
+  expect(await client.refusal({ type: "trigger", roomId: "chat", event: "message" })).toBe("FORBIDDEN");
+  for (const event of ["message", "typing"]) await send(event);
+  expect(await received.until(2)).toEqual(["message", "typing"]);
+  await client.next("room_event", ({ event }) => event === "typing");
+  expect(await roomEvents(client)).toHaveLength(2);
+  const atOwner = await visit(first, token);
+  await revoke(second);
+  await Promise.all([ended, atOwner.ended]);
+  expect((await first.call(token, "GET", "")).status).toBe(401);
+
+  const later = await issue(first);
+  const again = await visit(second, later);
+  await first.request("POST", "/api/v1/tenants/acme/suspend", { token: OPERATOR, body: {} });
+  await again.ended;
+  expect((await second.call(later, "GET", "")).body["code"]).toBe("TENANT_SUSPENDED");
 });

@@ -4,6 +4,7 @@ import { serializeRoomJoined } from "../../../generated/gateway/serializers.ts";
 import type { RoomEvent, RoomEventPage } from "../../../generated/gateway/types.ts";
 import type { JoinRequest } from "../../../packages/rooms/src/core/client.ts";
 import { ANY_EVENT, isDroppable, type RoomDefinition } from "../../../packages/rooms/src/core/definitions.ts";
+import { narrow, rightsIn, wireFor } from "../../../packages/rooms/src/core/restriction.ts";
 import type { Room } from "../../../packages/rooms/src/core/room.ts";
 import type { Transport, Wire } from "../../../packages/rooms/src/core/wire.ts";
 import type { Call } from "../../core/request/call.ts";
@@ -29,10 +30,15 @@ const SERVER_SENT: Wire = {
 /** Events after which the client is no longer in the room. */
 const FINAL_EVENT = /^event: (room_deleted|error)\n/;
 
-/** Reads a page of the events of a room. */
-export async function readEventPage(logs: RoomLogs, { channel, definition }: Room, request: RoomsEventsInput): Promise<RoomEventPage> {
+/** Reads a page of the events of a room that a user may receive. */
+export async function readEventPage(
+  logs: RoomLogs,
+  { id, channel, definition }: Room,
+  request: RoomsEventsInput,
+  user: MemberUser,
+): Promise<RoomEventPage> {
   const { limit, cursor, event = ANY_EVENT, order, afterSeq, lastEventId } = request;
-  const names = event.split(",");
+  const names = [...narrow(new Set(event.split(",")), rightsIn(user, id).receive)];
   const [position] = cursor === undefined ? [] : decodeCursor<[number]>(cursor, ["number"]);
   const { log, epoch } = await channel.open();
   const lastSeq = log.committedSeq;
@@ -49,7 +55,12 @@ export async function readEventPage(logs: RoomLogs, { channel, definition }: Roo
   });
   const items = texts.slice(0, logs.pageLength(texts)).map((json) => JSON.parse(json) as RoomEvent);
   const next = items.length < texts.length ? (items.at(-1)?.seq ?? null) : stoppedAt;
-  return { items, nextCursor: next === null ? null : encodeCursor([next]), lastSeq, epoch };
+  return {
+    items: user.restriction === undefined ? items : items.map(user.restriction.redact),
+    nextCursor: next === null ? null : encodeCursor([next]),
+    lastSeq,
+    epoch,
+  };
 }
 
 /** Selects the events with some names, except droppable ones. */
@@ -62,10 +73,14 @@ function withoutDroppable(names: readonly string[], room: RoomDefinition): { nam
 
 /** Writes the events of a room to a stream, which opens only when the response is read. */
 class StreamTransport implements Transport {
-  readonly wire = SERVER_SENT;
+  readonly wire: Wire;
   #stream: EventStream | null = null;
   /** Notices from the time before. Events wait until the stream is open. */
   readonly #early: Buffer[] = [];
+
+  constructor(wire: Wire) {
+    this.wire = wire;
+  }
 
   open(stream: EventStream): void {
     this.#stream = stream;
@@ -105,8 +120,8 @@ export async function streamRoom(
   request: JoinRequest,
   { membership, http }: Call,
 ): Promise<AsyncGenerator<string>> {
-  const transport = new StreamTransport();
   const user: MemberUser = { ...userOf(membership), roomsMoved: () => void http.end() };
+  const transport = new StreamTransport(wireFor(user, SERVER_SENT));
   const client = tenant.connect(transport, user);
   const release = holdRoomAccess(access, { membership, expiresAt: null }, () => void http.end());
   const leave = () => {
@@ -120,7 +135,7 @@ export async function streamRoom(
     join: () => transport.open(stream),
     async start() {
       void joined.start();
-      return sse("room_joined", serializeRoomJoined(joinedMessage(joined)));
+      return sse("room_joined", serializeRoomJoined(joinedMessage(joined, user)));
     },
     leave: () => undefined,
   }));

@@ -4,6 +4,7 @@ import type { RoomAction } from "../../../packages/rooms/src/core/rooms.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
 import type { AccessEnd, Authenticated, OpenAccess } from "../../identity/people/access/open-access.ts";
+import { restrictionOf } from "./visitor-view.ts";
 
 export { isVisitor } from "../../core/request/visitor.ts";
 
@@ -20,12 +21,17 @@ export interface MemberUser extends RoomUser {
 }
 
 export function userOf(membership: Membership): MemberUser {
-  return { id: membership.userId, auth: membership };
+  return { id: membership.userId, auth: membership, restriction: restrictionOf(membership) };
 }
 
 /** Whether a user has the permission for an action. */
 export function permits(user: RoomUser, action: RoomAction): boolean {
   return (user as MemberUser).auth.may(`room:${action}`);
+}
+
+/** Whether a new credential lacks a permission by which a connection may have entered a room. */
+export function isWeaker(next: Membership, earlier: Membership): boolean {
+  return (["room:read", "room:manage"] as const).some((needed) => earlier.may(needed) && !next.may(needed));
 }
 
 /**

@@ -38,7 +38,7 @@ export class RoomsOperations implements rest.RoomsOperations<Call> {
     const visible = mayHaveRooms ? await this.#in(call, async ({ rooms }) => rooms.list(userOf(call.membership))) : [];
     return listed(
       pageByKey(request, visible, ({ id }) => id),
-      toSummary,
+      (room) => toSummary(room, userOf(call.membership)),
     );
   }
 
@@ -91,7 +91,7 @@ export class RoomsOperations implements rest.RoomsOperations<Call> {
       const user = userOf(call.membership);
       const room = rooms.find(roomId, user);
       if (room.isInbox && !room.admits(user)) throw new GatewayError("JOIN_DENIED", "Only its owner can read an inbox.");
-      return { status: 200, body: await readEventPage(logs, room, request) };
+      return { status: 200, body: await readEventPage(logs, room, request, user) };
     });
   }
 
@@ -101,6 +101,7 @@ export class RoomsOperations implements rest.RoomsOperations<Call> {
       // The ID is in the log with the event, so the event is not sent again if the gateway is killed before it stores the response.
       const clientEventId = body.clientEventId ?? (idempotencyKey === undefined ? undefined : await call.resourceId());
       const room = rooms.find(roomId, userOf(call.membership));
+      rooms.admitRestricted(userOf(call.membership), room, event);
       rooms.assertNotReserved(userOf(call.membership), room, event);
       if (room.isInbox) await rooms.assertUserOf(room);
       const sent = await rooms.trigger(roomId, { event, data, ...omitUndefined({ meta, clientEventId }) }, call.membership.userId);

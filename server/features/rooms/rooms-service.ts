@@ -2,6 +2,8 @@ import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import type * as messages from "../../../generated/gateway/handlers.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { Client } from "../../../packages/rooms/src/core/client.ts";
+import type { Restriction } from "../../../packages/rooms/src/core/participant.ts";
+import { wireFor } from "../../../packages/rooms/src/core/restriction.ts";
 import type { Transport, Wire } from "../../../packages/rooms/src/core/wire.ts";
 import type { Call, SessionRef } from "../../core/request/call.ts";
 import type { Membership } from "../../core/request/membership.ts";
@@ -10,7 +12,8 @@ import { ACCESS_ENDS, type AccessEnd, type AccessHolder, type OpenAccess } from 
 import type { RoomDirectory } from "./room-directory.ts";
 import { withGatewayErrors } from "./room-errors.ts";
 import { joinedMessage, noticeMessage } from "./room-messages.ts";
-import { holdRoomAccess, type MemberUser } from "./room-user.ts";
+import { holdRoomAccess, isWeaker, type MemberUser } from "./room-user.ts";
+import { restrictionOf } from "./visitor-view.ts";
 
 /** A connection to `/ws`, as rooms use it. */
 export interface RoomConnection extends AccessHolder {
@@ -33,7 +36,7 @@ const MOVED: AccessEnd = { closeCode: CLOSE_CODES.SHUTDOWN, reason: "The rooms h
 
 /** The part of a connection in rooms: its user, and the transport of their events. */
 export class RoomSeat implements Transport, MemberUser {
-  readonly wire = NATIVE;
+  readonly wire: Wire;
   readonly client: Client;
   auth: Membership;
   readonly #connection: RoomConnection;
@@ -44,6 +47,7 @@ export class RoomSeat implements Transport, MemberUser {
     this.#connection = connection;
     this.#access = access;
     this.auth = membership;
+    this.wire = wireFor(this, NATIVE);
     this.client = connect(this);
     this.renew(membership);
   }
@@ -52,11 +56,15 @@ export class RoomSeat implements Transport, MemberUser {
     return this.auth.userId;
   }
 
+  get restriction(): Restriction | undefined {
+    return restrictionOf(this.auth);
+  }
+
   /** Continues with another token or key of the same user. Closes the connection if it has lost a permission that it depends on. */
   renew(membership: Membership): void {
-    const isWeaker = (["room:read", "room:manage"] as const).some((needed) => this.auth.may(needed) && !membership.may(needed));
-    if (isWeaker) this.#connection.accessEnded(ACCESS_ENDS.changed);
+    if (isWeaker(membership, this.auth)) this.#connection.accessEnded(ACCESS_ENDS.changed);
     this.auth = membership;
+    this.client.applyRestriction();
     this.#release?.();
     // The connection itself ends with its token.
     this.#release = holdRoomAccess(this.#access, { membership, expiresAt: null }, (end) => this.#connection.accessEnded(end));
@@ -103,7 +111,7 @@ export class RoomsService implements messages.RoomsHandlers<RoomCall> {
     return this.#asClient(call, roomId, async (client) => {
       const joined = await client.join({ roomId, ...omitUndefined({ afterSeq, epoch, events }) });
       call.afterReply(() => void joined.start());
-      return joinedMessage(joined);
+      return joinedMessage(joined, client.user);
     });
   }
 

@@ -1,4 +1,5 @@
 import { crc32 } from "node:zlib";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Room, RoomsFile } from "../../../generated/gateway/types.ts";
 import { Client } from "../../../packages/rooms/src/core/client.ts";
 import type { RoomUser } from "../../../packages/rooms/src/core/participant.ts";
@@ -13,8 +14,9 @@ import { HistoryQuota } from "./history-quota.ts";
 import { RoomLogs, type RoomLogsOptions } from "./room-logs.ts";
 import { settingsOf, toDefinition } from "./room-record.ts";
 import { definitionOf, toResource } from "./room-resource.ts";
-import { GUEST, type MemberUser, permits } from "./room-user.ts";
+import { GUEST, isVisitor, type MemberUser, permits } from "./room-user.ts";
 import { StoredRooms } from "./stored-rooms.ts";
+import { withoutQuotaDetails } from "./visitor-view.ts";
 
 export interface TenantRoomsOptions extends RoomLogsOptions, Pick<ModuleContext, "config" | "logger"> {
   readonly store: ConfigStore;
@@ -51,7 +53,11 @@ export class TenantRooms {
       permits,
       roomsPerHour: options.config.roomsPerHour,
       creatorsChangeRooms: true,
-      admitStored: (room, bytes, event) => this.quota.admit(room, bytes, event),
+      restrictedRate: { count: LIMITS.visitorEventsPerWindow, windowMs: LIMITS.messageWindow },
+      admitStored: (room, bytes, event, from) => {
+        const check = () => this.quota.admit(room, bytes, event);
+        return isVisitor(from) ? withoutQuotaDetails(check) : check();
+      },
       hasUser: (userId) => this.hasUser(userId),
       onError: (error, where) => logger.warn({ where, error }, "room operation failed"),
     });

@@ -16,6 +16,7 @@ import type { RequestAnswers } from "../../features/notifications/requests/answe
 import { applyTus } from "../../files/uploads/tus-protocol.ts";
 import type { IdentityAddress } from "../../identity/builtin/builtin-identity.ts";
 import type { Authenticated, OpenAccess } from "../../identity/people/access/open-access.ts";
+import { ROOM_TOKEN } from "../../identity/people/auth/authenticator.ts";
 import type { SignIn } from "../../identity/people/auth/sign-in.ts";
 import type { Scim } from "../../identity/people/directory/directory-parts.ts";
 import { SSE_TYPE } from "../../sessions/api/event-streams.ts";
@@ -208,7 +209,7 @@ function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, op
       states.set(request, state);
       // Many clients send a content type with every request. Without a body, it has no meaning.
       if (!state.takesBody && isWithoutBody(request.headers)) delete request.headers["content-type"];
-      state.caller = await pipeline.authenticate(row, request.headers, proxies.callerOf(request.raw));
+      state.caller = await pipeline.authenticate(row, credentialsOf(row, request), proxies.callerOf(request.raw));
       if (state.caller === null || reply.raw.closed) return;
       // The limits are those of a tenant.
       const counting = row.forOperators ? null : limits.count(row.requestClass, state.caller.membership);
@@ -256,6 +257,15 @@ function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, op
       }
     },
   });
+}
+
+/** Returns the headers that authenticate a request. @throws GatewayError AUTH_FAILED for another kind of token in the URL, where logs keep it */
+function credentialsOf({ parameters }: RouteRow, { headers, query }: FastifyRequest): IncomingHttpHeaders {
+  const { roomToken } = query as { roomToken?: unknown };
+  if (typeof roomToken !== "string" || !parameters.some(({ name }) => name === "roomToken")) return headers;
+  if (!roomToken.startsWith(ROOM_TOKEN) || /\s/.test(roomToken))
+    throw new GatewayError("AUTH_FAILED", "roomToken takes only a room token.");
+  return { authorization: `Bearer ${roomToken}` };
 }
 
 function isUpload({ takesFiles, takesBytes }: RouteRow): boolean {

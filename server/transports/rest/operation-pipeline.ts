@@ -11,6 +11,7 @@ import { Call, currentActor, type HttpContext } from "../../core/request/call.ts
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { preferredWait } from "../../core/request/progress.ts";
+import { VisitorAccess } from "../../core/request/visitor.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { Denials } from "../../features/audit/denials.ts";
 import { SKILL_FORM } from "../../features/skills/file-rules.ts";
@@ -107,12 +108,13 @@ export class OperationPipeline {
   async authenticate(row: RouteRow, headers: IncomingHttpHeaders, address: string): Promise<Authenticated | null> {
     if (!row.authenticated) return null;
     this.#options.lifecycle.check();
-    const token = /^Bearer (.+)$/i.exec(headers.authorization ?? "")?.[1];
+    const token = /^Bearer +(.+)$/i.exec(headers.authorization ?? "")?.[1];
     if (token === undefined && !this.#options.devMode) {
       throw new GatewayError("UNAUTHENTICATED", "Send a token: Authorization: Bearer <token>.");
     }
     const { authenticator } = this.#options;
     if (row.forOperators) return authenticator.operator(token ?? "", address);
+    if (row.forVisitors) return authenticator.roomClient(token ?? "", address);
     if (row.operation === "Mcp.send") return authenticator.mcpClient(token ?? "", address);
     // Those who are not members read nothing. They can call the public writes, by which they join.
     return row.isPublic && row.method !== "GET"
@@ -141,7 +143,8 @@ export class OperationPipeline {
   async #run(row: RouteRow, request: HttpRequest, membership: Membership | null, logger: () => Logger): Promise<HandledRequest> {
     const input = decodeInput(row, request);
     const session = membership === null ? null : await authorize(row, input, membership, this.#options.sessions);
-    if (membership !== null && !row.forOperators) {
+    // Errors would reveal to a visitor which addresses belong to members.
+    if (membership !== null && !row.forOperators && !(membership instanceof VisitorAccess)) {
       await replaceAddresses(row.operation, input, (reference) => this.#options.members.userIdOf(membership.tenantId, reference));
     }
     const admitted = { row, request, input, membership, session, logger };

@@ -3,6 +3,7 @@ import type { RouteRow } from "../../../generated/gateway/routes.ts";
 import type { RateLimitConfig } from "../../core/config/environment.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
+import { isVisitor } from "../../core/request/visitor.ts";
 import type { Gateways, WindowCount } from "../../core/util/gateways.ts";
 import type { ConfigStore } from "../../features/settings/config-store.ts";
 import { RATE_LIMITS, readSetting } from "../../features/settings/values/known-settings.ts";
@@ -56,6 +57,7 @@ export class RequestLimits {
 
   /** Counts a request. Returns null if its class has no limit, and a promise only in a cluster. */
   count(requestClass: RequestClass, { tenantId, actor }: Membership): RequestCount | Promise<RequestCount> | null {
+    if (isVisitor(actor)) return this.#count("visitor", `${tenantId} ${actor}`, LIMITS.visitorRequestsPerMinute);
     const limit = Math.min(this.#limits[requestClass] ?? UNLIMITED, this.#tenants.of(tenantId)[requestClass] ?? UNLIMITED);
     return limit === UNLIMITED ? null : this.#count(requestClass, `${tenantId} ${actor}`, limit);
   }

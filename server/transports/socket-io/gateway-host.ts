@@ -5,7 +5,9 @@ import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ErrorCode, Permission } from "../../../generated/gateway/types.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { Restriction } from "../../../packages/rooms/src/core/participant.ts";
 import type { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
+import type { TokenLifetime } from "../../../packages/rooms/src/generated/types.ts";
 import type { Failure } from "../../../packages/rooms/src/protocol.ts";
 import { type Admission, type Connection, ConnectionRejected, SocketIoBinding } from "../../../packages/rooms/src/socket-io/binding.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
@@ -17,13 +19,15 @@ import type { Actor } from "../../core/storage/journal-entry.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import type { Denials } from "../../features/audit/denials.ts";
 import type { RoomDirectory } from "../../features/rooms/room-directory.ts";
-import { GUEST, holdRoomAccess, type MemberUser } from "../../features/rooms/room-user.ts";
+import { GUEST, holdRoomAccess, isVisitor, isWeaker, type MemberUser } from "../../features/rooms/room-user.ts";
+import { restrictionOf } from "../../features/rooms/visitor-view.ts";
 import { ACCESS_ENDS, type AccessEnd, type Authenticated, type OpenAccess } from "../../identity/people/access/open-access.ts";
+import { lifetimeOf } from "../../identity/people/visitors/room-tokens.ts";
 import type { Lifecycle } from "../pipeline/lifecycle.ts";
-import type { UpgradeGuard } from "../websocket/upgrade-guard.ts";
+import { bearerOf, type UpgradeGuard } from "../websocket/upgrade-guard.ts";
 import type { SocketIoPeers } from "./socket-io-peers.ts";
 
-export interface GatewayHostOptions extends Pick<ModuleContext, "gate" | "logger"> {
+export interface GatewayHostOptions extends Pick<ModuleContext, "gate" | "logger" | "now"> {
   readonly guard: UpgradeGuard;
   readonly rooms: RoomDirectory;
   readonly access: OpenAccess;
@@ -36,6 +40,8 @@ export interface GatewayHostOptions extends Pick<ModuleContext, "gate" | "logger
   /** Returns the IP address of the client that has opened a connection with a request. */
   readonly addressOf: (request: IncomingMessage) => string;
 }
+
+const BEARER = /^Bearer /i;
 
 /** Permissions of the requests that do more than read. */
 const PERMISSIONS: Readonly<Record<string, Permission>> = { trigger: "room:write", createRoom: "room:create", deleteRoom: "room:create" };
@@ -80,14 +86,15 @@ async function admit(socket: Socket, options: GatewayHostOptions): Promise<Admis
   lifecycle.check();
   const address = addressOf(request);
   const token = optionalString(auth["token"]);
-  const caller = await guard.authenticate(request, token?.replace(/^Bearer /i, "") ?? null, address);
-  if (caller === null) throw new GatewayError("UNAUTHENTICATED", "Pass an access token or an API key as auth.token.");
+  const caller = await guard.roomClient(bearerOf(request) ?? token?.replace(BEARER, "") ?? null, address);
+  if (caller === null) throw new GatewayError("UNAUTHENTICATED", "Pass an access token, a room token or an API key as auth.token.");
   const { membership } = caller;
   // A program may have a key that only sends direct messages.
   if (!membership.may("room:write")) requirePermission(membership, "room:read");
   const here = () => options.rooms.of(membership.tenantId);
   const { rooms } = await (peers === null ? here() : peers.atOwner(socket, address, here));
-  const claimed = devMode && membership.key === null ? (optionalString(auth["userId"]) ?? token) : undefined;
+  const isDeveloper = devMode && membership.key === null && !isVisitor(membership.userId);
+  const claimed = isDeveloper ? (optionalString(auth["userId"]) ?? token) : undefined;
   return new AdmittedCaller(rooms, claimed === undefined ? membership.userId : guestId(claimed), caller, address, options);
 }
 
@@ -95,7 +102,7 @@ async function admit(socket: Socket, options: GatewayHostOptions): Promise<Admis
 class AdmittedCaller implements Admission, MemberUser {
   readonly rooms: Rooms;
   readonly id: string;
-  readonly #caller: Authenticated;
+  #caller: Authenticated;
   readonly #address: string;
   readonly #options: GatewayHostOptions;
   #clientId = "";
@@ -103,6 +110,8 @@ class AdmittedCaller implements Admission, MemberUser {
   /** Check of the latest request in a cluster. */
   #checked: Promise<void> | undefined;
   #release: (() => void) | undefined;
+  /** The latest renewal. Renewals take effect in the order of their requests. */
+  #renewal: Promise<TokenLifetime> | undefined;
 
   constructor(rooms: Rooms, id: string, caller: Authenticated, address: string, options: GatewayHostOptions) {
     this.rooms = rooms;
@@ -120,6 +129,14 @@ class AdmittedCaller implements Admission, MemberUser {
     return this.#caller.membership;
   }
 
+  get restriction(): Restriction | undefined {
+    return restrictionOf(this.auth);
+  }
+
+  get lifetime(): TokenLifetime {
+    return lifetimeOf(this.#caller, this.#options.now());
+  }
+
   get actor(): Actor {
     return { actor: this.auth.actor, address: this.#address, correlationId: this.#clientId };
   }
@@ -127,10 +144,16 @@ class AdmittedCaller implements Admission, MemberUser {
   onOpen(connection: Connection): void {
     this.#clientId = connection.client.id;
     this.#connection = connection;
-    this.#release = holdRoomAccess(this.#options.access, this.#caller, (end) => this.#end(connection, end));
+    this.#hold(connection);
+  }
+
+  renew(token: string): Promise<TokenLifetime> {
+    this.#renewal = Promise.allSettled([this.#renewal]).then(() => this.#renew(token));
+    return this.#renewal;
   }
 
   onClose(): void {
+    this.#connection = undefined;
     this.#release?.();
   }
 
@@ -149,13 +172,32 @@ class AdmittedCaller implements Admission, MemberUser {
     return this.#checked;
   }
 
+  /** @throws GatewayError AUTH_FAILED, INVALID_STATE */
+  async #renew(token: string): Promise<TokenLifetime> {
+    const caller = await this.#options.guard.roomClient(token.replace(BEARER, ""), this.#address, this.auth);
+    const connection = this.#connection;
+    if (connection === undefined || caller === null) throw new GatewayError("INVALID_STATE", "The connection is closed.");
+    if (isWeaker(caller.membership, this.auth)) connection.drop();
+    else {
+      this.#caller = caller;
+      connection.client.applyRestriction();
+      this.#hold(connection);
+    }
+    return this.lifetime;
+  }
+
+  #hold(connection: Connection): void {
+    this.#release?.();
+    this.#release = holdRoomAccess(this.#options.access, this.#caller, (end) => this.#end(connection, end));
+  }
+
   /** @throws GatewayError SHUTTING_DOWN, FORBIDDEN */
   #check(name: string): void {
     const { lifecycle, denials } = this.#options;
     const { membership } = this.#caller;
     const permission = PERMISSIONS[name] ?? "room:read";
     lifecycle.check();
-    if (membership.may(permission)) return;
+    if (name === "authenticate" || membership.may(permission)) return;
     denials.add({ membership, address: this.#address, correlationId: this.#clientId, action: `dialogue:${name}` });
     requirePermission(membership, permission);
   }

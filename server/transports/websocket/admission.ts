@@ -52,6 +52,18 @@ export class Admission {
     connection.relays?.renew();
   }
 
+  /** Takes a connection from its member, with its sessions and rooms. It has to authenticate again. */
+  restart(connection: ClientConnection): void {
+    if (connection.membership === null) return;
+    this.#options.access.release(connection);
+    this.#leave(connection);
+    connection.rooms?.close({ isLost: false });
+    connection.relays?.close({ isLost: false });
+    connection.rooms = null;
+    connection.membership = null;
+    this.expect(connection);
+  }
+
   /** Removes a closed connection from its tenant and its sessions. */
   dismiss(connection: ClientConnection): void {
     this.#expected(connection);

@@ -11,7 +11,9 @@ import { type EventSource, planReplay } from "../../../packages/event-log/replay
 import { isDelayed, StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { Authenticator } from "../../identity/people/auth/authenticator.ts";
+import { VisitorAccess } from "../../core/request/visitor.ts";
+import { type Authenticator, ROOM_TOKEN } from "../../identity/people/auth/authenticator.ts";
+import { lifetimeOf } from "../../identity/people/visitors/room-tokens.ts";
 import { visibleTo } from "../../sessions/errors.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import { replayFailure } from "../../sessions/log/replay-failure.ts";
@@ -23,6 +25,8 @@ export interface ConnectionServiceOptions extends Pick<ModuleContext, "now"> {
   admission: Admission;
   broadcaster: Broadcaster;
   events: EventSource;
+  /** Whether connections without a token belong to the developer. */
+  devMode: boolean;
 }
 
 /** Handles messages about the connection itself: authentication, joining and leaving sessions, pings. */
@@ -35,9 +39,12 @@ export class ConnectionService implements ConnectionHandlers<ClientCall> {
 
   async authenticate({ token }: AuthenticateReceived, call: ClientCall) {
     const connection = connectionOf(call);
-    const authenticated = await this.#options.authenticator.authenticate(token, connection.address, connection.membership);
-    this.#options.admission.admit(connection, authenticated);
-    return { identity: authenticated.membership.identity };
+    const { authenticator, admission, devMode, now } = this.#options;
+    // A client that shows a room token must not remain the developer, even if the token is rejected.
+    if (devMode && token.startsWith(ROOM_TOKEN) && !(connection.membership instanceof VisitorAccess)) admission.restart(connection);
+    const authenticated = await authenticator.roomClient(token, connection.address, connection.membership);
+    admission.admit(connection, authenticated);
+    return { identity: authenticated.membership.identity, ...lifetimeOf(authenticated, now()) };
   }
 
   async joinSession({ type, sessionId, afterSeq, epoch }: JoinSessionReceived, call: ClientCall) {

@@ -3,6 +3,7 @@ import type { Socket } from "node:net";
 import { SUPPORTED_VERSIONS } from "../../../generated/gateway/versions.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Membership } from "../../core/request/membership.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import type { Authenticator } from "../../identity/people/auth/authenticator.ts";
 import { requestIdOf } from "../http/headers.ts";
@@ -50,12 +51,25 @@ export class UpgradeGuard {
    * @returns null if the client has to authenticate later
    * @throws GatewayError AUTH_FAILED, AUTH_RATE_LIMITED, FORBIDDEN
    */
-  async authenticate({ headers }: IncomingMessage, token: string | null, address: string): Promise<Authenticated | null> {
-    const bearer = /^Bearer (.+)$/i.exec(headers.authorization ?? "")?.[1] ?? token;
-    if (bearer === null && !this.#options.devMode) return null;
-    if (this.#options.gateways.isCluster) await this.#options.gateways.sync();
-    return this.#options.authenticator.authenticate(bearer ?? "", address);
+  authenticate(request: IncomingMessage, token: string | null, address: string): Promise<Authenticated | null> {
+    return this.#verify(bearerOf(request) ?? token, (bearer) => this.#options.authenticator.authenticate(bearer, address));
   }
+
+  /** Like `authenticate`, but also accepts a room token. @param owner current owner of the connection */
+  roomClient(token: string | null, address: string, owner: Membership | null = null): Promise<Authenticated | null> {
+    return this.#verify(token, (bearer) => this.#options.authenticator.roomClient(bearer, address, owner));
+  }
+
+  async #verify(token: string | null, verify: (token: string) => Promise<Authenticated>): Promise<Authenticated | null> {
+    if (token === null && !this.#options.devMode) return null;
+    if (this.#options.gateways.isCluster) await this.#options.gateways.sync();
+    return verify(token ?? "");
+  }
+}
+
+/** Returns the token in the header `Authorization`. */
+export function bearerOf({ headers }: IncomingMessage): string | undefined {
+  return /^Bearer +(.+)$/i.exec(headers.authorization ?? "")?.[1];
 }
 
 /** Responds to an upgrade with an HTTP error and closes the connection. */

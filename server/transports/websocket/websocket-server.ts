@@ -17,6 +17,7 @@ import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
+import { lifetimeOf } from "../../identity/people/visitors/room-tokens.ts";
 import type { MessagePipeline } from "../pipeline/message-pipeline.ts";
 import type { Admission } from "./admission.ts";
 import { ClientConnection } from "./client-connection.ts";
@@ -25,6 +26,7 @@ import type { Heartbeat } from "./heartbeat.ts";
 import { MessageQueue } from "./message-queue.ts";
 import { mustNameSubprotocol, type Negotiated, negotiate, offeredSubprotocols } from "./negotiation.ts";
 import type { UpgradeGuard } from "./upgrade-guard.ts";
+import { bearerOf } from "./upgrade-guard.ts";
 import type { AcceptedUpgrade, WebSocketEndpoint } from "./websocket-routes.ts";
 
 export interface WebSocketServerOptions extends Pick<ModuleContext, "metrics" | "now"> {
@@ -51,7 +53,7 @@ export class GatewayWebSocketServer implements SocketOwner, WebSocketEndpoint {
   async accept(request: IncomingMessage): Promise<AcceptedUpgrade> {
     const negotiated = this.#check(request);
     const address = this.#options.guard.callerOf(request);
-    const authenticated = await this.#options.guard.authenticate(request, negotiated.token, address);
+    const authenticated = await this.#options.guard.roomClient(bearerOf(request) ?? negotiated.token, address);
     return { serve: (webSocket, socket) => this.#opened(webSocket as GatewaySocket, socket, address, negotiated, authenticated) };
   }
 
@@ -99,7 +101,7 @@ export class GatewayWebSocketServer implements SocketOwner, WebSocketEndpoint {
       admission.expect(connection);
     } else {
       admission.admit(connection, authenticated);
-      greeting.push(serializeAuthenticated({ identity: authenticated.membership.identity }));
+      greeting.push(serializeAuthenticated({ identity: authenticated.membership.identity, ...lifetimeOf(authenticated, now()) }));
     }
     connection.sendFrame(Buffer.concat(greeting.map(textFrame)));
   }

@@ -12,6 +12,7 @@ import type { HistoryQuery } from "./history.ts";
 import { HISTORY_EVENTS, HISTORY_RATE, JOINED_ROOMS, SUBSCRIPTIONS, TRIGGER_RATE, UNNOTICED_MS } from "./limits.ts";
 import { Membership } from "./membership.ts";
 import type { RoomUser } from "./participant.ts";
+import { covers, narrow, rightsIn } from "./restriction.ts";
 import { type Room, roomNotFound, type Triggered } from "./room.ts";
 import { RoomError } from "./room-error.ts";
 import type { Rooms } from "./rooms.ts";
@@ -80,7 +81,16 @@ export class Client implements RoomClient {
 
   /** Returns the names of the events that it receives in a room. */
   subscriptions(roomId: string): string[] {
-    return [...(this.#joined.get(roomId)?.names ?? [])];
+    const { receive } = rightsIn(this.user, roomId);
+    return [...(this.#joined.get(roomId)?.wanted ?? [])].filter((name) => name === ANY_EVENT || covers(receive, name));
+  }
+
+  /** Applies a changed restriction of its user to the rooms that it is in. */
+  applyRestriction(): void {
+    for (const [roomId, membership] of this.#joined) {
+      this.#want(roomId, membership, membership.wanted);
+      this.#rooms.expelIfHidden(this, this.#rooms.find(roomId, null));
+    }
   }
 
   /**
@@ -137,6 +147,7 @@ export class Client implements RoomClient {
     const room = this.#find(roomId);
     this.#rooms.assertPermitted(this.user, "write");
     if (!room.isInbox) this.#membership(roomId);
+    this.#rooms.admitRestricted(this.user, room, event.event);
     const isDroppable = this.isDroppable(roomId, event.event);
     if (isDroppable) {
       this.#droppableTriggers ??= new RateWindow(TRIGGER_RATE);
@@ -156,7 +167,7 @@ export class Client implements RoomClient {
     this.#membership(roomId);
     this.#historyRequests ??= new RateWindow(HISTORY_RATE);
     admit(this.#historyRequests, "history requests");
-    return this.#rooms.stored.read(room, query);
+    return this.#read(room, query);
   }
 
   /** @throws RoomError */
@@ -183,7 +194,7 @@ export class Client implements RoomClient {
   close({ isLost = true } = {}): SuspendedClient {
     this.#isClosed = true;
     const rooms = new Map(Array.from(this.#entering?.values() ?? [], ({ room }) => [room.roomId, room]));
-    for (const [roomId, { names, fromSeq, liveSince }] of this.#joined) {
+    for (const [roomId, { wanted: names, fromSeq, liveSince }] of this.#joined) {
       const epoch = this.#rooms.get(roomId)?.channel.opened?.epoch ?? null;
       rooms.set(roomId, { roomId, names, epoch, fromSeq, liveSince, isGranted: this.isGranted(roomId) });
     }
@@ -279,10 +290,12 @@ export class Client implements RoomClient {
     // The room and the log do not change until the membership exists.
     if (this.#isClosed) throw new RoomError("JOIN_DENIED", "The connection is closed.");
     // The user may have lost the invitation while the application decided.
-    if (asksHook) this.#find(id);
+    if (asksHook || this.user.restriction !== undefined) this.#find(id);
     const known = this.#joined.get(id);
-    const names =
-      events === undefined ? (known?.names ?? new Set(definition.defaultSubscriptions ?? [ANY_EVENT])) : subscriptions([], events);
+    const wanted =
+      events === undefined ? (known?.wanted ?? new Set(definition.defaultSubscriptions ?? [ANY_EVENT])) : subscriptions([], events);
+    const { receive, presence } = rightsIn(this.user, id);
+    const names = narrow(wanted, receive);
     const cursor = afterSeq === undefined ? {} : { afterSeq, ...(epoch !== undefined && { epoch }) };
     const plan = planOf?.(open) ?? planJoin(cursor, open, names, definition);
     const seq = open.log.committedSeq;
@@ -296,6 +309,8 @@ export class Client implements RoomClient {
     } else {
       membership.subscribe(names);
     }
+    membership.wanted = wanted;
+    const userId = this.user.id;
     const history = plan.resume === "live" ? await this.#historyOf(room, seq, isNew) : null;
     if (isNew) this.#rooms.hooks.notify("onJoined", this, room);
     return {
@@ -305,9 +320,9 @@ export class Client implements RoomClient {
       resume: plan.resume,
       afterSeq: plan.afterSeq,
       get participants() {
-        return room.participants();
+        return presence ? room.participants() : [{ userId }];
       },
-      events: [...names],
+      events: this.subscriptions(id),
       history,
       start: () => this.#start(id, membership),
     };
@@ -323,11 +338,18 @@ export class Client implements RoomClient {
     const { syncHistoryOnJoin: count } = room.definition;
     if (!count) return null;
     try {
-      return await this.#rooms.stored.read(room, { end: count === true ? HISTORY_EVENTS : count }, untilSeq);
+      return await this.#read(room, { end: count === true ? HISTORY_EVENTS : count }, untilSeq);
     } catch (error) {
       if (isNew) this.remove(room.id, false);
       throw error;
     }
+  }
+
+  /** Reads the stored events that its user may receive. */
+  async #read(room: Room, query: HistoryQuery, untilSeq?: number): Promise<RoomEvent[]> {
+    const { restriction } = this.user;
+    const events = await this.#rooms.stored.read(room, query, untilSeq, rightsIn(this.user, room.id).receive);
+    return restriction === undefined ? events : events.map(restriction.redact);
   }
 
   /** @throws RoomError ROOM_NOT_FOUND */
@@ -346,8 +368,13 @@ export class Client implements RoomClient {
   #subscribe(roomId: string, change: (known: Subscriptions) => Subscriptions): string[] {
     this.#find(roomId);
     const membership = this.#membership(roomId);
-    membership.subscribe(change(membership.names));
-    return [...membership.names];
+    this.#want(roomId, membership, change(membership.wanted));
+    return this.subscriptions(roomId);
+  }
+
+  #want(roomId: string, membership: Membership, wanted: Subscriptions): void {
+    membership.wanted = wanted;
+    membership.subscribe(narrow(wanted, rightsIn(this.user, roomId).receive));
   }
 
   /** @throws RoomError PERMISSION_DENIED if it is not in the room */

@@ -95,10 +95,10 @@ export function isDroppable(room: RoomDefinition, name: string): boolean {
   return definitionOf(room, name)?.droppable === true;
 }
 
-/** Returns for each event of a room whether it is droppable; undefined if none is. */
-export function droppableByName({ events }: RoomDefinition): Record<string, boolean> | undefined {
-  if (!events.some(({ droppable }) => droppable)) return undefined;
-  return Object.fromEntries(events.map(({ name, droppable = false }) => [name, droppable]));
+/** Returns for each name whether its events are droppable in a room; undefined if none is. */
+export function droppableByName(room: RoomDefinition, names: readonly string[]): Record<string, boolean> | undefined {
+  const entries = names.map((name) => [name, isDroppable(room, name)] as const);
+  return entries.some(([, droppable]) => droppable) ? Object.fromEntries(entries) : undefined;
 }
 
 /** Returns the number of events that a definition stores. */

@@ -15,7 +15,7 @@ export interface IntakeParts {
   readonly stored: History;
   readonly onError: ErrorHandler;
   /** Called with the size of an event that is about to enter the history of a room. Throws to reject it. */
-  readonly admitStored?: ((room: Room, bytes: number, event: EventDefinition) => void | Promise<void>) | undefined;
+  readonly admitStored?: ((room: Room, bytes: number, event: EventDefinition, from: string) => void | Promise<void>) | undefined;
 }
 
 /** An event that may be appended, with its data and `meta` as JSON. */
@@ -93,7 +93,7 @@ export class EventIntake implements Intake {
     const { admitStored } = this.#parts;
     if (admitStored === undefined || storedEvents(definition) === 0 || findDuplicate(draft, open) !== undefined) return;
     const json = this.#room.channel.format.write(open.log.lastSeq + 1, open.log.now(), draft, data, meta);
-    return admitStored(this.#room, Buffer.byteLength(json), definition);
+    return admitStored(this.#room, Buffer.byteLength(json), definition, draft.from);
   }
 
   #append({ draft, data, meta }: CheckedEvent, open: OpenLog): Triggered {

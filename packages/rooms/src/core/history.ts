@@ -2,6 +2,7 @@ import { ANY_EVENT, definitionOf, storedEvents } from "./definitions.ts";
 import { parseEvent, type RoomEvent, seqOf } from "./events.ts";
 import type { HookRunner } from "./hooks.ts";
 import { HISTORY_EVENTS, HOOK_MS } from "./limits.ts";
+import { narrow } from "./restriction.ts";
 import type { Room } from "./room.ts";
 import { RoomError } from "./room-error.ts";
 import type { RoomStorage } from "./storage.ts";
@@ -39,14 +40,22 @@ export class History {
    * Returns events, newest first.
    *
    * @param untilSeq newest event to return
+   * @param allowed names of the events that the reader may receive
    * @throws RoomError INVALID_REQUEST
    */
-  async read(room: Room, query: HistoryQuery, untilSeq = Number.MAX_SAFE_INTEGER): Promise<RoomEvent[]> {
+  async read(
+    room: Room,
+    query: HistoryQuery,
+    untilSeq = Number.MAX_SAFE_INTEGER,
+    allowed: readonly string[] = [ANY_EVENT],
+  ): Promise<RoomEvent[]> {
     const { event, start = 0, end = DEFAULT_END } = query;
     if (!isCount(start) || !isCount(end)) throw new RoomError("INVALID_REQUEST", "start and end must be integers that are not negative.");
     const range = { start, end: Math.min(end, start + HISTORY_EVENTS) };
     await room.channel.open();
-    const sources = sourcesOf(room, event);
+    const names = [...narrow(new Set([event ?? ANY_EVENT]), allowed)];
+    if (names.length === 0) return [];
+    const sources = names.flatMap((name) => sourcesOf(room, name === ANY_EVENT ? event : name));
     const [only] = sources;
     const loadsOlder = event !== undefined && this.#hooks.hooks.loadOlder !== undefined;
     if (only !== undefined && sources.length === 1 && !loadsOlder) {

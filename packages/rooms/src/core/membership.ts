@@ -10,6 +10,8 @@ export class Membership implements ReplaySink {
   readonly #channel: Channel;
   readonly #transport: Transport;
   #names: Subscriptions;
+  /** Names that the client has asked for. It receives fewer if its user is restricted. */
+  wanted: Subscriptions;
   /** The client has had no event after this one when it joined. */
   readonly fromSeq: number;
   /** Later events are delivered. */
@@ -25,6 +27,7 @@ export class Membership implements ReplaySink {
     this.#channel = channel;
     this.#transport = transport;
     this.#names = names;
+    this.wanted = names;
     this.fromSeq = fromSeq;
     this.#untilSeq = log.committedSeq;
     this.#replay = new Replay(channel.events, this, log, fromSeq);

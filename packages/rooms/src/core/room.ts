@@ -5,6 +5,7 @@ import type { DraftEvent } from "./events.ts";
 import { NAMED_PEOPLE } from "./limits.ts";
 import type { RoomUser } from "./participant.ts";
 import { People } from "./people.ts";
+import { rightsIn } from "./restriction.ts";
 import { RoomError } from "./room-error.ts";
 import type { Notice, Participant, RoomClient } from "./wire.ts";
 
@@ -99,7 +100,8 @@ export class Room {
   }
 
   /** Whether a user may see and enter it. */
-  admits({ id }: RoomUser): boolean {
+  admits({ id, restriction }: RoomUser): boolean {
+    if (restriction !== undefined) return restriction.rooms.some(({ roomId }) => roomId === this.id);
     if (this.isInbox) return id === userOf(this.id);
     const { visibility, members = [], createdBy } = this.#definition;
     return visibility !== "private" || createdBy === id || members.includes(id);
@@ -130,11 +132,12 @@ export class Room {
     if (this.#clients.delete(client)) this.#people.leave(client.user.id, isLost);
   }
 
-  /** Sends a notice to all connections in it. For the core. */
+  /** Sends a notice to all connections in it that may receive it. For the core. */
   announce(notice: Notice): void {
+    const informed = [...this.#clients].filter(({ user }) => notice.type !== "presence" || rightsIn(user, this.id).presence);
     notify(
       notice,
-      Array.from(this.#clients, ({ transport }) => transport),
+      informed.map(({ transport }) => transport),
     );
   }
 

@@ -1,7 +1,7 @@
 import { createHash, randomUUID } from "node:crypto";
-import { RateWindow } from "../../../async/rate-window.ts";
+import type { RateLimit, RateWindow } from "../../../async/rate-window.ts";
 import { Topics } from "../../../event-log/topics.ts";
-import { admit } from "./admit.ts";
+import { admit, windowOf } from "./admit.ts";
 import { notify } from "./audience.ts";
 import { Channel, type OpenLog, type PublicationClock } from "./channel.ts";
 import { type CursorProgress, readCursor } from "./cursor.ts";
@@ -10,8 +10,9 @@ import { EventIntake, type IntakeParts } from "./event-intake.ts";
 import type { DraftEvent, RoomEvent } from "./events.ts";
 import { History, type HistoryQuery } from "./history.ts";
 import { HookRunner, type RoomHooks } from "./hooks.ts";
-import { CREATION_RATE } from "./limits.ts";
+import { CREATION_RATE, TRIGGER_RATE } from "./limits.ts";
 import type { RoomUser } from "./participant.ts";
+import { covers, rightsIn } from "./restriction.ts";
 import { Retention } from "./retention.ts";
 import { isInbox, Room, roomNotFound, type Triggered, userOf } from "./room.ts";
 import { type ErrorHandler, RoomError } from "./room-error.ts";
@@ -46,6 +47,8 @@ export interface RoomsOptions extends Pick<IntakeParts, "admitStored"> {
   readonly permits?: (user: RoomUser, action: RoomAction) => boolean;
   /** Whether users with `create` can change the rooms that they have created, and therefore send their reserved events. */
   readonly creatorsChangeRooms?: boolean;
+  /** Events that a restricted user may send, on all connections together. */
+  readonly restrictedRate?: RateLimit;
   /** Whether there is a user, who has an inbox. Default: any. */
   readonly hasUser?: (userId: string) => boolean | Promise<boolean>;
   /** Number of rooms that a user may create within an hour. */
@@ -77,6 +80,8 @@ export class Rooms {
   readonly #clientsOf = new Topics<RoomClient>();
   readonly #watchers = new Set<(change: RoomChange) => void>();
   readonly #created = new Map<string, RateWindow>();
+  /** Events of restricted users. */
+  readonly #sent = new Map<string, RateWindow>();
   /** IDs of rooms that are being created. */
   readonly #creating = new Set<string>();
 
@@ -105,12 +110,7 @@ export class Rooms {
       return this.#add(definition, logId);
     }
     known.change(definition);
-    for (const client of known.clients) {
-      if (client.isGranted(id) || this.#isVisible(client.user, known)) continue;
-      notify({ type: "deleted", roomId: id }, [client.transport]);
-      client.noteRemoval(id);
-      client.leave(id);
-    }
+    for (const client of known.clients) this.expelIfHidden(client, known);
     this.#notify({ type: "updated", room: known });
     this.hooks.notify("onUpdated", known);
     return known;
@@ -265,7 +265,8 @@ export class Rooms {
   /** Finds a room. For the core. @param user null for the server @throws RoomError ROOM_NOT_FOUND if there is none that the user may see */
   find(roomId: string, user: RoomUser | null): Room {
     const room = this.get(roomId);
-    if (room === undefined || (user !== null && !room.isInbox && !this.#isVisible(user, room))) throw roomNotFound(roomId);
+    const isOpenToAll = room?.isInbox && user?.restriction === undefined;
+    if (room === undefined || (user !== null && !isOpenToAll && !this.#isVisible(user, room))) throw roomNotFound(roomId);
     return room;
   }
 
@@ -280,6 +281,26 @@ export class Rooms {
     if (this.#options.creatorsChangeRooms && definition.createdBy === user.id && this.#permits(user, "create")) return;
     checkEventName(event);
     throw new RoomError("PERMISSION_DENIED", `Event '${event}' of room '${definition.id}' is reserved for the backend.`);
+  }
+
+  /** Takes a client out of a room that its user may not see any longer. For the core. */
+  expelIfHidden(client: RoomClient, room: Room): void {
+    if (client.isGranted(room.id) || this.#isVisible(client.user, room)) return;
+    notify({ type: "deleted", roomId: room.id }, [client.transport]);
+    client.noteRemoval(room.id);
+    client.leave(room.id);
+  }
+
+  /** Checks and counts an event if its sender is restricted. @throws RoomError PERMISSION_DENIED, RATE_LIMITED */
+  admitRestricted(user: RoomUser, room: Room, event: string): void {
+    if (user.restriction === undefined) return;
+    checkEventName(event);
+    if (!covers(rightsIn(user, room.id).send, event)) {
+      throw new RoomError("PERMISSION_DENIED", `You may not send '${event}' to room '${room.id}'.`);
+    }
+    // Droppable events count apart, so that they never displace others.
+    const sender = `${room.channel.isDroppable?.(event) === true} ${user.id}`;
+    admit(windowOf(this.#sent, sender, this.#options.restrictedRate ?? TRIGGER_RATE), "events");
   }
 
   /** Reads the cursor of a client. For the core. */
@@ -325,11 +346,8 @@ export class Rooms {
 
   /** @throws RoomError RATE_LIMITED */
   #countCreation(userId: string): void {
-    for (const [other, window] of this.#created) if (window.isIdle) this.#created.delete(other);
     const { roomsPerHour: count = CREATION_RATE.count } = this.#options;
-    const window = this.#created.get(userId) ?? new RateWindow({ ...CREATION_RATE, count });
-    this.#created.set(userId, window);
-    admit(window, "new rooms");
+    admit(windowOf(this.#created, userId, { ...CREATION_RATE, count }), "new rooms");
   }
 
   *#all(): Generator<Room> {

@@ -289,13 +289,16 @@ class RoomAnnouncer {
 
 function announce({ type, room }: RoomChange, connections: Iterable<Connection>): void {
   if (type === "updated") return;
-  const { size: _, ...created } = infoOf(room);
-  const frame = type === "created" ? packet("dialogue:roomCreated", created) : packet("dialogue:roomDeleted", { roomId: room.id });
+  const frameFor = (user?: RoomUser): Buffer => {
+    const { size: _, ...created } = infoOf(room, user);
+    return type === "created" ? packet("dialogue:roomCreated", created) : packet("dialogue:roomDeleted", { roomId: room.id });
+  };
+  const frame = frameFor();
   for (const connection of connections) {
     const { rooms, client } = connection;
     // The room notifies its members of the deletion.
     if (client.isIn(room.id) || !rooms.sees(client.user, room)) continue;
-    connection.write(frame);
+    connection.write(client.user.restriction === undefined ? frame : frameFor(client.user));
     connection.flush();
   }
 }

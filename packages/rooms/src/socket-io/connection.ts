@@ -7,6 +7,7 @@ import { cursorAt, NO_CURSOR } from "../core/cursor.ts";
 import { droppableByName } from "../core/definitions.ts";
 import { NAMED_PEOPLE, REQUEST_RATE, WAITING_REQUESTS } from "../core/limits.ts";
 import type { RoomUser } from "../core/participant.ts";
+import { eventNamesFor, wireFor } from "../core/restriction.ts";
 import { RoomError } from "../core/room-error.ts";
 import type { Rooms } from "../core/rooms.ts";
 import type { Transport, Wire } from "../core/wire.ts";
@@ -78,7 +79,7 @@ export class Connection implements Transport {
   constructor(socket: Socket, { admission, sessionId, isExtended, hasCursors }: IncomingClient, host: ConnectionHost) {
     this.socket = socket;
     this.sessionId = sessionId;
-    this.wire = wireOf({ isExtended, hasCursors });
+    this.wire = wireFor(admission.user, wireOf({ isExtended, hasCursors }));
     this.#isExtended = isExtended;
     this.#resumesByItself = hasCursors && !isExtended;
     this.admission = admission;
@@ -141,7 +142,7 @@ export class Connection implements Transport {
     const { room, seq, epoch, resume, history } = joined;
     const fields: JoinReply = { seq, epoch, resume };
     if (this.#isExtended) {
-      const droppable = droppableByName(room.definition);
+      const droppable = droppableByName(room.definition, eventNamesFor(this.client.user, room.definition));
       const extended: ExtendedJoinReply = {
         ...fields,
         roomId: room.id,

@@ -1,5 +1,6 @@
 import { headerLength, textFrame, writeHeader } from "../../../event-log/text-frame.ts";
 import type { RoomEvent } from "../core/events.ts";
+import type { RoomUser } from "../core/participant.ts";
 import type { Room } from "../core/room.ts";
 import type { EventRun, Notice, Wire } from "../core/wire.ts";
 import type { EventMessage, Failure, NumberedMessage, RoomInfo } from "../protocol.ts";
@@ -39,14 +40,15 @@ export function numberedMessageOf(event: RoomEvent): NumberedMessage {
   return { ...messageOf(event), seq: event.seq };
 }
 
-export function infoOf({ id, size, definition: { name, description, maxSize, createdBy } }: Room): RoomInfo {
+/** Describes a room. A restricted user does not learn who has created it. */
+export function infoOf({ id, size, definition: { name, description, maxSize, createdBy } }: Room, user?: RoomUser): RoomInfo {
   return {
     id,
     name,
     ...(description !== undefined && { description }),
     size,
     ...(maxSize !== undefined && { maxSize }),
-    ...(createdBy !== undefined && { createdById: createdBy }),
+    ...(createdBy !== undefined && user?.restriction === undefined && { createdById: createdBy }),
   };
 }
 

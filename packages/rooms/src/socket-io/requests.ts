@@ -81,7 +81,7 @@ export const REQUESTS: Readonly<Record<string, RequestKind>> = {
   listRooms: {
     ordering: "exclusive",
     handle(connection, _payload, reply) {
-      const rooms = connection.client.listRooms().map(infoOf);
+      const rooms = connection.client.listRooms().map((room) => infoOf(room, connection.client.user));
       connection.emitReply("dialogue:rooms", rooms);
       reply({ rooms });
     },

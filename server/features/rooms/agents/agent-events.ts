@@ -4,9 +4,6 @@ import { DATA_BYTES } from "../../../../packages/rooms/src/core/limits.ts";
 import type { Room } from "../../../../packages/rooms/src/core/room.ts";
 import type { EventSpan } from "../../../../packages/rooms/src/core/wire.ts";
 
-/** Beginning of the sender of an agent's events. */
-export const AGENT_SENDER_PREFIX = "agent:";
-
 const PAGE = { maxBytes: 256 * 1024, maxCount: 5000 };
 
 /** Reads the events that a room still has, in pages. Only those that `isWanted` selects are parsed. */

@@ -5,7 +5,8 @@ import type { Rooms } from "../../../../packages/rooms/src/core/rooms.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { isVisitor } from "../room-user.ts";
-import { AGENT_SENDER_PREFIX, readLog } from "./agent-events.ts";
+import { readLog } from "./agent-events.ts";
+import { AGENT_SENDER_PREFIX } from "./agent-names.ts";
 import { type AgentKey, type AgentProgress, type AgentStore, storeBacklog } from "./agent-store.ts";
 import { NO_EVENTS, withEvents } from "./backlog.ts";
 

@@ -15,7 +15,8 @@ import type { MemberDirectory } from "../../../identity/people/members/member-di
 import { hasNothingToReport } from "../../automations/answer.ts";
 import type { AgentTurns } from "../../automations/turns/agent-turns.ts";
 import type { AgentTurnResult } from "../../automations/turns/turn-outcome.ts";
-import { AGENT_SENDER_PREFIX, type AgentEvent, answerData } from "./agent-events.ts";
+import { type AgentEvent, answerData } from "./agent-events.ts";
+import { AGENT_SENDER_PREFIX, FAILED_EVENT } from "./agent-names.ts";
 import {
   type AgentKey,
   type AgentProgress,
@@ -52,9 +53,6 @@ export interface AnswerJobOptions extends Pick<ModuleContext, "now"> {
   readonly catalogues: Catalogues;
   readonly members: Pick<MemberDirectory, "current" | "list">;
 }
-
-/** Name of the event that reports a failure, in rooms that accept it. */
-export const FAILED_EVENT = "agent.failed";
 
 /** Delay before a turn is tried again that could not start, and the time after which it is not, in ms. */
 const TRY_AGAIN_MS = 5000;

@@ -10,8 +10,9 @@ import { defineOwnerCall, type OwnerCall } from "../owner-call.ts";
 import type { RoomDirectory } from "../room-directory.ts";
 import type { RoomRecord } from "../room-resource.ts";
 import type { TenantRooms } from "../tenant-rooms.ts";
-import { AGENT_SENDER_PREFIX, type AgentEvent, sendOnce } from "./agent-events.ts";
+import { type AgentEvent, sendOnce } from "./agent-events.ts";
 import { AgentListener } from "./agent-listener.ts";
+import { AGENT_SENDER_PREFIX } from "./agent-names.ts";
 import { type AgentKey, type AgentProgress, type AgentStore, deleteProgress, laneOf } from "./agent-store.ts";
 import type { PlacedAgent, PlacedAgents } from "./answer-job.ts";
 

@@ -49,7 +49,8 @@ export class RoomTokens implements rest.RoomTokensOperations<Call> {
     if (repeated !== -1) throw invalidField(`/rooms/${repeated}/roomId`, "must be unique");
     if (rooms.some(({ send }) => send.length > 0)) requirePermission(membership, "room:write");
     const issuer = { tenantId, userId, keyId: key?.id ?? null };
-    const visit = { visitorId, rooms, generation: await this.#generation(tenantId, visitorId) };
+    const grants = rooms.map(({ roomId, send, receive, presence }) => ({ roomId, send, receive, ...(presence && { presence }) }));
+    const visit = { visitorId, rooms: grants, generation: await this.#generation(tenantId, visitorId) };
     const access = await apiKeys.accessOf(issuer);
     const issuedAt = now();
     const expiresAt = earliest(issuedAt + expiresInSeconds * 1000, access);
