@@ -21,7 +21,7 @@ const charts = CHARTS.map((chart) => {
   return { ...chart, card };
 });
 
-const client = createDialogueClient<App>({ url: location.origin, reconnectionAttempts: Number.POSITIVE_INFINITY });
+const client = createDialogueClient<App>({ url: location.origin });
 await client.connect();
 const room = await client.join("machine");
 

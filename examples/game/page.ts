@@ -5,7 +5,7 @@ import { COLUMNS, type Game, NEW_GAME, ROWS } from "./rules.ts";
 
 const NAMES = { red: "Red", yellow: "Yellow" };
 
-const client = createDialogueClient<App>({ url: location.origin, reconnectionAttempts: Number.POSITIVE_INFINITY });
+const client = createDialogueClient<App>({ url: location.origin });
 await client.connect();
 const room = await client.join("table");
 

@@ -7,7 +7,10 @@ export const CLOSE_CODES = {
   TOO_LARGE: 1009,
   /** The client violated the WebSocket protocol. */
   PROTOCOL_ERROR: 4400,
-  /** The client did not authenticate in time, or its token has expired or was revoked. */
+  /**
+   * The client did not authenticate in time, or its token has expired or was revoked. If the reason in the close frame is
+   * `The token has expired.`, a visitor can connect with a fresh one.
+   */
   NOT_AUTHENTICATED: 4401,
   /** The user is no longer a member of the tenant. */
   FORBIDDEN: 4403,

@@ -272,6 +272,10 @@ export const LIMITS = {
   visitorRequestsPerMinute: 120,
   /** Maximum size of a room token. Its rooms can take about 5,000 bytes as JSON. In bytes. */
   roomTokenBytes: 7680,
+  /** Maximum size of the `data` of a room's event as JSON. In bytes. */
+  roomDataBytes: 65536,
+  /** Maximum size of the `meta` of a room's event as JSON. In bytes. */
+  roomMetaBytes: 4096,
   /** Time for which a room keeps all its events, including those without `history`. A room with very many events keeps them shorter. In ms. */
   roomRetention: 120000,
   /** Maximum size of the events that a room keeps beyond `roomRetention`. The oldest ones are removed first, whatever `history` says. In bytes. */

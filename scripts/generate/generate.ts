@@ -12,6 +12,7 @@ import { emitConcordance } from "./concordance.ts";
 import { emitConcordanceClient } from "./concordance-client.ts";
 import { emitGo } from "./emit/go/sdk.ts";
 import { emitJava } from "./emit/java/sdk.ts";
+import { copiedFile } from "./emit/source-file.ts";
 import { publishedExamples } from "./example-requests.ts";
 import { ROOT } from "./files.ts";
 import { emitGateway } from "./gateway.ts";
@@ -47,6 +48,7 @@ export async function generate(runStep: StepRunner): Promise<Map<string, string>
   const introductions = new Map([["gateway", await readFile(join(ROOT, "spec/rest/introduction.md"), "utf8")]]);
   const socketIo = await compileProtocol("spec/socket-io/main.tsp", runStep);
   generated.set("packages/rooms/src/generated/types.ts", emitSocketIoTypes(socketIo));
+  generated.set("packages/rooms/src/generated/event-json.ts", copiedFile("scripts/generate/client-runtime/event-json.ts"));
   for (const { main, folder, rpcSocket, errorData, messageSocket } of PROGRAMS) {
     const spec = await compileSpec(main, runStep);
     for (const { requirements } of spec.document.protocols) placeBelow(dirname(main), requirements);

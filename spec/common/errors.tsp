@@ -251,7 +251,10 @@ enum CloseCode {
   /** The client violated the WebSocket protocol. */
   @reconnect(Reconnect.notAtAll) PROTOCOL_ERROR: 4400,
 
-  /** The client did not authenticate in time, or its token has expired or was revoked. */
+  /**
+   * The client did not authenticate in time, or its token has expired or was revoked. If the reason in the close frame is
+   * `The token has expired.`, a visitor can connect with a fresh one.
+   */
   @reconnect(Reconnect.notAtAll) NOT_AUTHENTICATED: 4401,
 
   /** The user is no longer a member of the tenant. */

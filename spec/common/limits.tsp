@@ -398,6 +398,12 @@ enum Limit {
   /** Maximum size of a room token. Its rooms can take about 5,000 bytes as JSON. */
   @unit("bytes") roomTokenBytes: 7680,
 
+  /** Maximum size of the `data` of a room's event as JSON. */
+  @unit("bytes") roomDataBytes: 65536,
+
+  /** Maximum size of the `meta` of a room's event as JSON. */
+  @unit("bytes") roomMetaBytes: 4096,
+
   /** Time for which a room keeps all its events, including those without `history`. A room with very many events keeps them shorter. */
   @unit("ms") roomRetention: 120000,
 

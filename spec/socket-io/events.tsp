@@ -78,7 +78,12 @@ model Subscribed {
 /** The client has left a room, or was removed from it. */
 @rpcNotification("dialogue:left")
 @chapter("Events")
-model Left is OfRoom;
+model Left {
+  ...OfRoom;
+
+  /** Whether the cause is a temporary failure of the server, so that the client can join again. */
+  retryable?: boolean;
+}
 
 /** Reply to `dialogue:getHistory` without extensions. */
 @rpcNotification("dialogue:historyResponse")

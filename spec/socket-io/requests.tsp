@@ -33,7 +33,10 @@ model JoinReply {
   /** Identifies the log of the room. */
   epoch: string;
 
-  /** Whether only new events follow, all that the client has missed, or all stored ones because its cursor is no longer valid. */
+  /**
+   * Whether only new events follow, all that the client has missed, or all stored ones because its cursor is no longer valid. After `reset`,
+   * the client discards the events that it has.
+   */
   resume: "live" | "continued" | "reset";
 }
 
@@ -106,7 +109,7 @@ model Trigger {
   /** Name of the event. Fails with `PERMISSION_DENIED` if it is reserved for the backend, unless the user may manage the room. */
   event: string;
 
-  /** Data, which the schema of the event checks. */
+  /** Data, which the schema of the event checks. Binary attachments fail with `INVALID_REQUEST`. */
   data?: unknown;
 
   /** Additional data of the sender, which no schema checks. */

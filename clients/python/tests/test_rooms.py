@@ -61,11 +61,27 @@ async def test_a_reader_that_is_behind_and_one_with_a_cursor_get_every_event(
             await asyncio.gather(*(room.trigger("step", number) for number in range(100)))
             assert await read(room, 90) == list(range(90))
             assert len(joins) > 1
-            with pytest.raises(RuntimeError, match="already"):
-                await JoinedRoom.join(client, room_id)
+            with pytest.raises(GatewayError, match="data exceeds"):
+                await room.trigger("step", "x" * 65_535)
+            with pytest.raises(TypeError):
+                await room.trigger("step", {"nested": b"bytes"})
         assert await read(await JoinedRoom.join(client, room_id, room.cursor), 10) == list(range(90, 100))
         with pytest.raises(RoomEndedError):
             await room.trigger("step")
+
+
+async def test_overlapping_joins_have_their_own_cursors_and_subscriptions(gateway: GatewayProcess) -> None:
+    room_id = await create_room(gateway)
+    async with client_of(gateway.url) as client:
+        first, second = await asyncio.gather(JoinedRoom.join(client, room_id), JoinedRoom.join(client, room_id))
+        await first.leave()
+        await asyncio.gather(second.trigger("a", 1), second.trigger("b", 2))
+        third = await JoinedRoom.join(client, room_id, first.cursor, events=["b"])
+        await second.trigger("b", 3)
+        assert (await read(second, 3), await read(third, 2)) == ([1, 2, 3], [2, 3])
+        await asyncio.gather(second.leave(), third.leave())
+        with pytest.raises(GatewayError, match="Join room"):
+            await client.trigger(room_id=room_id, event="a")
 
 
 async def test_what_changes_without_a_connection_is_reported(gateway: GatewayProcess) -> None:

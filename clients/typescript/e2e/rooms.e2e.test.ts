@@ -118,12 +118,34 @@ test("what changes without a connection is reported: other participants, a new l
   expect(await rejection(all(left.events()))).toMatchObject({ code: "ROOM_NOT_FOUND" });
 });
 
-test("a room is joined once by a client, rejects what it does not accept, and ends with the client", async () => {
+test("overlapping joins have their own cursors and subscriptions, and the last one leaves", async () => {
+  const { id } = await createRoom({});
+  const client = await connected();
+  const [, second] = await Promise.all([JoinedRoom.join(client, id).then((room) => room.leave()), JoinedRoom.join(client, id)]);
+  const { cursor } = second;
+  await Promise.all([second.trigger("a", 1), second.trigger("b", 2)]);
+  const rooms = [second, await JoinedRoom.join(client, id, { ...cursor, events: ["b"] }), await JoinedRoom.join(client, id)];
+  const seen = rooms.map((room) => {
+    const data: unknown[] = [];
+    room.on("room_event", (event) => data.push(event.data));
+    return data;
+  });
+  await Promise.all([second.trigger("a", 3), second.trigger("b", 4)]);
+  await expect.poll(() => seen.map(String)).toEqual(["1,2,3,4", "2,4", "3,4"]);
+  await Promise.all(rooms.map((room) => room.leave()));
+  expect(await rejection(client.trigger({ roomId: id, event: "a" }))).toMatchObject({ code: "FORBIDDEN" });
+});
+
+test("a room rejects what it does not accept, and ends with the client", async () => {
   const { id } = await createRoom({ events: [{ name: "move", schema: { type: "integer" } }] });
   const client = await connected();
   expect(await rejection(JoinedRoom.join(client, "missing"))).toMatchObject({ code: "ROOM_NOT_FOUND" });
   const first = await JoinedRoom.join(client, id);
-  expect(await rejection(JoinedRoom.join(client, id))).toBeInstanceOf(TypeError);
+  for (const data of [{ nested: new ArrayBuffer(1) }, new Map(), 1n, "x".repeat(65_535)]) {
+    const invalid = { code: "INVALID_MESSAGE", message: expect.stringMatching(/^data /) };
+    expect(await rejection(first.trigger("move", data))).toMatchObject(invalid);
+    expect(await rejection(client.trigger({ roomId: "inbox:ada", event: "move", data }))).toMatchObject(invalid);
+  }
   expect(await rejection(first.trigger("jump"))).toMatchObject({ code: "EVENT_NOT_ALLOWED" });
   expect(await rejection(first.trigger("move", "far"))).toMatchObject({ code: "VALIDATION_FAILED" });
   await first.trigger("move", 1);

@@ -32,6 +32,8 @@ test("the limits of the spec are those of the core", () => {
     roomRetention: core.RETENTION_MS,
     roomAbsence: core.ABSENCE_MS,
     roomNamedPeople: core.NAMED_PEOPLE,
+    roomDataBytes: core.DATA_BYTES,
+    roomMetaBytes: core.META_BYTES,
   });
 });
 

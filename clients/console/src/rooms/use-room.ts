@@ -22,9 +22,6 @@ export interface LiveRoom {
 
 const NOT_JOINED: LiveRoom = { room: null, events: [], problem: null };
 
-/** Settles when the previous page has left its room. A connection cannot be in a room twice. */
-let previous: Promise<unknown> = Promise.resolve();
-
 /** Joins a room as long as the component is shown. @param attempt joins again when it changes */
 export function useRoom(roomId: string, attempt: number): LiveRoom {
   const [live, setLive] = useState(NOT_JOINED);
@@ -32,7 +29,7 @@ export function useRoom(roomId: string, attempt: number): LiveRoom {
     const leaving = new AbortController();
     const show = (changes: Partial<LiveRoom>) => leaving.signal.aborted || setLive((before) => ({ ...before, ...changes }));
     show(NOT_JOINED);
-    previous = previous.then(() => follow(roomId, show, leaving.signal)).catch(({ message }: Error) => show({ problem: message }));
+    follow(roomId, show, leaving.signal).catch(({ message }: Error) => show({ problem: message }));
     return () => leaving.abort();
   }, [roomId, attempt]);
   return live;

@@ -48,6 +48,11 @@ class TokenRenewal:
         self._source = source
         self._authenticate = authenticate
         self._task: asyncio.Task[None] | None = None
+        self._expires_at: float | None = None
+
+    def authenticated(self, expires_in_ms: int | None) -> None:
+        """Notes the lifetime that the gateway reports for a room token."""
+        self._expires_at = None if expires_in_ms is None else time.time() + expires_in_ms / 1000
 
     def start(self, token: str | None) -> None:
         """Schedules the renewal of the token that the connection was authenticated with."""
@@ -62,7 +67,7 @@ class TokenRenewal:
 
     async def _renew(self, token: str) -> None:
         while True:
-            expires_at = expiry_of(token)
+            expires_at = self._expires_at or expiry_of(token)
             if expires_at is None:
                 return
             left = expires_at - time.time()
@@ -80,7 +85,7 @@ class TokenRenewal:
                 await self._authenticate(fresh)
                 token = fresh
             except Exception:
-                # The renewal is retried until the token expires. Then the gateway closes the connection with the reason.
+                # The renewal is retried until the token expires. Then the client reconnects.
                 continue
 
 

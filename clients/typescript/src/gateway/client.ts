@@ -61,7 +61,8 @@ export class DiminuendoClient extends GatewayMethods {
     this.#link = new Link(
       {
         ...settings,
-        connect: (token, owner) => new Connection({ ...settings, token, isAwaited: () => this.#calls.isAwaited }, owner),
+        connect: (token, owner) =>
+          new Connection({ ...settings, token, isRenewable: typeof source === "function", isAwaited: () => this.#calls.isAwaited }, owner),
       },
       {
         changed: (change) => {
@@ -160,7 +161,10 @@ export class DiminuendoClient extends GatewayMethods {
   }
 
   #receive(event: ServerEvent, size: number): void {
-    if (event.type === "authenticated") this.#userId = event.identity?.userId ?? "";
+    if (event.type === "authenticated") {
+      this.#userId = event.identity?.userId ?? "";
+      this.#renewal.authenticated(event.expiresInMs);
+    }
     // Settle the call first, so that a session joined by this reply receives all later events.
     this.#calls.receive(event);
     if (this.#sessions.receive(event, size)) this.#listeners.emit(event.type, event);

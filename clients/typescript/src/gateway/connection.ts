@@ -11,6 +11,9 @@ import { Pacer } from "./pacer.ts";
 
 /** `ref` of the handshake's message. Those of calls are numbers. */
 const HANDSHAKE_REF = "authenticate";
+const ROOM_TOKEN_PREFIX = "dimrt.";
+/** Reason in the close frame that distinguishes an expired token from a revoked one. */
+const EXPIRED = "The token has expired.";
 
 export interface ConnectionOptions {
   readonly url: string;
@@ -18,6 +21,8 @@ export interface ConnectionOptions {
   /** Finds out why the WebSocket could not be opened. */
   readonly explain: () => Promise<Disconnect | null>;
   readonly token: string | null;
+  /** Whether the next connection gets a fresh token. */
+  readonly isRenewable: boolean;
   /** Time limit for opening the connection, in ms. */
   readonly handshakeTimeoutMs: number;
   /** Maximum delay of a heartbeat before the connection is considered dead, in ms. */
@@ -39,6 +44,7 @@ export class Connection implements LinkedConnection {
   readonly #watch: AnswerWatch;
   /** Timer of the handshake, then of the heartbeat. */
   #timer: ReturnType<typeof setTimeout>;
+  readonly #isVisitor: boolean;
   #open = false;
   #isClosed = false;
   #silenceMs: number | null = null;
@@ -50,6 +56,7 @@ export class Connection implements LinkedConnection {
   constructor(options: ConnectionOptions, owner: ConnectionOwner<ServerEvent>) {
     this.#options = options;
     this.#owner = owner;
+    this.#isVisitor = options.token?.startsWith(ROOM_TOKEN_PREFIX) ?? false;
     this.#socket = new options.WebSocket(options.url, [`${SUBPROTOCOL_PREFIX}${PROTOCOL_VERSION}`]);
     this.#bytes = new ReceivedBytes(this.#socket);
     this.#watch = new AnswerWatch(options.silenceLimits, {
@@ -115,6 +122,8 @@ export class Connection implements LinkedConnection {
       this.#disconnect({ error: new Error("The gateway sent invalid JSON."), reconnect: "soon", retryAfterMs: 0 });
       return;
     }
+    // In dev mode, the gateway greets a visitor as its member.
+    if (event.type === "authenticated" && event.ref === undefined && this.#isVisitor) return;
     this.#handle(event);
     // Handling the event may have closed the connection.
     if (!this.#isClosed) this.#owner.received(event, String(data).length);
@@ -125,7 +134,7 @@ export class Connection implements LinkedConnection {
     switch (event.type) {
       case "welcome":
         if (event.protocolVersion !== PROTOCOL_VERSION) this.#mismatch(event.supportedVersions);
-        else if (event.requiresAuth) this.#authenticate();
+        else if (event.requiresAuth || this.#isVisitor) this.#authenticate();
         break;
       case "connected":
         this.#silenceMs = event.heartbeatIntervalMs + this.#options.silenceGraceMs;
@@ -186,7 +195,7 @@ export class Connection implements LinkedConnection {
   }
 
   #closed(code: number, reason: string): void {
-    const reconnect = reconnectAfter(code);
+    const reconnect = reason === EXPIRED && this.#isVisitor && this.#options.isRenewable ? "at-once" : reconnectAfter(code);
     const closeError = reconnect === "soon" ? null : this.#closeError;
     const message = this.#open
       ? `The connection was closed (${code}${reason && `: ${reason}`}).`

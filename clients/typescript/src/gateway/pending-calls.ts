@@ -1,4 +1,5 @@
 import { type Fields, type MessageType, READS, type ReplyTo } from "../generated/calls.ts";
+import { eventJson } from "../generated/event-json.ts";
 import type { ServerEvent } from "../generated/events.ts";
 import { LIMITS } from "../generated/limits.ts";
 import { ConnectionLostError, GatewayError, QueueFullError, RequestTimeoutError } from "../shared/errors.ts";
@@ -75,6 +76,8 @@ export class PendingCalls {
    * @throws GatewayError if the gateway rejects it; ConnectionLostError, QueueFullError, RequestTimeoutError
    */
   add<Type extends MessageType>(type: Type, fields: Fields<Type>, options: CallOptions<ReplyTo<Type>> = {}): Promise<ReplyTo<Type>> {
+    const invalid = type === "trigger" ? invalidEvent(fields as Fields<"trigger">) : null;
+    if (invalid !== null) return Promise.reject(invalid);
     const ref = String(++this.#lastRef);
     const json = JSON.stringify({ ...fields, type, ref });
     const excess = tooLarge(type, json);
@@ -197,6 +200,18 @@ function isRead(type: MessageType, fields: object): boolean {
   const read = READS[type];
   if (read === undefined || read === true) return read === true;
   return read.values.includes((fields as Record<string, unknown>)[read.property]);
+}
+
+/** Returns an error if an event for a room is too large, or would not arrive intact. */
+function invalidEvent({ data, meta }: Fields<"trigger">): GatewayError | null {
+  const invalid = (message: string) => new GatewayError({ code: "INVALID_MESSAGE", message, messageType: "trigger" });
+  try {
+    eventJson(data, "data", LIMITS.roomDataBytes, invalid);
+    eventJson(meta, "meta", LIMITS.roomMetaBytes, invalid);
+    return null;
+  } catch (error) {
+    return error as GatewayError;
+  }
 }
 
 /** Returns an error if a message is too large. Sending it would make the gateway close the connection. */

@@ -7,6 +7,10 @@ export const LIMITS = {
   messagesPerWindow: 60,
   /** Maximum number of events that a connection can send to rooms within `messageWindow`. Droppable events count separately. In events. */
   triggersPerWindow: 600,
+  /** Maximum size of the `data` of a room's event as JSON. In bytes. */
+  roomDataBytes: 65536,
+  /** Maximum size of the `meta` of a room's event as JSON. In bytes. */
+  roomMetaBytes: 4096,
   /** Maximum number of `write_process` and `resize_process` messages on a connection within `messageWindow`. In messages. */
   processInputsPerWindow: 2000,
   /** Length of the sliding window for `messagesPerWindow` and `acpSessionCallsPerWindow`. In ms. */

@@ -16,6 +16,7 @@ async function rejoining() {
   void client.connect();
   const joining = JoinedRoom.join(client, "room");
   const first = await gateway.open();
+  first.refuse(await first.next("join_room"), "CONFIG_UNAVAILABLE");
   await admit(first);
   const room = await joining;
   const sent = room.trigger("first").catch((error: unknown) => error);

@@ -11,6 +11,8 @@ export class TokenRenewal {
   readonly #source: TokenSource | undefined;
   readonly #authenticate: (token: string) => Promise<unknown>;
   #timer: ReturnType<typeof setTimeout> | undefined;
+  /** Expiry that the gateway has reported for the current token, in Unix ms on the local clock. */
+  #expiresAt: number | null = null;
   /** Incremented by every start and stop. A token obtained for an older value is discarded. */
   #generation = 0;
 
@@ -20,6 +22,11 @@ export class TokenRenewal {
     this.#authenticate = authenticate;
   }
 
+  /** Notes the lifetime that the gateway reports for a room token. */
+  authenticated(expiresInMs: number | undefined): void {
+    this.#expiresAt = expiresInMs === undefined ? null : Date.now() + expiresInMs;
+  }
+
   /** Schedules the renewal of the token that the connection was authenticated with. */
   start(token: string | null): void {
     this.stop();
@@ -27,7 +34,7 @@ export class TokenRenewal {
   }
 
   #schedule(token: string): void {
-    const expiresAt = expiryOf(token);
+    const expiresAt = this.#expiresAt ?? expiryOf(token);
     if (expiresAt === null) return;
     const left = expiresAt - Date.now();
     // For a short-lived token or a wrong clock, renew after half of the remaining time.
@@ -53,7 +60,7 @@ export class TokenRenewal {
       await this.#authenticate(token);
       next = token;
     } catch {
-      // The renewal is retried until the token expires. Then the gateway closes the connection with the reason.
+      // The renewal is retried until the token expires. Then the client reconnects.
     }
     if (isCurrent()) this.start(next);
   }

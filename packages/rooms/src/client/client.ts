@@ -1,5 +1,6 @@
 import { io, type Socket } from "socket.io-client";
 import type { RoomConfigs, RoomId, RoomOf } from "../event-types.ts";
+import type { Connected, Left } from "../generated/types.ts";
 import {
   type EventMessage,
   EXTENSIONS,
@@ -13,7 +14,9 @@ import { DialogueError } from "./dialogue-error.ts";
 import { Handlers } from "./handlers.ts";
 import { Memberships } from "./memberships.ts";
 import { disconnected, Requests } from "./requests.ts";
+import { isTemporary, retryDelay } from "./retries.ts";
 import type { RoomContext } from "./room-context.ts";
+import { TokenRenewal } from "./token-renewal.ts";
 
 /** Time limit of `connect`, in ms. */
 const CONNECT_MS = 10_000;
@@ -22,15 +25,15 @@ const CONNECT_MS = 10_000;
 export interface ClientConfig {
   /** Address of the server. A path is that below which a proxy serves it. */
   readonly url: string;
-  /** Credentials, such as `{ token }`. A function is called for each connection, so that it can renew them. */
+  /** Credentials, such as `{ token }`. A function is called for each connection, and before a room token expires. */
   readonly auth?: object | (() => object | Promise<object>);
   /** Default: true. */
   readonly autoConnect?: boolean;
   /** Default: true. */
   readonly reconnection?: boolean;
-  /** Attempts after a break; may be `Infinity`. After the last, `connect` resumes. Default: 5. */
+  /** Attempts after a break. After the last, `connect` resumes. Default: `Infinity`. */
   readonly reconnectionAttempts?: number;
-  /** Time before the first attempt, in ms. It doubles up to 5 s. Default: 1000. */
+  /** Time before the first retry of a connection or a request, in ms. It doubles up to 5 s. Default: 1000. */
   readonly reconnectionDelay?: number;
   /** In the order in which they are tried. Default: both, WebSocket first. */
   readonly transports?: readonly ("websocket" | "polling")[];
@@ -65,12 +68,22 @@ export class DialogueClient<Configs extends RoomConfigs = RoomConfigs> {
   readonly #onConnectFailure = new Handlers<[DialogueError]>();
   readonly #onRoomCreated = new Handlers<[RoomInfo]>();
   readonly #onRoomDeleted = new Handlers<[string]>();
+  /** Null unless `auth` is a function. */
+  readonly #renewal: TokenRenewal | null = null;
+  /** Whether the server has rejected a token since the last connection. */
+  #hasTokenFailed = false;
+  readonly #maxRetries: number;
+  readonly #firstDelayMs: number;
+  /** Number of attempts since the last connection. */
+  #retries = 0;
+  /** Timer of the next attempt; undefined unless the client waits for it. */
+  #retry: ReturnType<typeof setTimeout> | undefined;
   #userId = "";
   #state: ConnectionState = "disconnected";
 
   constructor({ url, auth = {}, autoConnect = true, transports = ["websocket", "polling"], ...options }: ClientConfig) {
     const { origin, pathname } = new URL(url.replace(/^ws/, "http"), globalThis.location?.href);
-    const { reconnection = true, reconnectionAttempts = 5, reconnectionDelay = 1000 } = options;
+    const { reconnection = true, reconnectionAttempts = Number.POSITIVE_INFINITY, reconnectionDelay = 1000 } = options;
     this.socket = io(origin, {
       path: `${pathname.replace(/\/$/, "")}/socket.io`,
       query: { [EXTENSIONS]: "1" },
@@ -79,12 +92,19 @@ export class DialogueClient<Configs extends RoomConfigs = RoomConfigs> {
       tryAllTransports: true,
       forceNew: true,
       autoConnect: false,
-      reconnection,
-      reconnectionAttempts,
-      reconnectionDelay,
+      // Socket.IO restarts its backoff whenever a transport opens, also if the authentication then fails.
+      reconnection: false,
     });
-    this.#requests = new Requests(this.socket);
+    this.#maxRetries = reconnection ? reconnectionAttempts : 0;
+    this.#firstDelayMs = reconnectionDelay;
+    this.#requests = new Requests(this.socket, reconnectionDelay);
     this.#rooms = new Memberships(this.#requests, (error) => this.#onError.call(error));
+    if (typeof auth === "function") {
+      this.#renewal = new TokenRenewal(
+        async () => (await auth()).token,
+        (token) => this.#requests.send("authenticate", { token }, { isRepeatable: false }),
+      );
+    }
     this.#followConnection();
     this.#followRooms();
     if (autoConnect) this.#open();
@@ -103,7 +123,7 @@ export class DialogueClient<Configs extends RoomConfigs = RoomConfigs> {
     return this.#state === "connected";
   }
 
-  /** Resolves when the server has accepted the client. Time limit: 10 s. @throws DialogueError */
+  /** Resolves when the server has accepted the client. Time limit: 10 s, after which the client still retries. @throws DialogueError */
   connect(): Promise<void> {
     if (this.connected) return Promise.resolve();
     return new Promise((resolve, reject) => {
@@ -129,12 +149,17 @@ export class DialogueClient<Configs extends RoomConfigs = RoomConfigs> {
     this.#fail(disconnected());
   }
 
-  /** Enters a room. Returns the same object while the client is in it. Time limit, as of all requests: 5 s. @throws DialogueError */
-  join<Id extends RoomId<Configs>>(roomId: Id): Promise<RoomContext<RoomOf<Configs, Id>>> {
-    return this.#rooms.join(roomId) as Promise<never>;
+  /**
+   * Enters a room. Each call returns a context with its own handlers, and the client stays until all have left.
+   *
+   * @param options `timeoutMs` includes retries and the time without a connection, and may be `Infinity`. Default: 5 s, as for all requests
+   * @throws DialogueError
+   */
+  join<Id extends RoomId<Configs>>(roomId: Id, options?: { readonly timeoutMs?: number }): Promise<RoomContext<RoomOf<Configs, Id>>> {
+    return this.#rooms.join(roomId, options?.timeoutMs) as Promise<never>;
   }
 
-  /** Returns a room that the client is in. */
+  /** Returns a room that the client is in: the context of its oldest join. */
   getRoom<Id extends RoomId<Configs>>(roomId: Id): RoomContext<RoomOf<Configs, Id>> | undefined {
     return this.#rooms.context(roomId) as never;
   }
@@ -173,7 +198,7 @@ export class DialogueClient<Configs extends RoomConfigs = RoomConfigs> {
     return this.#onError.add(handler);
   }
 
-  /** Calls a function when the client has entered a room, also one that the server has put it into. */
+  /** Calls a function when the client has entered a room, also one that the server has put it into. Its `leave` ends all joins. */
   onJoined(handler: (room: RoomContext) => unknown): () => void {
     return this.#rooms.onJoined.add(handler);
   }
@@ -194,6 +219,8 @@ export class DialogueClient<Configs extends RoomConfigs = RoomConfigs> {
   #open(): void {
     // While it connects, the socket would greet the server twice.
     if (this.#state !== "disconnected") return;
+    this.#hasTokenFailed = false;
+    this.#retries = 0;
     this.#state = "connecting";
     this.socket.connect();
   }
@@ -204,32 +231,46 @@ export class DialogueClient<Configs extends RoomConfigs = RoomConfigs> {
       const auth = await credentials();
       if (this.socket.io.engine === engine) send(auth);
     } catch (error) {
-      this.#report({ code: "CONNECTION_FAILED", message: `auth has failed: ${error instanceof Error ? error.message : error}` });
+      if (this.socket.io.engine !== engine) return;
+      this.#lost(connectionFailed(`auth has failed: ${error instanceof Error ? error.message : error}`));
       engine.close();
     }
   }
 
   #followConnection(): void {
     const { socket } = this;
-    const isRetrying = () => socket.active && socket.io.reconnection();
-    socket.on("dialogue:connected", ({ userId }: { userId: string }) => {
+    socket.on("dialogue:connected", ({ userId, expiresInMs }: Connected) => {
+      // Socket.IO may report the end of a connection before its last packets.
+      if (socket.io.engine.readyState !== "open") return;
+      this.#cancelRetry();
+      this.#retries = 0;
+      this.#hasTokenFailed = false;
+      this.#renewal?.start(expiresInMs);
       this.#userId = userId;
       this.#state = "connected";
-      this.#requests.open(() => this.#rooms.rejoin());
+      this.#rooms.rejoin();
+      this.#requests.open();
       this.#onConnect.call();
     });
     socket.on("disconnect", (reason) => {
-      this.#state = "connecting";
+      const wasConnected = this.connected;
+      this.#renewal?.stop();
       this.#requests.close();
-      if (!isRetrying()) this.#fail(disconnected());
-      this.#onDisconnect.call(reason);
+      if (!socket.active) this.#fail(disconnected());
+      else if (wasConnected) this.#retryLater(disconnected());
+      else this.#lost(connectionFailed("The connection has ended before the server accepted it."));
+      if (wasConnected) this.#onDisconnect.call(reason);
     });
-    socket.on("connect_error", ({ message, data }: Error & { data?: { code?: string } }) => {
-      const failure = { code: data?.code ?? "CONNECTION_FAILED", message };
-      if (!isRetrying()) this.#fail(new DialogueError(failure));
-      this.#report(failure);
+    socket.on("connect_error", ({ message, data }: Error & { data?: Partial<Failure> }) => {
+      const error = new DialogueError({ ...data, code: data?.code ?? "CONNECTION_FAILED", message });
+      // A token may have expired on its way, so `auth` is asked once more.
+      const needsToken = error.code === "AUTH_FAILED" && this.#renewal !== null && !this.#hasTokenFailed;
+      this.#hasTokenFailed ||= needsToken;
+      // A socket is no longer active once the server has rejected it.
+      if (socket.active || needsToken || isTemporary(error, "connect")) return this.#lost(error);
+      this.#fail(error);
+      this.#onError.call(error);
     });
-    socket.io.on("reconnect_failed", () => this.#fail(disconnected()));
     socket.on("dialogue:error", (failure: Failure) => this.#onError.call(new DialogueError(failure)));
   }
 
@@ -243,7 +284,7 @@ export class DialogueClient<Configs extends RoomConfigs = RoomConfigs> {
       const room = rooms.state(roomId);
       if (room !== undefined) room.subscriptions = events;
     });
-    socket.on("dialogue:left", ({ roomId }: { roomId: string }) => rooms.remove(roomId));
+    socket.on("dialogue:left", ({ roomId, retryable }: Left) => (retryable ? rooms.rejoinLater(roomId) : rooms.remove(roomId)));
     socket.on("dialogue:roomCreated", (room: Omit<RoomInfo, "size">) => this.#onRoomCreated.call({ ...room, size: 0 }));
     socket.on("dialogue:roomDeleted", ({ roomId }: { roomId: string }) => {
       rooms.remove(roomId);
@@ -251,16 +292,42 @@ export class DialogueClient<Configs extends RoomConfigs = RoomConfigs> {
     });
   }
 
-  #report(failure: Failure): void {
-    const error = new DialogueError(failure);
-    this.#onConnectFailure.call(error);
+  /** Handles the temporary failure of an attempt to connect, of which Socket.IO may report several. */
+  #lost(error: DialogueError): void {
+    if (this.#state === "disconnected" || this.#retry !== undefined) return;
+    this.#retryLater(error);
     this.#onError.call(error);
+  }
+
+  #retryLater(error: DialogueError): void {
+    if (this.#retries >= this.#maxRetries) {
+      this.#fail(error);
+      return;
+    }
+    this.#state = "connecting";
+    const reconnect = () => {
+      // Discards the last attempt, which may still be closing.
+      this.socket.connected = false;
+      this.socket.disconnect().connect();
+      this.#retry = undefined;
+    };
+    this.#retry = setTimeout(reconnect, retryDelay(error, this.#retries++, this.#firstDelayMs));
+  }
+
+  #cancelRetry(): void {
+    clearTimeout(this.#retry);
+    this.#retry = undefined;
   }
 
   /** Ends everything that waits, as no connection follows by itself. */
   #fail(error: DialogueError): void {
+    this.#cancelRetry();
     this.#state = "disconnected";
     this.#requests.failAll(error);
     this.#onConnectFailure.call(error);
   }
+}
+
+function connectionFailed(message: string): DialogueError {
+  return new DialogueError({ code: "CONNECTION_FAILED", message });
 }

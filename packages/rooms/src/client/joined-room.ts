@@ -1,6 +1,6 @@
 import type { Participant } from "../core/participant.ts";
-import type { EventMessage, ExtendedJoinReply, NumberedMessage, Presence } from "../protocol.ts";
-import { Handlers } from "./handlers.ts";
+import type { EventMessage, ExtendedJoinReply, Presence } from "../protocol.ts";
+import type { RoomHandlers } from "./room-handlers.ts";
 
 /** State of a room that the client is in: its cursor, subscriptions and people. It outlives connections. */
 export class JoinedRoom {
@@ -11,32 +11,23 @@ export class JoinedRoom {
   size = 0;
   /** Null if the room is too large to know them. */
   people: Map<string, Participant> | null = null;
-  readonly history: readonly NumberedMessage[];
+  readonly sendsHistory: boolean;
   /** Whether the server knows that the client is in it, on this connection. */
   isEntered = true;
   hasEnded = false;
-  readonly onEvent = new Handlers<[NumberedMessage]>();
-  readonly onPresence = new Handlers<[Presence]>();
-  readonly onReset = new Handlers<[]>();
-  readonly onLeft = new Handlers<[]>();
+  /** Handlers of all its contexts. */
+  readonly handlers = new Set<RoomHandlers>();
   #epoch: string;
   #seq: number;
-  /** Events that arrive before the application has had its turn to add handlers; null afterwards. */
-  #early: NumberedMessage[] | null = [];
 
   constructor(reply: ExtendedJoinReply) {
     this.id = reply.roomId;
     this.name = reply.roomName;
     this.subscriptions = reply.events;
-    this.history = reply.history ?? [];
+    this.sendsHistory = reply.history !== undefined;
     this.#epoch = reply.epoch;
     this.#seq = reply.seq;
     this.#setPeople(reply);
-    setTimeout(() => {
-      const early = this.#early ?? [];
-      this.#early = null;
-      for (const message of early) this.#deliver(message);
-    });
   }
 
   /** Returns the request that enters it again, and continues after the last event. */
@@ -50,13 +41,13 @@ export class JoinedRoom {
     this.isEntered = true;
     this.subscriptions = reply.events;
     this.name = reply.roomName;
-    if (reply.epoch !== this.#epoch || reply.seq < this.#seq) this.#seq = 0;
+    if (reply.resume === "reset") this.#seq = 0;
     this.#epoch = reply.epoch;
     this.#setPeople(reply);
-    if (reply.resume === "reset") this.onReset.call();
+    if (reply.resume === "reset") for (const handlers of this.handlers) handlers.reset();
     const now = this.people;
     if (before === null || now === null) {
-      if (size !== this.size) this.onPresence.call({ roomId: this.id, size: this.size });
+      if (size !== this.size) this.#announce({ roomId: this.id, size: this.size });
       return;
     }
     this.#report(before, now);
@@ -65,11 +56,10 @@ export class JoinedRoom {
   /** @param cursor `epoch.seq` */
   receive(message: EventMessage, cursor: string): void {
     const seq = Number(cursor.slice(cursor.lastIndexOf(".") + 1));
-    // Events before the reply to `join` come again in the replay. After a reset, so do those that the client has.
+    // Events before the reply to `join` come again in the replay.
     if (!this.isEntered || seq <= this.#seq) return;
     this.#seq = seq;
-    if (this.#early === null) this.#deliver({ ...message, seq });
-    else this.#early.push({ ...message, seq });
+    for (const handlers of [...this.handlers]) handlers.receive({ ...message, seq });
   }
 
   changePeople(presence: Presence): void {
@@ -78,7 +68,7 @@ export class JoinedRoom {
     this.size = size;
     if (before === null || joined === undefined) {
       this.people = null;
-      this.onPresence.call(presence);
+      this.#announce(presence);
       return;
     }
     const now = new Map(before);
@@ -91,11 +81,11 @@ export class JoinedRoom {
   end(): void {
     if (this.hasEnded) return;
     this.hasEnded = true;
-    this.onLeft.call();
+    for (const handlers of this.handlers) handlers.end();
   }
 
-  #deliver(message: NumberedMessage): void {
-    if (!this.hasEnded) this.onEvent.call(message);
+  #announce(presence: Presence): void {
+    for (const { onPresence } of this.handlers) onPresence.call(presence);
   }
 
   #setPeople({ size, participants }: ExtendedJoinReply): void {
@@ -107,6 +97,6 @@ export class JoinedRoom {
   #report(before: ReadonlyMap<string, Participant>, now: ReadonlyMap<string, Participant>): void {
     const joined = [...now.values()].filter(({ userId }) => !before.has(userId));
     const left = [...before.values()].filter(({ userId }) => !now.has(userId));
-    if (joined.length + left.length > 0) this.onPresence.call({ roomId: this.id, size: this.size, joined, left });
+    if (joined.length + left.length > 0) this.#announce({ roomId: this.id, size: this.size, joined, left });
   }
 }

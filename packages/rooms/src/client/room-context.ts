@@ -2,13 +2,14 @@ import type { Participant } from "../core/participant.ts";
 import type { InputOf, NameOf, OutputOf, RoomConfig } from "../event-types.ts";
 import type { NumberedMessage, Presence } from "../protocol.ts";
 import type { JoinedRoom } from "./joined-room.ts";
+import type { RoomHandlers } from "./room-handlers.ts";
 
 /** The client, as its rooms use it. */
 export interface RoomLink {
   trigger(roomId: string, event: string, data: unknown, meta: object | undefined): Promise<{ seq: number }>;
   subscribe(room: JoinedRoom, request: string, eventName?: string): Promise<void>;
   history(request: object): Promise<NumberedMessage[]>;
-  leave(room: JoinedRoom): Promise<void>;
+  leave(room: JoinedRoom, handlers: RoomHandlers): Promise<void>;
 }
 
 /** Any event of a room. Its name determines the type of its data. */
@@ -27,11 +28,13 @@ type UnknownName<Config extends RoomConfig> = string extends Config["events"][nu
 export class RoomContext<Config extends RoomConfig = RoomConfig> {
   readonly roomId: string;
   readonly #room: JoinedRoom;
+  readonly #handlers: RoomHandlers;
   readonly #link: RoomLink;
 
-  constructor(room: JoinedRoom, link: RoomLink) {
+  constructor(room: JoinedRoom, handlers: RoomHandlers, link: RoomLink) {
     this.roomId = room.id;
     this.#room = room;
+    this.#handlers = handlers;
     this.#link = link;
   }
 
@@ -41,7 +44,7 @@ export class RoomContext<Config extends RoomConfig = RoomConfig> {
 
   /** Events from before the client has entered, newest first, if the room has `syncHistoryOnJoin`. */
   get history(): readonly MessageOf<Config>[] {
-    return this.#room.history as readonly MessageOf<Config>[];
+    return this.#handlers.history as readonly MessageOf<Config>[];
   }
 
   /** Number of people in it. */
@@ -56,7 +59,9 @@ export class RoomContext<Config extends RoomConfig = RoomConfig> {
 
   /**
    * Sends an event. Resolves when the server has stored it. The client receives its own event if it has subscribed to it. If the connection
-   * breaks, the event is sent again for up to a minute, and takes effect once.
+   * breaks, the event is sent again for up to 90 s, and takes effect once.
+   *
+   * @throws DialogueError INVALID_REQUEST, without sending, if `data` or `meta` is too large or is not JSON
    */
   trigger<const Name extends NameOf<Config>>(
     event: Name,
@@ -73,27 +78,27 @@ export class RoomContext<Config extends RoomConfig = RoomConfig> {
   ): () => void;
   on<Data>(event: UnknownName<Config>, handler: (message: NumberedMessage<Data>) => unknown): () => void;
   on(event: string, handler: (message: never) => unknown): () => void {
-    return this.#room.onEvent.add((message) => (message.event === event || event === "*") && handler(message as never));
+    return this.#handlers.onEvent.add((message) => (message.event === event || event === "*") && handler(message as never));
   }
 
   /** Calls a function for each event. Returns a function that ends it. */
   onAny(handler: (eventName: NameOf<Config>, message: MessageOf<Config>) => unknown): () => void {
-    return this.#room.onEvent.add((message) => handler(message.event as NameOf<Config>, message as MessageOf<Config>));
+    return this.#handlers.onEvent.add((message) => handler(message.event as NameOf<Config>, message as MessageOf<Config>));
   }
 
   /** Calls a function when people have entered or left. */
   onPresence(handler: (change: Presence) => unknown): () => void {
-    return this.#room.onPresence.add(handler);
+    return this.#handlers.onPresence.add(handler);
   }
 
-  /** Calls a function when events that the client has missed are no longer stored. Those that still are follow. */
+  /** Calls a function when missed events are no longer stored. Discard all events that you have: all that the room stores follow. */
   onReset(handler: () => unknown): () => void {
-    return this.#room.onReset.add(handler);
+    return this.#handlers.onReset.add(handler);
   }
 
   /** Calls a function when the client is no longer in the room: it has left, the server has removed it, or the room was deleted. */
   onLeft(handler: () => unknown): () => void {
-    return this.#room.onLeft.add(handler);
+    return this.#handlers.onLeft.add(handler);
   }
 
   /** Adds an event to those that the server sends. */
@@ -119,8 +124,8 @@ export class RoomContext<Config extends RoomConfig = RoomConfig> {
     return this.#link.history({ roomId: this.roomId, eventName, start, end }) as Promise<never>;
   }
 
-  /** Leaves the room. No more handlers are called. */
+  /** Ends this join: none of its handlers is called any more. The client leaves the room with its last join. */
   leave(): Promise<void> {
-    return this.#link.leave(this.#room);
+    return this.#link.leave(this.#room, this.#handlers);
   }
 }

@@ -1,3 +1,4 @@
+import { eventJson } from "../generated/event-json.ts";
 import type { OpenLog } from "./channel.ts";
 import { checkEventName, definitionOf, describeIssues, type EventDefinition, storedEvents } from "./definitions.ts";
 import { type DraftEvent, parseEvent, type RoomEvent } from "./events.ts";
@@ -132,7 +133,12 @@ function findDuplicate({ from, clientEventId }: DraftEvent, open: OpenLog | null
 }
 
 function encoded(draft: DraftEvent): CheckedEvent {
-  return { draft, data: boundedJson(draft.data, "data", DATA_BYTES) ?? "null", meta: boundedJson(draft.meta, "meta", META_BYTES) };
+  const invalid = (message: string) => new RoomError("INVALID_REQUEST", message);
+  return {
+    draft,
+    data: eventJson(draft.data, "data", DATA_BYTES, invalid) ?? "null",
+    meta: eventJson(draft.meta, "meta", META_BYTES, invalid),
+  };
 }
 
 /** Returns an event with its data as the schema returns it. @throws RoomError VALIDATION_FAILED */
@@ -143,20 +149,6 @@ function validate({ schema, hasOwnDeadline }: EventDefinition, draft: DraftEvent
     if (result.issues === undefined) return { ...draft, data: result.value };
     throw new RoomError("VALIDATION_FAILED", describeIssues(draft.event, result.issues));
   });
-}
-
-/** @throws RoomError INVALID_REQUEST if the value is too large, or is no JSON */
-function boundedJson(value: unknown, field: string, maxBytes: number): string | undefined {
-  let json: string | undefined;
-  try {
-    json = JSON.stringify(value);
-  } catch {
-    throw new RoomError("INVALID_REQUEST", `${field} cannot be written as JSON.`);
-  }
-  if (json !== undefined && json.length * 3 > maxBytes && Buffer.byteLength(json) > maxBytes) {
-    throw new RoomError("INVALID_REQUEST", `${field} exceeds the maximum size of ${maxBytes} bytes.`);
-  }
-  return json;
 }
 
 /** Runs tasks one after the other, in the order of the calls. A task that finishes at once delays nobody. */

@@ -50,13 +50,13 @@ export class HookRunner {
     this.#onError = onError;
   }
 
-  /** @throws RoomError if the application does not admit the client */
+  /** @throws RoomError if the application does not admit the client; INTERNAL if the hook fails or is late */
   async beforeJoin(client: RoomClient, room: Room): Promise<void> {
     if (this.hooks.beforeJoin === undefined) return;
     try {
       await withTimeLimit(this.hooks.beforeJoin(client, room), HOOK_MS.beforeJoin);
     } catch (error) {
-      throw this.#rejection(error, "beforeJoin", "JOIN_DENIED", "The application does not admit you to the room.");
+      throw this.#rejection(error, "beforeJoin", "INTERNAL", "The application could not check your access to the room. Try again.");
     }
   }
 

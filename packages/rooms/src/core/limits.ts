@@ -4,6 +4,8 @@ import type { RateLimit } from "../../../async/rate-window.ts";
 export const DATA_BYTES = 64 * 1024;
 /** Maximum size of the `meta` of an event as JSON, in bytes. */
 export const META_BYTES = 4 * 1024;
+/** Maximum size of a Socket.IO message or a polling request, in bytes. A larger one ends the connection. */
+export const MESSAGE_BYTES = 1_000_000;
 /** Maximum length of a `clientEventId`. */
 export const CLIENT_EVENT_ID_LENGTH = 64;
 /** Events that a connection may send. Droppable ones count separately. */

@@ -1,6 +1,7 @@
-import type { RoomErrorCode } from "../generated/types.ts";
+import type * as Spec from "../generated/types.ts";
 
-export type { RoomErrorCode };
+/** Reason of a rejection; `INTERNAL` if the application has failed to decide. */
+export type RoomErrorCode = Spec.RoomErrorCode | "INTERNAL";
 
 /** A rejected request. It has changed nothing. */
 export class RoomError extends Error {

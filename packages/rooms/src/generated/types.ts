@@ -65,7 +65,10 @@ export interface ExtendedJoinReply {
   seq: Count;
   /** Identifies the log of the room. */
   epoch: string;
-  /** Whether only new events follow, all that the client has missed, or all stored ones because its cursor is no longer valid. */
+  /**
+   * Whether only new events follow, all that the client has missed, or all stored ones because its cursor is no longer valid. After `reset`,
+   * the client discards the events that it has.
+   */
   resume: "live" | "continued" | "reset";
   roomId: RoomId;
   /** Name of the room. */
@@ -146,7 +149,10 @@ export interface JoinReply {
   seq: Count;
   /** Identifies the log of the room. */
   epoch: string;
-  /** Whether only new events follow, all that the client has missed, or all stored ones because its cursor is no longer valid. */
+  /**
+   * Whether only new events follow, all that the client has missed, or all stored ones because its cursor is no longer valid. After `reset`,
+   * the client discards the events that it has.
+   */
   resume: "live" | "continued" | "reset";
 }
 
@@ -168,6 +174,8 @@ export interface Leave {
 /** The client has left a room, or was removed from it. */
 export interface Left {
   roomId: RoomId;
+  /** Whether the cause is a temporary failure of the server, so that the client can join again. */
+  retryable?: boolean;
 }
 
 /** Lists the rooms that the user may see. */
@@ -301,7 +309,7 @@ export interface Trigger {
   roomId: RoomId;
   /** Name of the event. Fails with `PERMISSION_DENIED` if it is reserved for the backend, unless the user may manage the room. */
   event: string;
-  /** Data, which the schema of the event checks. */
+  /** Data, which the schema of the event checks. Binary attachments fail with `INVALID_REQUEST`. */
   data?: unknown;
   /** Additional data of the sender, which no schema checks. */
   meta?: Record<string, unknown>;

@@ -99,8 +99,14 @@ test("hooks reject with their text; when they throw or return nothing, clients l
   const ada = await (await connect("ada")).join("chat");
   for (const word of ["deny", "throw", "nothing"]) {
     const text = word === "deny" ? "Not you." : expect.not.stringMatching(/secret|Ok/);
-    expect(await new Peer(url, { token: word }).next("connect_error")).toEqual({ message: text, data: { code: "UNAUTHENTICATED" } });
-    expect(await ada.request("join", { roomId: word })).toEqual({ ok: false, code: "JOIN_DENIED", message: text });
+    const peer = new Peer(url, { token: word }, { reconnection: false });
+    if (word === "deny") expect(await peer.next("connect_error")).toEqual({ message: text, data: { code: "UNAUTHENTICATED" } });
+    else expect(await new Promise((resolve) => peer.socket.once("disconnect", resolve))).toBe("transport close");
+    expect(await ada.request("join", { roomId: word })).toEqual({
+      ok: false,
+      code: word === "deny" ? "JOIN_DENIED" : "INTERNAL",
+      message: text,
+    });
     expect(await ada.request("trigger", message(word))).toEqual({ ok: false, code: "VALIDATION_FAILED", message: text });
   }
   expect(ada.events).toEqual([]);

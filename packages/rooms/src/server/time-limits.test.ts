@@ -37,10 +37,12 @@ async function expectAfter(ms: number, hasHappened: () => boolean): Promise<void
 test("authenticate has 5 s", async () => {
   const { hook, called } = stuckHook(() => Ok({ jwt: { sub: "ada" } }));
   const { url, errors } = await testDialogue({ rooms, hooks: { socket: { authenticate: () => hook(true) } } });
-  const ada = new Peer(url, {});
+  const ada = new Peer(url, {}, { reconnection: false });
+  const lost = new Promise((resolve) => ada.socket.once("disconnect", resolve));
   await called;
   await expectAfter(5000, () => errors.length > 0);
-  expect(await ada.next("connect_error")).toMatchObject({ message: "Authentication failed" });
+  await lost;
+  expect(ada.socket.active).toBe(true);
 });
 
 test("beforeJoin has 2 s, and other rooms do not wait for it", async () => {
@@ -52,7 +54,7 @@ test("beforeJoin has 2 s, and other rooms do not wait for it", async () => {
   await called;
   await ada.join("open");
   await expectAfter(2000, () => errors.length > 0);
-  expect(await reply).toMatchObject({ code: "JOIN_DENIED" });
+  expect(await reply).toMatchObject({ code: "INTERNAL" });
 });
 
 test("beforeEach has 200 ms, for which later events wait", async () => {

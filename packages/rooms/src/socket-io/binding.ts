@@ -4,7 +4,7 @@ import type { Duplex } from "node:stream";
 import { type DisconnectReason, Server, type ServerOptions, type Socket } from "socket.io";
 import { Client, type SuspendedClient } from "../core/client.ts";
 import { NO_CURSOR } from "../core/cursor.ts";
-import { HOOK_MS, RETENTION_MS } from "../core/limits.ts";
+import { HOOK_MS, MESSAGE_BYTES, RETENTION_MS } from "../core/limits.ts";
 import type { RoomUser } from "../core/participant.ts";
 import type { RoomChange, Rooms } from "../core/rooms.ts";
 import { withTimeLimit } from "../core/time-limit.ts";
@@ -21,8 +21,6 @@ export { ConnectionRejected } from "./host.ts";
 
 /** Time within which a client has to be authenticated, in ms. */
 const CONNECT_MS = 10_000;
-/** Maximum size of a message or a polling request, in bytes. A larger one ends the connection. */
-const MESSAGE_BYTES = 1_000_000;
 /** Maximum length of a cursor. */
 const CURSOR_LENGTH = 2048;
 /** Reasons of an end on purpose, after which nothing is resumed. */
@@ -34,7 +32,8 @@ type EngineRequest = Parameters<Server["engine"]["handleUpgrade"]>[0];
 /** Options of `SocketIoBinding`: the part of the program that hosts it. */
 export interface SocketIoHost extends ConnectionHost {
   /**
-   * Decides who a client is. Called for each connection, also for those that resume another. Time limit: 5 s.
+   * Decides who a client is. Called for each connection, also for those that resume another. Time limit: 5 s. If it is late or
+   * throws an unexpected error, the client tries again.
    *
    * @param earlier user of the connection that the client resumes, of which it has shown the secret ID
    * @throws ConnectionRejected
@@ -157,7 +156,9 @@ export class SocketIoBinding {
       if (this.#isShared) this.#attempts.delete(socket.conn);
       if (error instanceof ConnectionRejected) throw error;
       this.#host.onError(error, "authenticate");
-      throw new ConnectionRejected("UNAUTHENTICATED", "Authentication failed");
+      // A client that is rejected never reconnects by itself. One that loses its connection does.
+      socket.conn.close();
+      throw new ConnectionRejected("INTERNAL", "Authentication failed");
     }
   }
 

@@ -80,6 +80,7 @@ function encodeExtendedNotice(notice: Notice): Buffer | null {
 
 function encodeNotice({ type, roomId }: Notice): Buffer | null {
   if (type === "deleted") return packet("dialogue:roomDeleted", { roomId });
-  if (type === "failed") return Buffer.concat([packet("dialogue:error", REPLAY_FAILED), packet("dialogue:left", { roomId })]);
+  if (type === "failed")
+    return Buffer.concat([packet("dialogue:error", REPLAY_FAILED), packet("dialogue:left", { roomId, retryable: true })]);
   return null;
 }

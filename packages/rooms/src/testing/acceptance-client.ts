@@ -6,7 +6,7 @@ import type { Stage } from "./tested-server.ts";
 
 /** Creates a client that reconnects at once, and ends with the test. */
 export function testClient(config: ClientConfig) {
-  const client = createDialogueClient({ reconnectionDelay: 1, reconnectionAttempts: Number.POSITIVE_INFINITY, ...config });
+  const client = createDialogueClient({ reconnectionDelay: 1, ...config });
   onTestFinished(() => client.disconnect());
   return client;
 }
@@ -34,8 +34,9 @@ export function clientTests(stage: Stage): void {
   test.each(["websocket", "polling"] as const)("a chat by %s", async (transport) => {
     const ada = clientOf("ada", { transports: [transport] });
     expect(ada.state).toBe("connecting");
-    const [chat, same] = await Promise.all([ada.join("chat"), ada.join("chat"), ada.connect()]);
-    expect([same, ada.getRoom("chat")]).toSatisfy((rooms: unknown[]) => rooms.every((room) => room === chat));
+    const [chat, second] = await Promise.all([ada.join("chat"), ada.join("chat"), ada.connect()]);
+    await second.leave();
+    expect(ada.getRoom("chat")).toBe(chat);
     expect([ada.state, chat.roomName]).toEqual(["connected", "Chat"]);
     const heard = first((handler) => chat.on("message", handler as () => void));
     const { seq } = await chat.trigger("message", { text: "hello" }, { tab: 1 });

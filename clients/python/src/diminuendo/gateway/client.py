@@ -65,7 +65,7 @@ class GatewayClient(GatewayMethods):
         Raises ValueError if `url` is invalid.
         """
         options = ConnectionOptions(
-            web_socket_url(url, WS_PATH), handshake_timeout, silence_grace, SilenceLimits(probe_after, silence_grace)
+            web_socket_url(url, WS_PATH), handshake_timeout, silence_grace, SilenceLimits(probe_after, silence_grace), callable(token)
         )
         self._backoff = reconnect or Backoff()
         self._calls = PendingCalls(request_timeout, max_queued_calls)
@@ -201,6 +201,8 @@ class GatewayClient(GatewayMethods):
         await self.close()
 
     def _receive(self, event: Mapping[str, Any], size: int) -> None:
+        if event.get("type") == "authenticated":
+            self._renewal.authenticated(event.get("expiresInMs"))
         # Settle the call first, so that a session joined by this reply receives all later events.
         self._calls.receive(event)
         if self._sessions.receive(event, size):

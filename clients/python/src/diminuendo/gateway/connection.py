@@ -21,6 +21,11 @@ from .pacer import Pacer
 HANDSHAKE_REF = "authenticate"
 """`ref` of the handshake's message. Those of calls are numbers."""
 
+_ROOM_TOKEN_PREFIX = "dimrt."
+
+_EXPIRED = "The token has expired."
+"""Reason in the close frame that distinguishes an expired token from a revoked one."""
+
 
 @dataclass(frozen=True)
 class ConnectionOptions:
@@ -30,6 +35,8 @@ class ConnectionOptions:
     silence_grace: float
     """Maximum delay of a heartbeat before the connection is considered dead, in seconds."""
     silence_limits: SilenceLimits
+    is_renewable: bool
+    """Whether the next connection gets a fresh token."""
 
 
 class Connection:
@@ -48,6 +55,7 @@ class Connection:
         """Limits the rate of messages sent on this connection."""
         self._options = options
         self._token = token
+        self._is_visitor = token is not None and token.startswith(_ROOM_TOKEN_PREFIX)
         self._owner = owner
         self._received = received
         self._is_awaited = is_awaited
@@ -100,6 +108,9 @@ class Connection:
         if event is None:
             self._lose(ConnectionError("The gateway sent invalid JSON."), "soon")
             return
+        # In dev mode, the gateway greets a visitor as its member.
+        if self._is_visitor and event.get("type") == "authenticated" and "ref" not in event:
+            return
         self._take(event)
         # Handling the event may have closed the connection.
         if not self._is_over:
@@ -108,7 +119,9 @@ class Connection:
             self._opened()
 
     def socket_closed(self, code: int, reason: str) -> None:
-        reconnect = reconnect_after(code)
+        reconnect: Reconnect = (
+            "at-once" if reason == _EXPIRED and self._is_visitor and self._options.is_renewable else reconnect_after(code)
+        )
         meant = None if reconnect == "soon" else self._close_error
         if self._is_open:
             message = f"The connection was closed ({code}{f': {reason}' if reason else ''})."
@@ -126,7 +139,7 @@ class Connection:
         if kind == "welcome":
             if event.get("protocolVersion") != PROTOCOL_VERSION:
                 self._mismatch(event.get("supportedVersions") or [])
-            elif event.get("requiresAuth"):
+            elif event.get("requiresAuth") or self._is_visitor:
                 self._authenticate()
         elif kind == "connected":
             self._silence = event["heartbeatIntervalMs"] / 1000 + self._options.silence_grace

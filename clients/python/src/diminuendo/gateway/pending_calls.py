@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from .._generated.gateway.calls import READS, MessageType
-from .._generated.gateway.limits import FRAME_BYTES, TRIGGERS_PER_WINDOW
+from .._generated.gateway.limits import FRAME_BYTES, ROOM_DATA_BYTES, ROOM_META_BYTES, TRIGGERS_PER_WINDOW
 from .._json_text import json_text
 from ..errors import ClosedError, ConnectionLostError, DiminuendoError, GatewayError, QueueFullError, RequestTimeoutError
 from .pacer import Pacer
@@ -79,7 +79,7 @@ class PendingCalls:
         self._last_ref += 1
         ref = str(self._last_ref)
         text = json_text({**fields, "type": type, "ref": ref})
-        problem = self._refusal(type, text, is_urgent)
+        problem = self._refusal(type, fields, text, is_urgent)
         if problem is not None:
             answer.set_exception(problem)
             return answer
@@ -159,7 +159,12 @@ class PendingCalls:
             return
         call.answer.set_result(event)
 
-    def _refusal(self, type: MessageType, text: str, is_urgent: bool) -> DiminuendoError | None:
+    def _refusal(self, type: MessageType, fields: Mapping[str, Any], text: str, is_urgent: bool) -> DiminuendoError | None:
+        if type == "trigger":
+            for name, limit in (("data", ROOM_DATA_BYTES), ("meta", ROOM_META_BYTES)):
+                if len(text) * 4 > limit and len(json_text(fields.get(name)).encode()) > limit:
+                    message = f"{name} exceeds the maximum size of {limit} bytes."
+                    return GatewayError({"code": "INVALID_MESSAGE", "message": message, "messageType": type})
         # Check the size here, as the gateway closes the connection after a message that is too large. A code point takes at most
         # four bytes.
         if len(text) * 4 > FRAME_BYTES and len(text.encode()) > FRAME_BYTES:

@@ -15,7 +15,9 @@ PROTOCOL_ERROR: Final = 4400
 """The client violated the WebSocket protocol."""
 
 NOT_AUTHENTICATED: Final = 4401
-"""The client did not authenticate in time, or its token has expired or was revoked."""
+"""The client did not authenticate in time, or its token has expired or was revoked. If the reason in the close frame is
+`The token has expired.`, a visitor can connect with a fresh one.
+"""
 
 FORBIDDEN: Final = 4403
 """The user is no longer a member of the tenant."""

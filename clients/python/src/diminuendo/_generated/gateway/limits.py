@@ -388,6 +388,12 @@ VISITOR_REQUESTS_PER_MINUTE: Final = 120
 ROOM_TOKEN_BYTES: Final = 7680
 """Maximum size of a room token. Its rooms can take about 5,000 bytes as JSON. In bytes."""
 
+ROOM_DATA_BYTES: Final = 65536
+"""Maximum size of the `data` of a room's event as JSON. In bytes."""
+
+ROOM_META_BYTES: Final = 4096
+"""Maximum size of the `meta` of a room's event as JSON. In bytes."""
+
 ROOM_RETENTION: Final = 120000
 """Time for which a room keeps all its events, including those without `history`. A room with very many events keeps them shorter. In ms."""
 
