@@ -63,7 +63,7 @@ export class Entries implements KvMethods<unknown> {
 
   readonly set = (params: KvSetReceived): Promise<StoredEntry> => {
     const here = () => {
-      const operations = [toSetOperation(params, this.#node.nowForLives)];
+      const operations = [toSetOperation(params, this.#node.now)];
       return this.#write(operations, params.actor, ({ results }) => results[0]?.change as StoredEntry);
     };
     return this.#forwarder.call("kv/set", params, here, storedEntry);
@@ -71,7 +71,7 @@ export class Entries implements KvMethods<unknown> {
 
   readonly delete = (params: KvDeleteReceived): Promise<DeleteResult> => {
     const here = () => {
-      const operations = [toStoreOperation({ op: "delete", ...params }, this.#node.nowForLives)];
+      const operations = [toStoreOperation({ op: "delete", ...params }, this.#node.now)];
       return this.#write(operations, params.actor, ({ results: [deletion], revision }) => {
         return { deleted: deletion?.deleted === true, version: deletion?.version ?? 0, revision };
       });
@@ -81,7 +81,7 @@ export class Entries implements KvMethods<unknown> {
 
   readonly batch = (params: KvBatchReceived): Promise<BatchResult> => {
     const here = () => {
-      const now = this.#node.nowForLives;
+      const now = this.#node.now;
       const operations = params.operations.map((operation) => toStoreOperation(operation, now));
       const resultOf = ({ results, revision }: Applied): BatchResult => ({
         revision,

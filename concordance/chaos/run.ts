@@ -10,7 +10,7 @@ import { checkLog } from "./checks/check-log.ts";
 import { checkWrites } from "./checks/check-writes.ts";
 import { compareStreams } from "./checks/compare-streams.ts";
 import { checkRestored, compareBackups, compareEntries } from "./checks/end-state.ts";
-import { awaitsExpiry, expiriesOf, expiryName } from "./checks/expiries.ts";
+import { awaitsExpiry, checkExpiredReads, expiriesOf, expiryName } from "./checks/expiries.ts";
 import { ChaosCluster } from "./cluster/chaos-cluster.ts";
 import { FaultContext } from "./faults/context.ts";
 import { FaultScheduler } from "./faults/fault-scheduler.ts";
@@ -148,7 +148,7 @@ class Run {
     return leader.address;
   }
 
-  /** Waits for the last expiry. After many faults, the time of the store may be seconds behind the clock of the clients. */
+  /** Waits for the last expiry. */
   async #entriesExpire(): Promise<void> {
     for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) {
       await this.#log.readFrom(await this.#settledLeader());
@@ -190,6 +190,7 @@ class Run {
         ],
       },
       { claim: "clients receive only expected errors", problems: this.#clients.flatMap(({ problems }) => problems).slice(0, 10) },
+      { claim: "no read returns an expired entry", problems: checkExpiredReads(this.#history).slice(0, 10) },
       { claim: "the change log is consistent", problems: checkLog(changes) },
       {
         claim: "the change log read during the run equals the leader's final one",

@@ -9,17 +9,17 @@ const TIME = 1_700_000_000_000;
 
 testWith("Linux")("the time is known after a restart of the node, but not after one of the machine", async () => {
   const folder = await temporaryFolder();
-  let elapsed = 1_000;
-  const clocks = { elapsed: () => elapsed, wall: () => 0 };
-  expect(new ClockFile(folder, clocks).read()).toBeNull();
-  await new ClockFile(folder, clocks).write(TIME);
-  elapsed += 60_000;
-  const read = () => new ClockFile(folder, clocks).read();
-  expect(TIME + 60_000 - (read() ?? 0)).toBeGreaterThanOrEqual(0);
-  expect(TIME + 60_000 - (read() ?? 0)).toBeLessThanOrEqual(10);
+  const read = () => new ClockFile(folder).read();
+  expect(read()).toBeNull();
+  await new ClockFile(folder).write({ offset: TIME, trusted: null });
+  expect(read()).toMatchObject({ offset: TIME - 10, trusted: null });
   const path = join(folder, "clock.json");
   const text = await readFile(path, "utf8");
+  // As version 0.2.0 writes it.
+  await writeFile(path, text.replace(',"trusted":null', ""));
+  expect([read()?.offset, read()?.trusted]).toEqual([TIME - 10, undefined]);
   for (const unusable of [
+    text.replace("null", '"text"'),
     text.replace(/"boot":"./, '"boot":"-'),
     text.replace('"format":1', '"format":2'),
     text.slice(0, -5),

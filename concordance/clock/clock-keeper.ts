@@ -1,7 +1,7 @@
 import { uptime } from "node:os";
 import type { Logger } from "../observability/logger.ts";
 import { ClockFile } from "./clock-file.ts";
-import { type MachineClocks, StoreClock, TOLERANCE_MS } from "./store-clock.ts";
+import { type ClockOffsets, type ClockRaft, type MachineClocks, StoreClock, TOLERANCE_MS } from "./store-clock.ts";
 
 const CHECK_INTERVAL_MS = 1_000;
 
@@ -9,44 +9,33 @@ const CHECK_INTERVAL_MS = 1_000;
 const UPTIME_READ_INTERVAL_MS = 1_000;
 const MAX_UPTIME_DEVIATION_MS = 2_000;
 
-/** State of the node that decides how the time of the store is kept. */
-export interface ClockDuty {
-  readonly leads: boolean;
-  /** Whether an entry is going to expire. */
-  readonly expires: boolean;
-}
-
-/** Keeps the time of the store on this node: corrects it while the node leads, stores it, and reports a wrong clock. */
+/** Keeps the time of the store on this node: stores it, and reports a wrong clock. */
 export class ClockKeeper {
   readonly clock: StoreClock;
-  readonly #clocks: MachineClocks;
   readonly #file: ClockFile;
   readonly #logger: Logger;
   #timer: NodeJS.Timeout | undefined;
-  /** Store time minus elapsed time, as stored last. */
-  #stored = Number.NaN;
+  #stored: Required<ClockOffsets> | null = null;
   #isStoring = false;
   /** Difference that was reported last. */
   #reported = 0;
 
-  constructor(folder: string, clocks: MachineClocks, logger: Logger) {
-    this.#clocks = clocks;
-    this.#file = new ClockFile(folder, clocks);
-    this.clock = new StoreClock(clocks, this.#file.read());
+  constructor(folder: string, clocks: MachineClocks, raft: ClockRaft, logger: Logger) {
+    this.#file = new ClockFile(folder);
+    this.clock = new StoreClock(clocks, raft, this.#file.read());
     this.#logger = logger;
   }
 
-  start(duty: () => ClockDuty): void {
-    this.#check(duty());
-    this.#timer = setInterval(() => this.#check(duty()), CHECK_INTERVAL_MS).unref();
+  start(): void {
+    this.#check();
+    this.#timer = setInterval(() => this.#check(), CHECK_INTERVAL_MS).unref();
   }
 
   stop(): void {
     clearInterval(this.#timer);
   }
 
-  #check({ leads, expires }: ClockDuty): void {
-    if (leads) this.clock.correct(expires);
+  #check(): void {
     this.#report(this.clock.difference);
     this.#store();
   }
@@ -60,18 +49,18 @@ export class ClockKeeper {
   }
 
   #store(): void {
-    const now = this.clock.now();
-    const offset = now - this.#clocks.elapsed();
-    if (Math.abs(offset - this.#stored) <= TOLERANCE_MS / 10) return;
-    if (this.#isStoring) return;
+    const [{ offsets }, stored] = [this.clock, this.#stored];
+    if (offsets === null || this.#isStoring) return;
+    const isSame = (key: keyof ClockOffsets) => Math.abs((offsets[key] ?? 0) - (stored?.[key] ?? 0)) <= TOLERANCE_MS / 10;
+    if (isSame("offset") && isSame("trusted")) return;
     this.#isStoring = true;
-    this.#stored = offset;
+    this.#stored = offsets;
     const failed = (error: unknown) =>
       this.#logger.warn({ error }, "time of the store could not be saved, the clock counts after a restart");
     const over = () => {
       this.#isStoring = false;
     };
-    this.#file.write(now).catch(failed).then(over);
+    this.#file.write(offsets).catch(failed).then(over);
   }
 }
 
@@ -80,18 +69,18 @@ export class ClockKeeper {
  * includes the time in which it was suspended.
  */
 export function machineClocks(): MachineClocks {
-  let read = performance.now();
+  // By the settable clock, so that the uptime is read right after a suspension.
+  let read = Date.now();
   /** Uptime minus `performance.now()`. */
-  let offset = uptime() * 1000 - read;
+  let offset = uptime() * 1000 - performance.now();
   return {
     elapsed: () => {
-      const now = performance.now();
-      if (now - read > UPTIME_READ_INTERVAL_MS) {
-        read = now;
-        const measured = uptime() * 1000 - now;
+      if (Math.abs(Date.now() - read) > UPTIME_READ_INTERVAL_MS) {
+        read = Date.now();
+        const measured = uptime() * 1000 - performance.now();
         if (Math.abs(measured - offset) > MAX_UPTIME_DEVIATION_MS) offset = measured;
       }
-      return now + offset;
+      return performance.now() + offset;
     },
     wall: () => Date.now(),
   };

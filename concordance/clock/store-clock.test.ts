@@ -1,187 +1,124 @@
 import { expect, test } from "vitest";
-import { StoreClock } from "./store-clock.ts";
+import { createRaft, NOTHING_RESTORED } from "../raft/create-raft.ts";
+import type { Message } from "../raft/messages.ts";
+import { EncodedCommand } from "../store/command.ts";
+import { type ClockOffsets, StoreClock } from "./store-clock.ts";
 
 const START = 1_700_000_000_000;
 const HOUR = 3_600_000;
+const KNOWN: ClockOffsets = { offset: START, trusted: START };
+const HEARTBEAT = { kind: "heartbeat", commit: 0, round: 1 } as const;
+const VOTE = { kind: "vote_response", pre: false, granted: true } as const;
 
-/** A machine whose clock can be set. */
-class Machine {
-  #elapsed = 5_000;
-  offset = START - 5_000;
-
-  readonly clocks = { elapsed: () => this.#elapsed, wall: () => this.#elapsed + this.offset };
-
-  pass(ms: number): void {
-    this.#elapsed += ms;
-  }
-
-  /** Lets time pass while the clock is corrected regularly, as on a leader. */
-  lead(clock: StoreClock, ms: number, expires = false): void {
-    for (let passed = 0; passed < ms; passed += 1_000) {
-      this.pass(1_000);
-      clock.correct(expires);
+/** Returns voters whose last write was a minute ago. @param errors error of each machine's clock */
+function cluster(errors: readonly number[], known: ClockOffsets | null = KNOWN) {
+  let elapsed = 0;
+  const membership = errors.map((_, at) => ({ id: `n${at}`, address: `n${at}:1`, role: "voter" as const }));
+  const payload = EncodedCommand.of({ at: START - 60_000, actor: "a", operations: [] });
+  const entries = [{ index: 1, term: 1, kind: "command", payload } as const];
+  const nodes = errors.map((error, at) => {
+    const raft = createRaft({ id: `n${at}`, cluster: "c" }, { ...NOTHING_RESTORED, entries, snapshot: { index: 0, term: 0, membership } });
+    const machine = { error, elapsed: () => elapsed, wall: (): number => START + elapsed + machine.error };
+    const clock = new StoreClock(machine, raft, known);
+    const plain = (body: object) => ({ cluster: "c", from: raft.id, to: "", term: 1, ...body }) as Message;
+    return { raft, machine, clock, plain, send: (body: object) => clock.stamp(plain(body)), error: () => clock.now() - START - elapsed };
+  });
+  type Node = (typeof nodes)[number];
+  const pass = (ms: number) => {
+    elapsed += ms;
+  };
+  /** Elects a leader, which then exchanges heartbeats with its voters. */
+  const lead = (leader: Node, voters: readonly Node[], ms = 0) => {
+    for (const { raft } of nodes) raft.role = raft === leader.raft ? "candidate" : "follower";
+    for (const voter of voters) leader.clock.receive(voter.send(VOTE));
+    leader.raft.role = "leader";
+    for (let passed = 0; passed < ms; passed += 100) {
+      pass(100);
+      const heartbeat = leader.send(HEARTBEAT);
+      for (const voter of voters) {
+        voter.clock.receive(heartbeat);
+        leader.clock.receive(voter.send({ kind: "heartbeat_response", round: 1 }));
+      }
     }
-  }
+  };
+  const [a, b, c] = nodes as [Node, Node, Node];
+  return { a, b, c, pass, lead };
 }
 
-test.each([HOUR, -HOUR])("setting the machine's clock by %i ms changes nothing, and is reported", (ms) => {
-  const machine = new Machine();
-  const clock = new StoreClock(machine.clocks);
-  machine.offset += ms;
-  machine.lead(clock, 60_000);
-  expect(clock.now()).toBe(START + 60_000);
-  expect(clock.difference).toBe(ms);
-});
-
-test("a restarted node continues the known time, and otherwise trusts its clock", () => {
-  const machine = new Machine();
-  machine.offset += HOUR;
-  expect(new StoreClock(machine.clocks, START).now()).toBe(START);
-  expect(new StoreClock(machine.clocks).now()).toBe(START + HOUR);
-  // The known time is less precise than a clock that agrees with it.
-  expect(new StoreClock(machine.clocks, START + HOUR + 15).now()).toBe(START + HOUR);
-});
-
-test("a follower takes over the leader's time, whatever its own clock says, and continues it", () => {
-  const machine = new Machine();
-  machine.offset += HOUR;
-  const clock = new StoreClock(machine.clocks);
-  clock.follow(3, START);
-  expect(clock.now()).toBe(START);
-  machine.pass(50);
-  // A late heartbeat hardly sets it back.
-  clock.follow(3, START + 20);
-  expect(clock.now()).toBe(START + 40);
-  machine.pass(50);
-  clock.follow(3, START + 100);
-  expect(clock.now()).toBe(START + 100);
-  clock.follow(2, START + HOUR);
-  expect(clock.now()).toBe(START + 100);
-  machine.pass(10_000);
-  expect(clock.now()).toBe(START + 10_100);
-});
-
-test("a candidate whose machine was restarted learns the time from a voter, or else takes the earlier one of two clocks", () => {
-  const machine = new Machine();
-  machine.offset += HOUR;
-  const clock = new StoreClock(machine.clocks);
-  clock.learn(START + 2 * HOUR, true);
-  expect(clock.now()).toBe(START + HOUR);
-  clock.learn(START + 10, true);
-  expect([clock.now(), clock.isGuessed]).toEqual([START + 10, true]);
-  clock.reached(START + 20);
-  clock.learn(START, true);
-  expect(clock.now()).toBe(START + 20);
-  clock.learn(START + 30, false);
-  expect([clock.now(), clock.isGuessed]).toEqual([START + 30, false]);
-  clock.learn(START + 20, false);
-  expect(clock.now()).toBe(START + 30);
-  const leader = new StoreClock(machine.clocks);
-  expect(leader.lead()).toBe(START + HOUR);
-  leader.learn(START, false);
-  expect(leader.now()).toBe(START + HOUR);
-});
-
-test("a follower keeps up with a leader whose time is slowed down", () => {
-  const machine = new Machine();
-  const clock = new StoreClock(machine.clocks);
-  for (let heartbeat = 0; heartbeat <= 10_000; heartbeat += 1) {
-    clock.follow(1, START + heartbeat * 45);
-    machine.pass(50);
+test.each([0, HOUR, -HOUR])("stalled elections lose no time, with clocks that were set by %i ms", (error) => {
+  const { a, b, c, pass, lead } = cluster([error, error, error]);
+  let [leader, next] = [a, b];
+  for (let election = 0; election < 20; election += 1) {
+    lead(leader, [next, c], 1_500);
+    const heartbeat = leader.send(HEARTBEAT);
+    pass(20_000);
+    for (const { clock } of [next, c]) clock.receive(heartbeat);
+    [leader, next] = [next, leader];
+    expect([leader.error(), c.error()]).toEqual([0, 0]);
   }
-  expect(Math.abs(clock.now() - (START + 10_000 * 45))).toBeLessThan(60);
 });
 
-test("a small difference disappears slowly, and readers do not notice it", () => {
-  const machine = new Machine();
-  const clock = new StoreClock(machine.clocks);
-  for (const offset of [300, -300]) {
-    machine.offset += offset;
-    expect(clock.nowForReaders() - clock.now()).toBe(Math.max(0, offset));
-    machine.lead(clock, 60_000, true);
-    expect(Math.abs(clock.difference)).toBeCloseTo(270, -1);
-    machine.lead(clock, 600_000, true);
-    expect(Math.abs(clock.difference)).toBeLessThanOrEqual(1);
-  }
-  machine.offset += HOUR;
-  expect(clock.nowForReaders()).toBe(clock.now());
+test.each([HOUR, -HOUR])("one clock that is wrong by %i ms never counts, also if a node is down", (error) => {
+  const { a, b, c, lead } = cluster([error, 0, 0]);
+  lead(a, [b], 700_000);
+  expect([a.error(), a.clock.difference]).toEqual([0, error]);
+  lead(b, [a], 10_000);
+  lead(a, [b, c], 10_000);
+  expect([a.error(), b.error(), c.error()]).toEqual([0, 0, 0]);
 });
 
-test("time never falls behind what the store has reached", () => {
-  const machine = new Machine();
-  const clock = new StoreClock(machine.clocks);
-  clock.reached(START - 1);
-  expect(clock.now()).toBe(START);
-  clock.reached(START + HOUR);
-  machine.pass(10);
-  expect(clock.now()).toBe(START + HOUR + 10);
+test("the clocks of a majority count ten minutes after they were set ahead", () => {
+  const { a, b, c, lead } = cluster([0, 0, 0]);
+  lead(a, [b, c], 600_000);
+  b.machine.error = HOUR;
+  c.machine.error = HOUR;
+  lead(a, [b, c], 599_000);
+  expect(a.error()).toBe(0);
+  lead(a, [b, c], 2_000);
+  expect([a.error(), b.error()]).toEqual([HOUR, HOUR]);
 });
 
-test("time that is behind a clock which runs evenly is advanced after ten minutes, but not while an entry is going to expire", () => {
-  const machine = new Machine();
-  const clock = new StoreClock(machine.clocks);
-  machine.offset += HOUR;
-  machine.lead(clock, 600_000);
-  expect(clock.now()).toBe(START + 600_000);
-  machine.lead(clock, 60_000, true);
-  expect(clock.now() - (START + 660_000)).toBeLessThan(60_000 / 1000);
-  machine.lead(clock, 1_000);
-  expect(clock.now()).toBe(START + HOUR + 661_000);
+test("time that is ahead of the clocks slows down by a tenth, and followers keep up", () => {
+  const { a, b, c, lead } = cluster([0, 0, 0], { ...KNOWN, offset: START + 10_000 });
+  lead(a, [b, c], 50_000);
+  expect(Math.abs(a.error() - 5_000)).toBeLessThanOrEqual(100);
+  expect(b.error() - a.error()).toBeLessThanOrEqual(200);
+  lead(a, [b, c], 60_000);
+  expect([a.error(), b.error()]).toEqual([1, 1]);
 });
 
-test("time that is ahead of a clock which runs evenly is slowed down, and never turned back", () => {
-  const machine = new Machine();
-  const clock = new StoreClock(machine.clocks);
-  machine.offset -= 60_000;
-  let last = clock.now();
-  for (let at = 0; at < 1_300; at += 1) {
-    machine.lead(clock, 1_000, true);
-    const now = clock.now();
-    expect(now - last).toBeGreaterThanOrEqual(899);
-    expect(now - last).toBeLessThanOrEqual(1_001);
-    last = now;
-  }
-  expect(Math.abs(clock.difference)).toBeLessThanOrEqual(1_000);
+test("time that fell behind in version 0.2.0 catches up when a majority reports its clocks", () => {
+  const { a, b, c, lead } = cluster([0, 0, 0], { offset: START - 20_000 });
+  lead(a, []);
+  a.clock.receive(b.plain({ ...VOTE, time: START - 20_000, isTimeGuessed: false }));
+  expect(a.error()).toBe(-20_000);
+  lead(a, [b]);
+  c.clock.receive(a.send({ kind: "read_response", context: "1", index: 1 }));
+  expect([a.error(), c.error()]).toEqual([0, 0]);
 });
 
-test("after a restart of all machines, time continues from the last known one until the machine's clock ends no entry", () => {
-  const machine = new Machine();
-  machine.offset += HOUR;
-  const clock = new StoreClock(machine.clocks);
-  clock.hold(START);
-  expect([clock.now(), clock.nowForLives]).toEqual([START, START + HOUR]);
-  clock.release(START + 60_000);
-  machine.pass(1_000);
-  expect(clock.now()).toBe(START + 1_000);
-  // The next entry was written after the restart.
-  clock.release(START + HOUR + 60_000);
-  expect([clock.now(), clock.nowForLives]).toEqual([START + HOUR + 1_000, START + HOUR + 1_000]);
+test.each([
+  [[0], 0],
+  [[0, 0, 0], 0],
+  [[HOUR, 0, 0], 0],
+  [[0, HOUR, 0], 0],
+  [[-HOUR, -HOUR, -HOUR], -60_000],
+])("after a restart of all machines with clocks wrong by %j, the time is wrong by %i ms", (errors, error) => {
+  const { a, b, lead } = cluster(errors, null);
+  lead(a, errors.length > 1 ? [b] : []);
+  expect(a.error()).toBe(error);
 });
 
-test("time is held for ten minutes at most, and only if no other node knows it", () => {
-  const machine = new Machine();
-  machine.offset += HOUR;
-  const clock = new StoreClock(machine.clocks);
-  clock.hold(START);
-  machine.pass(599_000);
-  clock.release(START + 1_200_000);
-  expect(clock.now()).toBe(START + 599_000);
-  machine.pass(1_000);
-  clock.release(START + 1_200_000);
-  expect(clock.now()).toBe(START + HOUR + 600_000);
-  const restarted = new StoreClock(machine.clocks, START + 600_000);
-  restarted.hold(START);
-  expect(restarted.now()).toBe(START + 600_000);
+test("restarted machines take the time from a node that knows it, even against their own majority", () => {
+  const { a, b, c, lead } = cluster([0, HOUR, HOUR], null);
+  b.clock.receive(a.plain({ ...HEARTBEAT, time: START }));
+  lead(c, [b], 10_000);
+  expect([b.error(), c.error()]).toEqual([0, 0]);
 });
 
-test("after a restart with a clock that is behind, time continues from the last known one", () => {
-  const machine = new Machine();
-  machine.offset -= HOUR;
-  const clock = new StoreClock(machine.clocks);
-  clock.hold(START);
-  machine.pass(10);
-  expect([clock.now(), clock.nowForLives]).toEqual([START + 10, START + 10]);
-  // A voter that does not know the time either, and is behind as well.
-  clock.learn(START - HOUR, true);
-  expect(clock.now()).toBe(START);
+test("among voters of version 0.1.0, the leader's clock counts", () => {
+  const { a, b, lead } = cluster([0, 0, 0], null);
+  a.clock.receive(b.plain(VOTE));
+  lead(a, []);
+  expect([a.error(), a.clock.offsets]).toEqual([0, KNOWN]);
 });

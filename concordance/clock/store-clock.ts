@@ -1,3 +1,11 @@
+import { LIMITS } from "../../generated/concordance/limits.ts";
+import type { NodeId } from "../raft/entry.ts";
+import { reachedByMajority, voterIds } from "../raft/membership.ts";
+import type { Message } from "../raft/messages.ts";
+import type { RaftLog } from "../raft/raft-log.ts";
+import type { RaftState } from "../raft/state.ts";
+import type { EncodedCommand } from "../store/command.ts";
+
 /** Clocks of a machine, in ms. */
 export interface MachineClocks {
   /** Real time since some moment in the past. Cannot be set. */
@@ -6,56 +14,65 @@ export interface MachineClocks {
   readonly wall: () => number;
 }
 
-/** Difference between two clocks that is not worth a correction or a warning, in ms. */
+/** State that survives a restart of the process. An offset is a time minus the elapsed time, so it stays constant while time passes. */
+export interface ClockOffsets {
+  /** Offset of the time of the store. */
+  readonly offset: number;
+  /** Offset of the machine's clock when it was last trusted, or null. Version 0.2.0 omits it; the clock is then trusted. */
+  readonly trusted?: number | null;
+}
+
+export type ClockRaft = Pick<RaftState, "id" | "term" | "role" | "log" | "memberships">;
+
+/** Difference from which a clock counts as set or wrong, in ms. */
 export const TOLERANCE_MS = 1_000;
-/** Precision of the time that is known from before a restart, in ms. */
-const PRECISION_MS = 50;
-/** Time for which the machine's clock must run evenly before the store's time is corrected, in ms. */
+/** Time for which such a clock must run evenly before it is trusted, in ms. */
 const TRUSTED_AFTER_MS = 600_000;
-/** Rate of the store's time while it is far ahead of the machine's clock. Entries then live longer, but only by a ninth. */
-const SLOW_RATE = 0.9;
-/** Deviation of the rate that removes small differences. Clocks that are synchronized over a network deviate by as much. */
-const FINE_RATE = 0.0005;
-/** Share by which a follower's time may fall back, so that it follows a slower leader but not a late heartbeat. */
-const FALL_RATE = 0.2;
+/** Share by which the time slows down while it is ahead. It cannot be set back, because the log has it. */
+const SLOWDOWN = 0.1;
+/** Minimum period from which a follower picks the least delayed message, in ms. */
+const WINDOW_MS = 1_000;
+/** Maximum age of the last comparison with the clocks, in ms. */
+const ADJUST_INTERVAL_MS = 10;
 
 /**
- * Time of the store in Unix milliseconds, which decides when entries expire. It advances with real time, so that setting a machine's
- * clock neither ends an entry early nor keeps it. The leader's time counts: followers take it over from heartbeats, and continue it
- * when they become leader.
+ * Time of the store in Unix milliseconds, which decides when entries expire. It is the time that the trusted clocks of a majority of the
+ * voters have reached, and advances with real time while there is no such majority. The leader determines it and sends it to followers.
+ * A time in a message is only a lower bound, because the message may be late.
  */
 export class StoreClock {
   readonly #clocks: MachineClocks;
-  /** Whether no other node has sent the time since the machine was restarted. */
+  readonly #raft: ClockRaft;
+  /** Offset of the time of the store. Only a lower bound while the time is guessed. */
+  #offset: number;
+  /** Whether this node only knows the clock of its machine. */
   #isGuessed: boolean;
-  /** Whether the time continues from the last known one, because the machine's clock may be ahead. */
-  #isHeld = false;
-  /** Latest time that the store is known to have reached. */
-  #reached = 0;
-  /** The time of the store was `#time` when `#elapsed` ms had elapsed, and has advanced at `#rate` since. */
-  #time: number;
-  #elapsed: number;
-  #rate = 1;
-  /** Term of the leader that it follows, and the moment of the last heartbeat. */
-  #term = 0;
-  #heardAt = 0;
-  /** Difference between the machine's clock and real time, and the moment since which it has not changed. */
-  #wallOffset: number;
-  #evenSince: number;
+  #trusted: number | null;
+  /** Offset of the machine's clock, and the moment since which it has not changed. */
+  #even: { readonly offset: number; readonly since: number };
+  /** Offsets of the trusted clocks, including this node's. */
+  readonly #readings = new Map<NodeId, number>();
+  /** Highest offset that was received since a moment. */
+  #window: { offset: number; readonly since: number };
+  #adjustedAt: number;
 
-  /** @param known current time as far as it is known from before a restart, or null. Without it, the machine's clock is right. */
-  constructor(clocks: MachineClocks, known: number | null = null) {
+  /** @param known null after a restart of the machine */
+  constructor(clocks: MachineClocks, raft: ClockRaft, known: ClockOffsets | null) {
     this.#clocks = clocks;
-    const [elapsed, wall] = [clocks.elapsed(), clocks.wall()];
-    this.#elapsed = elapsed;
-    this.#time = known === null || Math.abs(known - wall) <= PRECISION_MS ? wall : known;
+    this.#raft = raft;
+    const [wall, since] = [clocks.wall(), clocks.elapsed()];
+    this.#offset = known?.offset ?? -Infinity;
     this.#isGuessed = known === null;
-    this.#wallOffset = wall - elapsed;
-    this.#evenSince = elapsed;
+    this.#trusted = known?.trusted === undefined ? wall - since : known.trusted;
+    this.#even = { offset: wall - since, since };
+    this.#window = { offset: this.#offset, since };
+    this.#adjustedAt = since;
+    this.#adjust();
   }
 
   now(): number {
-    return Math.floor(this.#at(this.#clocks.elapsed()));
+    if (this.#isGuessed || this.#clocks.elapsed() - this.#adjustedAt >= ADJUST_INTERVAL_MS) this.#adjust();
+    return Math.floor(Math.max(this.#clocks.elapsed() + this.#offset, this.#isGuessed ? this.#clocks.wall() : 0));
   }
 
   /**
@@ -69,112 +86,110 @@ export class StoreClock {
 
   /** Time by which the machine's clock is ahead of the store's time, in ms. Negative if it is behind. */
   get difference(): number {
-    return Math.round(this.#clocks.wall() - this.#at(this.#clocks.elapsed()));
+    return Math.floor(this.#clocks.wall()) - this.now();
+  }
+
+  /** Null while this node only knows the clock of its machine. */
+  get offsets(): Required<ClockOffsets> | null {
+    return this.#isGuessed ? null : { offset: this.#offset, trusted: this.#trusted };
   }
 
   /** Advances it to a time that the store has reached already. */
   reached(time: number): void {
-    this.#reached = Math.max(this.#reached, time);
-    const elapsed = this.#clocks.elapsed();
-    if (time > this.#at(elapsed)) this.#set(time, elapsed);
+    this.#advance(time - this.#clocks.elapsed());
   }
 
-  /**
-   * Continues from the latest time of the store that is known, if the time is only that of the machine's clock. That may be ahead, and
-   * would end entries early. If it is behind, entries written next would end as soon as earlier commands are applied.
-   */
-  hold(latest: number): void {
-    this.reached(latest);
-    const elapsed = this.#clocks.elapsed();
-    if (!this.#isGuessed || this.#isHeld || latest === 0 || latest >= this.#at(elapsed)) return;
-    this.#set(latest, elapsed);
-    this.#isHeld = true;
+  /** Adds the time of the store, or that of the machine's clock, to the messages that spread it. */
+  stamp(message: Message): Message {
+    if (message.kind === "heartbeat" || message.kind === "read_response") return { ...message, time: this.now() };
+    if (message.kind !== "heartbeat_response" && message.kind !== "vote_response") return message;
+    const time = this.now();
+    const own = this.#readings.get(this.#raft.id);
+    const stamped = own === undefined ? message : { ...message, clock: Math.max(0, Math.floor(this.#clocks.elapsed() + own)) };
+    return stamped.kind === "vote_response" ? { ...stamped, time, isTimeGuessed: this.#isGuessed } : stamped;
   }
 
-  /**
-   * Trusts the machine's clock again as soon as that ends no entry, or when it has run evenly for ten minutes. Call it before the time
-   * is used for a write.
-   *
-   * @param nextExpiry time at which the next entry expires, or null
-   */
-  release(nextExpiry: number | null): void {
-    if (!this.#isHeld) return;
-    const [elapsed, wall] = [this.#clocks.elapsed(), this.#clocks.wall()];
-    if (nextExpiry !== null && nextExpiry <= wall && elapsed - this.#evenSince < TRUSTED_AFTER_MS) return;
-    this.#isHeld = false;
-    this.#set(Math.max(wall, this.#at(elapsed)), elapsed);
-  }
-
-  /** Time from which the life of a new entry counts. The store may soon continue with that of the machine's clock. */
-  get nowForLives(): number {
-    return this.#isHeld ? Math.max(this.now(), Math.floor(this.#clocks.wall())) : this.now();
-  }
-
-  /** Returns the time for the followers. From then on it is the time of the store, even if it was guessed. */
-  lead(): number {
-    this.#isGuessed = false;
-    return this.now();
-  }
-
-  /** Whether the machine was restarted, and neither the leader nor a voter that knows the time has sent it since. */
-  get isGuessed(): boolean {
-    return this.#isGuessed;
-  }
-
-  /**
-   * Learns the time from a voter. A candidate whose machine was restarted does not know the time of the store, and its clock may be
-   * ahead. If the voter does not know it either, the earlier time counts, so that no entry expires early.
-   */
-  learn(time: number, isGuessed: boolean): void {
-    if (!this.#isGuessed) return;
-    const elapsed = this.#clocks.elapsed();
-    this.#set(Math.max(this.#reached, isGuessed ? Math.min(time, this.#at(elapsed)) : time), elapsed);
-    this.#isGuessed = isGuessed;
-    if (!isGuessed) this.#isHeld = false;
-  }
-
-  /** Follows the time in a heartbeat of the leader. */
-  follow(term: number, time: number): void {
-    if (term < this.#term) return;
-    this.#isGuessed = false;
-    this.#isHeld = false;
-    const elapsed = this.#clocks.elapsed();
-    const least = term === this.#term ? this.#at(elapsed) - (elapsed - this.#heardAt) * FALL_RATE : time;
-    this.#term = term;
-    this.#heardAt = elapsed;
-    this.#rate = 1;
-    this.#set(Math.max(time, least), elapsed);
-  }
-
-  /**
-   * Corrects the leader's time. A small difference disappears slowly. A large one counts once the machine's clock has run evenly for ten
-   * minutes: the time is then slowed down while it is ahead, and advanced if it is behind. Call it regularly.
-   *
-   * @param expires whether an entry is going to expire. Its time would be cut short, so that nothing is advanced meanwhile
-   */
-  correct(expires: boolean): void {
-    const [elapsed, wall] = [this.#clocks.elapsed(), this.#clocks.wall()];
-    const offset = wall - elapsed;
-    if (Math.abs(offset - this.#wallOffset) > TOLERANCE_MS) {
-      this.#wallOffset = offset;
-      this.#evenSince = elapsed;
+  /** Learns from the times in a message. Call it before the core handles the message. */
+  receive(message: Message): void {
+    if (message.kind === "heartbeat" || (message.kind === "read_response" && message.index !== null)) {
+      if (message.time !== undefined && message.term >= this.#raft.term) this.#follow(message.time);
+    } else if (message.kind === "heartbeat_response" || message.kind === "vote_response") {
+      let { clock } = message;
+      if (message.kind === "vote_response" && message.time !== undefined) {
+        if (message.isTimeGuessed) clock ??= message.time;
+        // One voter alone does not advance a known time.
+        else this.#learn(this.#isGuessed ? message.time : Math.min(message.time, this.#clocks.wall()));
+      }
+      if (clock === undefined) this.#readings.delete(message.from);
+      else this.#readings.set(message.from, clock - this.#clocks.elapsed());
+      this.#adjust();
     }
-    const isTrusted = elapsed - this.#evenSince >= TRUSTED_AFTER_MS;
-    const behind = wall - this.#at(elapsed);
-    this.#set(isTrusted && behind > TOLERANCE_MS && !expires ? wall : this.#at(elapsed), elapsed);
-    this.#rate = isTrusted || Math.abs(behind) <= TOLERANCE_MS ? rateFor(behind) : 1;
   }
 
-  #at(elapsed: number): number {
-    return this.#time + (elapsed - this.#elapsed) * this.#rate;
+  /** Takes a later time of the leader at once, and an earlier one only if no message of a whole window was later. */
+  #follow(time: number): void {
+    for (const id of this.#readings.keys()) if (id !== this.#raft.id) this.#readings.delete(id);
+    this.#learn(time);
+    const elapsed = this.#clocks.elapsed();
+    if (elapsed - this.#window.since < WINDOW_MS) return;
+    this.#offset = this.#window.offset;
+    this.#window = { offset: time - elapsed, since: elapsed };
   }
 
-  #set(time: number, elapsed: number): void {
-    this.#time = time;
-    this.#elapsed = elapsed;
+  /** Learns the time from a node that knows it. The machine's clock then has to earn its trust, if it was only a guess. */
+  #learn(time: number): void {
+    this.reached(time);
+    if (!this.#isGuessed) return;
+    this.#isGuessed = false;
+    this.#trusted = null;
+    this.#adjust();
+  }
+
+  /** Moves the time to that of the majority: forward at once, and back by slowing down. */
+  #adjust(): void {
+    const { id, role, log, memberships } = this.#raft;
+    // In this order, a stall between the two calls cannot put the time ahead.
+    const [wall, elapsed] = [this.#clocks.wall(), this.#clocks.elapsed()];
+    const own = wall - elapsed;
+    const passed = Math.min(elapsed - this.#adjustedAt, WINDOW_MS);
+    this.#adjustedAt = elapsed;
+    if (!isNear(own, this.#even.offset)) this.#even = { offset: own, since: elapsed };
+    if (this.#isGuessed || isNear(own, this.#offset) || isNear(own, this.#trusted) || elapsed - this.#even.since >= TRUSTED_AFTER_MS) {
+      this.#trusted = own;
+      this.#readings.set(id, own);
+    } else this.#readings.delete(id);
+
+    if (role === "follower") return;
+    const readings = voterIds(memberships.current).map((voter) => this.#readings.get(voter));
+    const earliest = reachedByMajority(readings.map((reading) => reading ?? -Infinity));
+    if (this.#isGuessed && (earliest > -Infinity || role === "leader")) {
+      this.#isGuessed = false;
+      this.reached(lastProposedAt(log));
+      // Voters of version 0.1.0 send no time. In that version, the leader's clock counts.
+      if (earliest === -Infinity) this.#advance(own);
+    }
+    // Readings are late by the delay of a message. This node's clock is not, and is rounded down by at most 1 ms.
+    const latest = Math.max(own + 1, -reachedByMajority(readings.map((reading) => -(reading ?? Infinity))));
+    if (this.#offset > latest) this.#offset = Math.max(latest, this.#offset - passed * SLOWDOWN);
+    this.#advance(own > earliest && own - earliest <= LIMITS.expiryTolerance ? own : earliest);
+    this.#window.offset = this.#offset;
+  }
+
+  #advance(offset: number): void {
+    this.#offset = Math.max(this.#offset, offset);
+    this.#window.offset = Math.max(this.#window.offset, offset);
   }
 }
 
-function rateFor(behind: number): number {
-  return behind < -TOLERANCE_MS ? SLOW_RATE : 1 + Math.sign(behind) * FINE_RATE;
+function isNear(offset: number, other: number | null): boolean {
+  return other !== null && Math.abs(offset - other) <= TOLERANCE_MS;
+}
+
+/** Returns the time of the last command in a log, or 0. */
+function lastProposedAt(log: RaftLog): number {
+  for (let index = log.lastIndex; index > log.baseIndex; index -= 1) {
+    const entry = log.entry(index);
+    if (entry?.kind === "command") return (entry.payload as EncodedCommand).decode().at;
+  }
+  return 0;
 }

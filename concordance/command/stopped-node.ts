@@ -50,8 +50,9 @@ export async function withStoppedNode<Result>(path: string, use: (node: StoppedN
  */
 export function withSingleNode<Result>(path: string, action: string, use: (node: StoppedNode) => Promise<Result>): Promise<Result> {
   return withStoppedNode(path, (node) => {
+    const remedy = 'To get one, use "concordance backup" and "restore", or "concordance recover" if most nodes are lost.';
     // Other nodes have the same records, and this one may not have the end of the log.
-    if (!node.isSingle) throw new Error(`The node belongs to a cluster of several nodes. Only a single node can ${action}.`);
+    if (!node.isSingle) throw new Error(`The node belongs to a cluster of several nodes. Only a single node can ${action}. ${remedy}`);
     return use(node);
   });
 }

@@ -56,18 +56,17 @@ test("an entry lives as long as promised, whatever happens to the clock", async 
   await expect.poll(() => node.errors).toMatch(/"differenceMs":3(599|600)\d{3},"msg":"clock differs from the time of the store/);
 });
 
-test("a lock survives a restart of the machine with its clock ahead, and then ends on time", async () => {
+test("the time for which the machine was down counts towards the life of an entry", async () => {
   const { node, clock } = await nodeWithClock();
-  await lock(node, "long", 60_000);
-  await lock(node, "brief", 3_000);
+  await lock(node, "long", 2 * HOUR);
+  await lock(node, "brief", HOUR / 2);
   await node.kill();
   // After a restart of the machine, the file belongs to another boot.
-  await rm(join(node.dataDir, "clock.json"));
+  await rm(join(node.dataDir, "clock.json"), { force: true });
   clock.set(HOUR);
   await node.start();
   await expect.poll(() => rest(node.address, "GET", "/api/v1/ready")).toMatchObject({ status: 200 });
+  expect(await held(node, "brief")).toBe(false);
   expect(await lock(node, "long", 60_000)).toMatchObject({ status: 409 });
-  expect(await lock(node, "new", 60_000)).toMatchObject({ status: 200 });
-  await expect.poll(() => held(node, "brief")).toBe(false);
-  expect([await held(node, "long"), await held(node, "new")]).toEqual([true, true]);
+  expect(await lock(node, "brief", 60_000)).toMatchObject({ status: 200 });
 });

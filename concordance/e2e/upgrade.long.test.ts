@@ -5,7 +5,6 @@ import { statusOf, until } from "../testing/cluster.ts";
 import { NodeProcess } from "../testing/node-process.ts";
 import { releasedVersion } from "../testing/released-version.ts";
 import { kv, rest } from "../testing/rest.ts";
-import { SettableClock } from "../testing/settable-clock.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
 
 const HOUR = 3_600_000;
@@ -42,8 +41,7 @@ function startWriting(nodes: readonly NodeProcess[]) {
 
 test("a cluster of version 0.1.0 is upgraded node by node under load, also after a new node has joined it", async () => {
   const [folder, released] = await Promise.all([temporaryFolder(), releasedVersion()]);
-  const clock = new SettableClock(folder, "n4");
-  const create = (id: string, options: { entry?: string; env?: Record<string, string> } = {}) => {
+  const create = (id: string, options: { entry?: string } = {}) => {
     const node = new NodeProcess({ dataDir: join(folder, id), args: ["--node-id", id, ...ARGS], ...options });
     onTestFinished(() => node.kill());
     return node;
@@ -60,9 +58,7 @@ test("a cluster of version 0.1.0 is upgraded node by node under load, also after
   await rest(first.address, "PUT", kv("t", "large"), { body: { value: "x".repeat(500_000) } });
   const load = startWriting(nodes);
 
-  // The clock of the new node is ahead, and no other node tells it the time of the store.
-  clock.set(HOUR);
-  const fourth = create("n4", { env: clock.env });
+  const fourth = create("n4");
   await fourth.start("--join", first.address);
   nodes.push(fourth);
   await until("the new node has a vote", () => hasVote(fourth, "n4"));

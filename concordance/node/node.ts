@@ -1,7 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { LIMITS } from "../../generated/concordance/limits.ts";
 import type { ClockKeeper } from "../clock/clock-keeper.ts";
-import { lastProposedAt, takeTime, withTime } from "../clock/message-time.ts";
 import type { ConcordanceError } from "../errors.ts";
 import {
   dataLost,
@@ -99,7 +98,7 @@ export class ConcordanceNode {
     this.#logEnd = { index: raft.log.lastIndex, term: raft.log.lastTerm };
     this.#isReadable = isReadable(raft, this.#logEnd);
     this.#driver = new RaftDriver(raft, {
-      send: (message) => peers.send(withTime(message, parts.clockKeeper.clock)),
+      send: (message) => peers.send(parts.clockKeeper.clock.stamp(message)),
       persist: (write) => logFile.persist(write),
       compact: (index, term) => logFile.compact(index, term),
       apply: (entries) => this.#apply(entries),
@@ -146,12 +145,6 @@ export class ConcordanceNode {
   /** Time of the store in Unix milliseconds, which decides when entries expire. */
   get now(): number {
     return this.#parts.clockKeeper.clock.now();
-  }
-
-  /** Time from which the life of a new entry counts, in Unix milliseconds. */
-  get nowForLives(): number {
-    this.#releaseClock();
-    return this.#parts.clockKeeper.clock.nowForLives;
   }
 
   /** Time by which an entry is hidden from readers, in Unix milliseconds. */
@@ -212,26 +205,13 @@ export class ConcordanceNode {
   }
 
   start(): void {
-    const { clockKeeper } = this.#parts;
-    clockKeeper.clock.hold(Math.max(this.#machine.clock, lastProposedAt(this.#parts.raft.log)));
-    clockKeeper.start(() => {
-      this.#releaseClock();
-      return { leads: this.isLeader, expires: this.#machine.nextExpiry() !== null };
-    });
+    this.#learnTime();
     this.#driver.start();
+    this.#parts.clockKeeper.start();
   }
 
-  /** Learns the time from the state. A leader of version 0.1.0 decides by the clock of its machine, and does not send the time. */
   #learnTime(): void {
-    const { clock } = this.#parts.clockKeeper;
-    clock.reached(this.#machine.clock);
-    if (!this.isLeader) clock.hold(this.#machine.clock);
-  }
-
-  /** Lets a leader that has applied its log trust the clock of its machine, if that ends no entry. */
-  #releaseClock(): void {
-    const { clockKeeper, raft } = this.#parts;
-    if (this.isLeader && raft.applied >= raft.termStart) clockKeeper.clock.release(this.#machine.nextExpiry());
+    this.#parts.clockKeeper.clock.reached(this.#machine.clock);
   }
 
   /** Whether the cluster has had this node as a member, as far as its log shows. */
@@ -257,8 +237,7 @@ export class ConcordanceNode {
   }
 
   receive(message: Message): void {
-    const { clockKeeper, raft } = this.#parts;
-    takeTime(message, clockKeeper.clock, raft);
+    this.#parts.clockKeeper.clock.receive(message);
     this.#driver.input({ kind: "message", message });
   }
 
@@ -283,7 +262,6 @@ export class ConcordanceNode {
     if (this.#writes.size >= LIMITS.pendingProposals || this.#waitingLength >= LIMITS.pendingProposalBytes) {
       return Promise.reject(overloaded());
     }
-    this.#releaseClock();
     const id = this.#newId();
     const command = EncodedCommand.of({ at: this.now, actor, operations });
     const { length } = command.text;

@@ -29,6 +29,8 @@ export interface VoteResponse extends Envelope {
   /** Time of the store, and whether the voter only knows the clock of its machine. Handled by the shells like `time` of a heartbeat. */
   readonly time?: number;
   readonly isTimeGuessed?: boolean;
+  /** Clock of the sender's machine, if it is trusted. Handled by the shells. */
+  readonly clock?: number;
 }
 
 export interface AppendRequest extends Envelope {
@@ -67,6 +69,8 @@ export const NO_ROUND = 0;
 export interface HeartbeatResponse extends Envelope {
   readonly kind: "heartbeat_response";
   readonly round: number;
+  /** Clock of the sender's machine, if it is trusted. Handled by the shells. */
+  readonly clock?: number;
 }
 
 export interface SnapshotChunk extends Envelope {
@@ -101,6 +105,8 @@ export interface ReadResponse extends Envelope {
   readonly context: string;
   /** Null if the receiver of the request is not the leader. */
   readonly index: number | null;
+  /** Time of the store. Handled by the shells. */
+  readonly time?: number;
 }
 
 export type Message =

@@ -145,7 +145,7 @@ export class Client {
     if (write.op !== "set" || !this.#random.chance(0.2)) return write;
     const life = Math.floor(this.#random.between(-20, 500));
     this.#history.lifetimes.promise(write.value, this.#timeline.now + life);
-    return { ...write, expiresAt: host.timeForLives + life };
+    return { ...write, expiresAt: host.storeTime + life };
   }
 
   #learn(leader: NodeId | null): void {

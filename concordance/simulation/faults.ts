@@ -167,10 +167,12 @@ export class Faults {
         // Mostly the leader's, and often only for a moment.
         const host = this.#random.chance(0.7) ? leader : any;
         const change = this.#random.pick([-HOUR_MS, HOUR_MS]);
-        host.wallOffset += change;
+        // Clocks are the only source of time after a restart of all machines.
+        if (host.isTimeGuessed) break;
+        host.wallOffset = change;
         if (this.#random.chance(0.6)) {
           timeline.after(this.#downTime(), () => {
-            host.wallOffset -= change;
+            host.wallOffset = 0;
           });
         }
         break;
@@ -232,14 +234,14 @@ export class Faults {
 
   /**
    * Restarts a machine with a wrong clock, and lets it take part in the next election. Other machines still know the time, unless all of
-   * them are restarted.
+   * them are restarted. The clocks of a majority then count, so only one may start ahead.
    */
   #restartMachine(leader: Host): void {
     if (this.#random.chance(0.3)) {
-      const change = this.#random.pick([-HOUR_MS, HOUR_MS]);
+      const ahead = this.#random.pick(this.#cluster.hosts);
       for (const host of this.#cluster.hosts) {
         this.#cluster.crash(host, this.#downTime(), true);
-        host.restartMachine(change);
+        host.restartMachine(host === ahead ? HOUR_MS : 0);
       }
       return;
     }
@@ -249,7 +251,8 @@ export class Faults {
     const host = this.#random.pick(others);
     const downTime = this.#random.between(5, 100);
     this.#cluster.crash(host, downTime, true);
-    host.restartMachine(this.#random.pick([-HOUR_MS, HOUR_MS]));
+    const isOtherAhead = this.#cluster.hosts.some((other) => other !== host && other.wallOffset > 0);
+    host.restartMachine(this.#random.pick([-HOUR_MS, isOtherAhead ? 0 : HOUR_MS]));
     this.#cluster.crash(leader, this.#downTime() + downTime);
   }
 

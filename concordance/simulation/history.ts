@@ -1,9 +1,10 @@
+import { LIMITS } from "../../generated/concordance/limits.ts";
 import type { Change } from "../store/change.ts";
 import type { KvMachine } from "../store/kv-machine.ts";
 import { Violation } from "./invariants.ts";
 import type { Operation } from "./linearizability/history.ts";
 
-/** A follower's time is behind the leader's by the delay of a message, and so is its time when it becomes leader. */
+/** A node with a wrong clock learns the time late by the delay of a message, and catches up while it leads. */
 const EXPIRY_PRECISION_MS = 25;
 
 /** Time by which an entry may expire late without faults: until the leader looks, and until the expiry is committed. */
@@ -96,6 +97,11 @@ class Lifetimes {
       const late = now - Math.max(before, this.#calmSince);
       if (late > MAX_EXPIRY_DELAY_MS) throw new Violation("entries expire", `${key} expired ${Math.round(late)} ms too late`);
     }
+  }
+
+  /** Checks the time by which a request saw entries. @param lag distance from it to the start of the request @throws Violation */
+  served(request: string, lag: number): void {
+    if (lag > LIMITS.expiryTolerance) throw new Violation("entries expire", `${request} could find one ${Math.round(lag)} ms too late`);
   }
 
   /** Called when all faults are over. */

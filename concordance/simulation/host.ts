@@ -1,4 +1,3 @@
-import { lastProposedAt, takeTime, withTime } from "../clock/message-time.ts";
 import { StoreClock } from "../clock/store-clock.ts";
 import { AddressBook, type NodeAddress } from "../peers/address-book.ts";
 import { createRaft, type Restored } from "../raft/create-raft.ts";
@@ -53,6 +52,9 @@ export type WriteAnswer =
 
 export type ReadAnswer = { readonly kind: "ready"; readonly store: Store } | { readonly kind: "failed"; readonly leader: NodeId | null };
 
+/** Unix time at the start of a run, by a clock that is right. */
+const START = 1_000_000_000;
+
 /** Time by which entries expire late, for the deliberate bug. */
 const DELAY_MS = 2000;
 
@@ -66,8 +68,8 @@ export class Host {
   /** Offset and rate of the clock. */
   clockOffset = 0;
   readonly clockRate: number;
-  /** Offset of the machine's clock, which can be set and does not affect the core. */
-  wallOffset = 1_000_000_000;
+  /** Error of the machine's clock, which can be set and does not affect the core. */
+  wallOffset = 0;
   /** Time until which the process is suspended. It then handles all waiting events. */
   pausedUntil = 0;
   wasRemoved = false;
@@ -87,9 +89,8 @@ export class Host {
   #members: Pick<Restored, "acknowledgements" | "dataLoss"> = {};
 
   readonly #around: Environment;
-  #storeClock: StoreClock;
-  /** Whether the machine is restarted, too, so that the node does not know the time afterwards. */
-  #isMachineRestarted = false;
+  /** Null from a start of the machine until that of the process. */
+  #storeClock: StoreClock | null = null;
   /** Increases with every crash, which cancels pending events. */
   #life = 0;
   #timer = 0;
@@ -97,7 +98,10 @@ export class Host {
   /** State in a database file, which may be ahead of the snapshot. */
   #saved: { readonly index: number; readonly data: string } | null = null;
   readonly #writes = new Map<RequestId, (answer: WriteAnswer) => void>();
-  readonly #reads = new Map<RequestId, { readonly committed: number; readonly answer: (answer: ReadAnswer) => void }>();
+  readonly #reads = new Map<
+    RequestId,
+    { readonly committed: number; readonly began: number; readonly answer: (answer: ReadAnswer) => void }
+  >();
   /** Results of the entries applied in the current step. */
   #results = new Map<number, Applied>();
 
@@ -108,30 +112,18 @@ export class Host {
     this.#around = around;
     this.address = `${id}:4100`;
     this.#addresses = this.#newAddresses();
-    this.#storeClock = new StoreClock(this.#clocks);
   }
 
   /** Time of the store, which decides when entries expire. */
   get storeTime(): number {
     const { storeFlaw } = this.#around;
-    if (storeFlaw === "expiryDelayed") return this.#storeClock.now() - DELAY_MS;
-    return storeFlaw === "expiryBySettableClock" ? Math.floor(this.#clocks.wall()) : this.#storeClock.now();
-  }
-
-  /** Time from which the life of a new entry counts. */
-  get timeForLives(): number {
-    this.#releaseClock();
-    return this.#around.storeFlaw === "expiryBySettableClock" ? this.storeTime : this.#storeClock.nowForLives;
-  }
-
-  #releaseClock(): void {
-    const { raft } = this;
-    if (raft?.role === "leader" && raft.applied >= raft.termStart) this.#storeClock.release(this.store.machine.nextExpiry());
+    if (this.#storeClock === null || storeFlaw === "expiryBySettableClock") return Math.floor(this.#clocks.wall());
+    return this.#storeClock.now() - (storeFlaw === "expiryDelayed" ? DELAY_MS : 0);
   }
 
   get #clocks() {
     const { timeline } = this.#around;
-    return { elapsed: () => timeline.now, wall: () => timeline.now + this.wallOffset };
+    return { elapsed: () => timeline.now, wall: () => START + timeline.now + this.wallOffset };
   }
 
   get clock(): number {
@@ -158,14 +150,10 @@ export class Host {
     this.store = Store.load(saved?.data ?? snapshot.data);
     const restored = { ...this.disk.restored(), ...this.#members, ...(saved === null ? {} : { applied: saved.index }) };
     this.#addresses = this.#newAddresses();
-    this.#storeClock = new StoreClock(this.#clocks, this.#isMachineRestarted ? null : this.#storeClock.now());
-    this.#isMachineRestarted = false;
-    this.#storeClock.reached(this.store.machine.clock);
     this.raft = createRaft({ id: this.id, cluster: "simulated", options, flaws }, restored);
-    const { storeFlaw } = this.#around;
-    if (storeFlaw !== "restartedClockTrusted" && storeFlaw !== "voterTimeIgnored") {
-      this.#storeClock.hold(Math.max(this.store.machine.clock, lastProposedAt(this.raft.log)));
-    }
+    const guess = this.#around.storeFlaw === "restartedClockTrusted" ? { offset: START + this.wallOffset } : null;
+    this.#storeClock = new StoreClock(this.#clocks, this.raft, this.#storeClock?.offsets ?? guess);
+    this.#storeClock.reached(this.store.machine.clock);
     this.#trace("start", { term: this.raft.term, last: this.raft.log.lastIndex, applied: this.raft.applied });
     this.input({ kind: "tick" });
   }
@@ -186,21 +174,18 @@ export class Host {
 
   /** Whether this node only knows the clock of its machine. */
   get isTimeGuessed(): boolean {
-    return this.#isMachineRestarted || this.#storeClock.isGuessed;
+    return (this.#storeClock?.offsets ?? null) === null;
   }
 
   /** Lets the machine restart with another clock when the process, which must be down, is started again. */
-  restartMachine(clockChange: number): void {
-    this.wallOffset += clockChange;
-    this.#isMachineRestarted = true;
+  restartMachine(wallOffset: number): void {
+    this.wallOffset = wallOffset;
+    this.#storeClock = null;
   }
 
   receive(message: SimulatedMessage): void {
     this.learn(message);
     this.#callers.add(message.from);
-    if (this.raft !== null && (message.kind !== "vote_response" || this.#around.storeFlaw !== "voterTimeIgnored")) {
-      takeTime(message, this.#storeClock, this.raft);
-    }
     this.input({ kind: "message", message });
   }
 
@@ -235,11 +220,20 @@ export class Host {
   }
 
   propose(operations: readonly Operation[], answer: (answer: WriteAnswer) => void): void {
+    const { timeline, history } = this.#around;
+    // Only a leader gives a command its time. A suspended node may become one before it handles the write.
+    if (this.raft?.role !== "leader" && timeline.now < this.pausedUntil) {
+      this.#later(this.pausedUntil - timeline.now, () => answer({ kind: "refused", leader: null }));
+      return;
+    }
     const id = this.#newId();
-    this.#writes.set(id, answer);
-    this.#releaseClock();
     const at = this.storeTime;
-    this.#around.history.proposed(at);
+    const lag = START + timeline.now - at;
+    this.#writes.set(id, (result) => {
+      if (result.kind === "done") history.lifetimes.served(`a write on ${this.id}`, lag);
+      answer(result);
+    });
+    history.proposed(at);
     const checked = this.#around.storeFlaw === "conditionsCheckedBefore" ? this.#withoutMetConditions(operations) : operations;
     this.input({ kind: "propose", proposals: [{ id, payload: EncodedCommand.of({ at, actor: this.id, operations: checked }) }] });
   }
@@ -252,7 +246,7 @@ export class Host {
 
   read(answer: (answer: ReadAnswer) => void): void {
     const id = this.#newId();
-    this.#reads.set(id, { committed: this.#around.invariants.committedIndex, answer });
+    this.#reads.set(id, { committed: this.#around.invariants.committedIndex, began: START + this.#around.timeline.now, answer });
     this.input({ kind: "read", ids: [id] });
   }
 
@@ -273,6 +267,9 @@ export class Host {
       return;
     }
     const { raft } = this;
+    if (input.kind === "message" && (input.message.kind !== "vote_response" || this.#around.storeFlaw !== "voterTimeIgnored")) {
+      this.#storeClock?.receive(input.message);
+    }
     const before = { role: raft.role, term: raft.term, commit: raft.commit, membership: raft.memberships.current };
     const outputs = step(raft, input, { now: this.clock, random: random.next });
     this.#trace(input.kind, input);
@@ -287,7 +284,7 @@ export class Host {
     this.#trace(`> ${output.kind}`, output);
     switch (output.kind) {
       case "send":
-        this.#send(withTime(output.message, this.#storeClock));
+        this.#send(this.#storeClock?.stamp(output.message) ?? output.message);
         break;
       case "persist":
       case "compact":
@@ -300,7 +297,7 @@ export class Host {
         break;
       case "restore":
         this.store = Store.load(this.disk.snapshot.data);
-        this.#storeClock.reached(this.store.machine.clock);
+        this.#storeClock?.reached(this.store.machine.clock);
         invariants.applied(this.id, output.snapshot.index, this.store.digest, null);
         break;
       case "proposals":
@@ -312,6 +309,7 @@ export class Host {
           this.#reads.delete(id);
           if (read === undefined) continue;
           invariants.read(this.id, read.committed, this.raft?.applied ?? 0);
+          this.#around.history.lifetimes.served(`a read on ${this.id}`, read.began - this.storeTime);
           read.answer({ kind: "ready", store: this.store });
         }
         break;
@@ -429,7 +427,7 @@ export class Host {
     const { invariants, storeFlaw, history, timeline } = this.#around;
     if (entry.kind === "command") {
       const applied = this.store.apply(entry.payload as EncodedCommand, storeFlaw === "expiryByLocalClock" ? Math.floor(this.clock) : null);
-      this.#storeClock.reached(this.store.machine.clock);
+      this.#storeClock?.reached(this.store.machine.clock);
       this.#results.set(entry.index, applied);
       invariants.applied(this.id, entry.index, this.store.digest, entry);
       history.applied(applied.changes);

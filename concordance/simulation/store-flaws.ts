@@ -8,7 +8,7 @@ export const STORE_FLAWS = [
   "expiryDelayed",
   /** A leader whose machine was restarted trusts its clock, although the voters know the time. */
   "voterTimeIgnored",
-  /** After a restart of all machines, their clocks count. */
+  /** After a restart of a machine, its clock counts without those of a majority. */
   "restartedClockTrusted",
   /** The leader checks the conditions of a write when it arrives, and not when it is applied. */
   "conditionsCheckedBefore",

@@ -76,9 +76,10 @@ export async function openNode({ options, address, link, logger, onPersisted, on
     throw new StartupError(`The data folder belongs to the node ${id}. Remove --node-id, or use another folder.`);
   }
   restored = { ...restored, ...readMembers(dataDir, identity) };
-  const clockKeeper = new ClockKeeper(dataDir, machineClocks(), logger);
+  const raft = createRaft({ id, cluster, options: raftOptions(options) }, restored);
+  const clockKeeper = new ClockKeeper(dataDir, machineClocks(), raft, logger);
   return {
-    raft: createRaft({ id, cluster, options: raftOptions(options) }, restored),
+    raft,
     machine,
     logFile,
     stateFile,

@@ -192,6 +192,7 @@ export function serializePeerVoteResponse(value: PeerVoteResponse): string {
   if (value.addresses !== undefined) json += ",\"addresses\":" + `[${value.addresses.map(serializePeerAddress).join(",")}]`;
   if (value.time !== undefined) json += ",\"time\":" + jsonNumber(value.time);
   if (value.isTimeGuessed !== undefined) json += ",\"isTimeGuessed\":" + value.isTimeGuessed;
+  if (value.clock !== undefined) json += ",\"clock\":" + jsonNumber(value.clock);
   return json + "}";
 }
 
@@ -217,6 +218,7 @@ export function serializePeerHeartbeat(value: PeerHeartbeat): string {
 export function serializePeerHeartbeatResponse(value: PeerHeartbeatResponse): string {
   let json = "{\"kind\":\"heartbeat_response\",\"cluster\":" + JSON.stringify(value.cluster) + ",\"from\":" + JSON.stringify(value.from) + ",\"to\":" + JSON.stringify(value.to) + ",\"term\":" + jsonNumber(value.term) + ",\"round\":" + jsonNumber(value.round);
   if (value.acknowledged !== undefined) json += ",\"acknowledged\":" + `[${value.acknowledged.map(serializePeerAcknowledgement).join(",")}]`;
+  if (value.clock !== undefined) json += ",\"clock\":" + jsonNumber(value.clock);
   return json + "}";
 }
 
@@ -247,6 +249,7 @@ export function serializePeerReadRequest(value: PeerReadRequest): string {
 export function serializePeerReadResponse(value: PeerReadResponse): string {
   let json = "{\"kind\":\"read_response\",\"cluster\":" + JSON.stringify(value.cluster) + ",\"from\":" + JSON.stringify(value.from) + ",\"to\":" + JSON.stringify(value.to) + ",\"term\":" + jsonNumber(value.term) + ",\"context\":" + JSON.stringify(value.context) + ",\"index\":" + (value.index === null ? "null" : jsonNumber(value.index));
   if (value.acknowledged !== undefined) json += ",\"acknowledged\":" + `[${value.acknowledged.map(serializePeerAcknowledgement).join(",")}]`;
+  if (value.time !== undefined) json += ",\"time\":" + jsonNumber(value.time);
   return json + "}";
 }
 

@@ -557,6 +557,8 @@ export interface PeerHeartbeatResponse {
   acknowledged?: readonly PeerAcknowledgement[];
   /** The `round` of the heartbeat. */
   round: Count;
+  /** Clock of the sender's machine in Unix milliseconds. Omitted while it is not trusted, and up to version 0.2.0. */
+  clock?: Count;
 }
 
 /** A member of the cluster, as recorded in the log. */
@@ -637,6 +639,8 @@ export interface PeerReadResponse {
   context: PeerReadContext;
   /** Log index that must be applied before the reads are served. Null if the responding node is not the leader. */
   index: Count | null;
+  /** Time of the store, by which the follower's reads omit expired entries. Omitted up to version 0.2.0. */
+  time?: Count;
 }
 
 /** Metadata of a snapshot. It replaces the log up to and including `index`. */
@@ -774,6 +778,8 @@ export interface PeerVoteResponse {
   time?: Count;
   /** True if `time` is only the clock of the voter's machine. Omitted by version 0.1.0. */
   isTimeGuessed?: boolean;
+  /** Clock of the sender's machine in Unix milliseconds. Omitted while it is not trusted, and up to version 0.2.0. */
+  clock?: Count;
 }
 
 /** Result of the readiness probe. */

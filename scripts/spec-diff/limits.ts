@@ -20,6 +20,7 @@ export const RAISING_BREAKS: ReadonlySet<string> = new Set([
   "pageBytes",
   "watchProgress",
   "proposalTimeout",
+  "expiryTolerance",
   "configTimeout",
   "minComparisonAttempts",
 ]);

@@ -158,6 +158,9 @@ model PeerVoteResponse {
 
   /** True if `time` is only the clock of the voter's machine. Omitted by version 0.1.0. */
   isTimeGuessed?: boolean;
+
+  /** Clock of the sender's machine in Unix milliseconds. Omitted while it is not trusted, and up to version 0.2.0. */
+  clock?: Count;
 }
 
 /** Sends log entries to a follower, starting after `prevIndex`. */
@@ -215,6 +218,9 @@ model PeerHeartbeatResponse {
 
   /** The `round` of the heartbeat. */
   round: Count;
+
+  /** Clock of the sender's machine in Unix milliseconds. Omitted while it is not trusted, and up to version 0.2.0. */
+  clock?: Count;
 }
 
 /** A chunk of a snapshot. */
@@ -267,6 +273,9 @@ model PeerReadResponse {
 
   /** Log index that must be applied before the reads are served. Null if the responding node is not the leader. */
   index: Count | null;
+
+  /** Time of the store, by which the follower's reads omit expired entries. Omitted up to version 0.2.0. */
+  time?: Count;
 }
 
 /** Correlation ID of a `read_request`. */

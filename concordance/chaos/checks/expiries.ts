@@ -1,3 +1,4 @@
+import { LIMITS } from "../../../generated/concordance/limits.ts";
 import type { Change } from "../../../generated/concordance/types.ts";
 import type { Entry, History } from "../load/history.ts";
 import { entriesAfter } from "./check-log.ts";
@@ -23,6 +24,20 @@ export function expiriesOf(history: History, log: readonly Change[], seen: Reado
     entries.push({ process: history.newProcess(), op, namespace, key, args: {}, result: { version }, start, end });
   }
   return entries;
+}
+
+/** Returns the reads that began more than the tolerance after the `expiresAt` of a value, and returned it. */
+export function checkExpiredReads(history: Pick<History, "operations" | "momentOf">): string[] {
+  const ends = new Map(history.operations.flatMap(expiresOf));
+  return history.operations.flatMap(({ op, namespace, key, result, start }) => {
+    if (result === "unknown") return [];
+    const found = "items" in result ? result.items : "value" in result ? [result] : [];
+    return found.flatMap(({ value }) => {
+      const expiresAt = ends.get(JSON.stringify(value));
+      const late = expiresAt === undefined ? 0 : Math.round((Number(start) - history.momentOf(expiresAt)) / 1_000_000);
+      return late > LIMITS.expiryTolerance ? [`A ${op} of ${namespace} ${key} returned an entry ${late} ms after its expiresAt.`] : [];
+    });
+  });
 }
 
 /** Returns whether an entry that results from the changes has yet to expire. */

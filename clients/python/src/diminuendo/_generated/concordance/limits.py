@@ -66,6 +66,12 @@ ERROR_MESSAGE_LENGTH: Final = 500
 PROPOSAL_TIMEOUT: Final = 5000
 """Time within which a write must commit and a linearizable read must be confirmed. In ms."""
 
+EXPIRY_TOLERANCE: Final = 250
+"""Maximum time after its `expiresAt` at which a linearizable read or the condition of a write can begin and still find an entry, if the
+clocks of the nodes agree. Entries expire by the time of the store: the time that the clocks of a majority of the voters have reached.
+A clock that is set away from that time by more than a second counts again after ten minutes. In ms.
+"""
+
 PENDING_PROPOSALS: Final = 10000
 """Maximum number of writes that wait to be committed. Further writes fail with `OVERLOADED`. In proposals."""
 
