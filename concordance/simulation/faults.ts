@@ -234,14 +234,14 @@ export class Faults {
 
   /**
    * Restarts a machine with a wrong clock, and lets it take part in the next election. Other machines still know the time, unless all of
-   * them are restarted. The clocks of a majority then count, so only one may start ahead.
+   * them are restarted. The clocks of a majority then count, so only a minority may start ahead.
    */
   #restartMachine(leader: Host): void {
     if (this.#random.chance(0.3)) {
       const ahead = this.#random.pick(this.#cluster.hosts);
       for (const host of this.#cluster.hosts) {
         this.#cluster.crash(host, this.#downTime(), true);
-        host.restartMachine(host === ahead ? HOUR_MS : 0);
+        host.restartMachine(host === ahead && voterIds(host.membership).length >= 3 ? HOUR_MS : 0);
       }
       return;
     }
