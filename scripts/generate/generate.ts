@@ -49,6 +49,7 @@ export async function generate(runStep: StepRunner): Promise<Map<string, string>
   const socketIo = await compileProtocol("spec/socket-io/main.tsp", runStep);
   generated.set("packages/rooms/src/generated/types.ts", emitSocketIoTypes(socketIo));
   generated.set("packages/rooms/src/generated/event-json.ts", copiedFile("scripts/generate/client-runtime/event-json.ts"));
+  generated.set("packages/rooms/src/generated/drop-gate.ts", copiedFile("scripts/generate/client-runtime/drop-gate.ts"));
   for (const { main, folder, rpcSocket, errorData, messageSocket } of PROGRAMS) {
     const spec = await compileSpec(main, runStep);
     for (const { requirements } of spec.document.protocols) placeBelow(dirname(main), requirements);

@@ -52,6 +52,7 @@ export function emitSdk(document: ProtocolDocument): Map<string, string> {
       "error-codes.ts": underBanner("spec/common/errors.tsp", emitErrorCodes(protocol)),
       "limits.ts": underBanner("spec/common/limits.tsp", emitLimits({ ...protocol, limits: selectLimits(protocol, CLIENT_LIMITS) })),
       "event-json.ts": copiedFile("scripts/generate/client-runtime/event-json.ts"),
+      "drop-gate.ts": copiedFile("scripts/generate/client-runtime/drop-gate.ts"),
       "paragraph-break.ts": copiedFile(PARAGRAPH_BREAK),
       "resume-cursor.ts": copiedFile("scripts/generate/client-runtime/resume-cursor.ts"),
       "sockets.ts": underBanner("spec/acp/acp.tsp", emitSockets(protocol)),

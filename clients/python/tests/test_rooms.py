@@ -113,3 +113,13 @@ async def test_a_loop_ends_when_its_room_is_deleted(gateway: GatewayProcess) -> 
         await room.trigger("step", 1, meta={"by": "test"})
         await rest.rooms.delete(room_id=room_id)
         assert [item.get("meta") async for item in room.events()] == [{"by": "test"}]
+
+
+async def test_droppable_events_do_not_queue_before_a_message(gateway: GatewayProcess) -> None:
+    room_id = str(uuid.uuid4())
+    async with RestClient(gateway.url) as rest, client_of(gateway.url) as client:
+        await rest.rooms.create(id=room_id, name="Room", events=[{"name": "message"}, {"name": "*", "droppable": True}])
+        room = await JoinedRoom.join(client, room_id)
+        replies = await asyncio.gather(*(room.trigger(name, "x" * 5000) for name in ("cursor", "cursor", "cursor", "message")))
+        assert [reply["seq"] for reply in replies] == [1, 2, 0, 3]
+        assert (await room.trigger("cursor"))["seq"] == 4

@@ -1,4 +1,5 @@
 import { type Fields, type MessageType, READS, type ReplyTo } from "../generated/calls.ts";
+import { DropGate } from "../generated/drop-gate.ts";
 import { eventJson } from "../generated/event-json.ts";
 import type { ServerEvent } from "../generated/events.ts";
 import { LIMITS } from "../generated/limits.ts";
@@ -16,6 +17,8 @@ export interface CallOptions<Reply> {
   readonly urgent?: boolean;
   /** Whether the message must wait although there is a connection. Call `sendWaiting` when that ends. */
   readonly isHeld?: () => boolean;
+  /** Marks a droppable event, which is sent at once or never. This is its result if it is dropped, or may be lost. */
+  readonly ifDropped?: Reply;
   /** Called with the reply before any later event is processed. */
   readonly onReply?: (reply: Reply) => void;
 }
@@ -25,6 +28,7 @@ interface PendingCall {
   readonly type: MessageType;
   readonly json: string;
   readonly repeatable: boolean;
+  readonly isDroppable: boolean;
   /** Whether the caller sends it again itself on the next connection. */
   readonly isOfConnection: boolean;
   readonly isHeld: (() => boolean) | undefined;
@@ -52,6 +56,7 @@ export class PendingCalls {
   /** Events for rooms and the input of terminals have their own rate limits. */
   #ownPacers: Partial<Record<MessageType, Pacer>> = {};
   #pacing: ReturnType<typeof setTimeout> | undefined;
+  readonly #dropGate = new DropGate(LIMITS.triggersPerWindow, LIMITS.messageWindow);
   #lastRef = 0;
   /** Whether the gateway has announced that it closes the connection. */
   #isEnding = false;
@@ -82,14 +87,23 @@ export class PendingCalls {
     const json = JSON.stringify({ ...fields, type, ref });
     const excess = tooLarge(type, json);
     if (excess !== null) return Promise.reject(excess);
+    const { ifDropped, isHeld } = options;
+    if (ifDropped === undefined) return this.#enqueue({ ref, type, json, repeatable: options.repeatable ?? isRead(type, fields) }, options);
+    if (this.#send === null || isHeld?.()) return Promise.resolve(ifDropped);
+    const send = () => this.#enqueue({ ref, type, json, repeatable: false }, { ...options, repeatable: false, urgent: true });
+    return this.#dropGate.pass(json.length, send).then(
+      (reply) => reply ?? ifDropped,
+      (error: unknown) => (error instanceof GatewayError && !error.retryable ? Promise.reject(error) : ifDropped),
+    );
+  }
+
+  #enqueue<Reply>(message: Pick<PendingCall, "ref" | "type" | "json" | "repeatable">, options: CallOptions<Reply>): Promise<Reply> {
     const isOffline = this.#send === null && options.urgent !== true;
     if (isOffline && this.#waiting.length >= this.#maxQueued) return Promise.reject(new QueueFullError(this.#maxQueued));
     return new Promise((resolve, reject) => {
       const call: PendingCall = {
-        ref,
-        type,
-        json,
-        repeatable: options.repeatable ?? isRead(type, fields),
+        ...message,
+        isDroppable: options.ifDropped !== undefined,
         isOfConnection: options.repeatable === false,
         isHeld: options.isHeld,
         onReply: options.onReply,
@@ -98,7 +112,7 @@ export class PendingCalls {
         timer: setTimeout(() => this.#expire(call), this.#timeoutMs),
         sent: false,
       };
-      this.#calls.set(ref, call);
+      this.#calls.set(call.ref, call);
       if (options.urgent) this.#waiting.unshift(call);
       else this.#waiting.push(call);
       this.sendWaiting();
@@ -170,7 +184,7 @@ export class PendingCalls {
       const index = this.#waiting.findIndex(({ isHeld }) => !isHeld?.());
       const call = this.#waiting[index];
       if (call === undefined) return;
-      const wait = (this.#ownPacers[call.type] ?? this.#pacer).admit(performance.now());
+      const wait = call.isDroppable ? 0 : (this.#ownPacers[call.type] ?? this.#pacer).admit(performance.now());
       if (wait > 0) {
         this.#pacing = setTimeout(() => this.sendWaiting(), wait);
         return;

@@ -5,7 +5,7 @@ import { JoinedRoom } from "./joined-room.ts";
 
 async function admit(connection: ScriptedConnection): Promise<void> {
   const { ref, roomId } = await connection.next("join_room");
-  const log = { epoch: "epoch-1", lastSeq: 0, resume: "live" };
+  const log = { epoch: "epoch-1", lastSeq: 0, resume: "live", droppable: { cursor: true } };
   connection.send({ type: "room_joined", ref, roomId, room: { size: 0 }, participants: [], events: [], ...log });
 }
 
@@ -51,4 +51,17 @@ test("a waiting event is sent before the room is left", async () => {
   void room.leave();
   expect(await connection.next("trigger")).toMatchObject({ event: "first" });
   await connection.next("leave_room");
+});
+
+test("droppable events wait neither for the room nor for the rate limit, and are not sent again", async () => {
+  const { room, connection, join } = await rejoining();
+  expect(await room.trigger("cursor")).toMatchObject({ seq: 0 });
+  connection.refuse(join, "OWNER_UNAVAILABLE");
+  await admit(connection);
+  await connection.next("trigger");
+  const cursors = Array.from({ length: 700 }, () => room.trigger("cursor", "x".repeat(5000)));
+  void Promise.allSettled([room.trigger("message")]);
+  for (const event of ["cursor", "cursor", "message"]) expect(await connection.next("trigger")).toMatchObject({ event });
+  connection.drop();
+  expect(await cursors[0]).toMatchObject({ seq: 0 });
 });

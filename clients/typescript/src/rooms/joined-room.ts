@@ -1,4 +1,5 @@
 import type { DiminuendoClient } from "../gateway/client.ts";
+import { isMarkedDroppable } from "../generated/drop-gate.ts";
 import type { NewRoomEvent, RoomJoined, RoomParticipant, Triggered } from "../generated/types.ts";
 import { GatewayError, RoomEndedError } from "../shared/errors.ts";
 import type { Listener } from "../shared/listeners.ts";
@@ -85,6 +86,7 @@ export class JoinedRoom {
 
   /**
    * Sends an event. Resolves when it is committed. It is sent again after a lost connection, and the room takes it once.
+   * A droppable event is sent at once or never; `seq` is 0 if it is dropped.
    *
    * @throws GatewayError EVENT_NOT_ALLOWED, VALIDATION_FAILED, FORBIDDEN; INVALID_MESSAGE, without sending, for data that is too large or not JSON
    * @throws RoomEndedError
@@ -92,7 +94,10 @@ export class JoinedRoom {
   async trigger(event: string, data: unknown = null, { clientEventId = randomId(), meta }: TriggerOptions = {}): Promise<Triggered> {
     this.#assertOpen();
     const fields = { roomId: this.id, event, data, clientEventId, ...(meta === undefined ? {} : { meta }) };
-    return this.#client.forHandles.call("trigger", fields, { repeatable: true, isHeld: () => this.#membership.holdsCalls });
+    const { droppable, epoch } = this.joined;
+    const ifDropped: Triggered = { type: "triggered", roomId: this.id, seq: 0, epoch, ts: Date.now(), duplicate: false };
+    const delivery = isMarkedDroppable(event, droppable) ? { ifDropped } : { repeatable: true };
+    return this.#client.forHandles.call("trigger", fields, { ...delivery, isHeld: () => this.#membership.holdsCalls });
   }
 
   /** Replaces the names of the events to receive; `*` for all. @throws RoomEndedError */

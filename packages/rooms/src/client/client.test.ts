@@ -151,3 +151,19 @@ test("after a reset all stored events follow, also those that the client has had
   for (const seq of [1, 5]) room.receive({ roomId: "open", event: "a", data: null, from: "ada", timestamp: 0 }, `e.${seq}`);
   await expect.poll(() => seen, QUICKLY).toEqual(["reset", 1, 5]);
 });
+
+test("droppable events are dropped in a burst and without a connection, and messages are not", async () => {
+  const server = await testDialogue({
+    rooms: { board: { name: "Board", events: [defineEvent("message"), defineEvent("*", { droppable: true })] } },
+  });
+  const network = await FaultyNetwork.to(() => server.url);
+  const client = testClient({ url: network.url });
+  const room = await client.join("board");
+  const send = (...names: string[]) => Promise.all(names.map(async (name) => (await room.trigger(name, "x".repeat(5000))).seq));
+  expect(await send("cursor", "cursor", "cursor", "message")).toEqual([1, 2, 0, 3]);
+  const up = network.down();
+  expect([await send("cursor"), await send("cursor")]).toEqual([[0], [0]]);
+  up();
+  expect([await send("message"), await send("cursor")]).toEqual([[4], [5]]);
+  expect(() => testClient({ url: network.url, reconect: false } as never)).toThrow("'reconect' is not an option");
+});

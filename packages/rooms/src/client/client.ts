@@ -83,7 +83,9 @@ export class DialogueClient<Configs extends RoomConfigs = RoomConfigs> {
 
   constructor({ url, auth = {}, autoConnect = true, transports = ["websocket", "polling"], ...options }: ClientConfig) {
     const { origin, pathname } = new URL(url.replace(/^ws/, "http"), globalThis.location?.href);
-    const { reconnection = true, reconnectionAttempts = Number.POSITIVE_INFINITY, reconnectionDelay = 1000 } = options;
+    const { reconnection = true, reconnectionAttempts = Number.POSITIVE_INFINITY, reconnectionDelay = 1000, ...others } = options;
+    const [unknown] = Object.keys(others);
+    if (unknown !== undefined) throw new TypeError(`'${unknown}' is not an option of createDialogueClient.`);
     this.socket = io(origin, {
       path: `${pathname.replace(/\/$/, "")}/socket.io`,
       query: { [EXTENSIONS]: "1" },

@@ -8,6 +8,7 @@ export class JoinedRoom {
   name: string;
   /** Names of the events that the server sends. */
   subscriptions: readonly string[];
+  droppable: ExtendedJoinReply["droppable"];
   size = 0;
   /** Null if the room is too large to know them. */
   people: Map<string, Participant> | null = null;
@@ -24,6 +25,7 @@ export class JoinedRoom {
     this.id = reply.roomId;
     this.name = reply.roomName;
     this.subscriptions = reply.events;
+    this.droppable = reply.droppable;
     this.sendsHistory = reply.history !== undefined;
     this.#epoch = reply.epoch;
     this.#seq = reply.seq;
@@ -40,6 +42,7 @@ export class JoinedRoom {
     const size = this.size;
     this.isEntered = true;
     this.subscriptions = reply.events;
+    this.droppable = reply.droppable;
     this.name = reply.roomName;
     if (reply.resume === "reset") this.#seq = 0;
     this.#epoch = reply.epoch;

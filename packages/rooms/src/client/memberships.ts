@@ -1,3 +1,4 @@
+import { isMarkedDroppable } from "../generated/drop-gate.ts";
 import type { ExtendedJoinReply, NumberedMessage, TriggerReply } from "../protocol.ts";
 import type { DialogueError } from "./dialogue-error.ts";
 import { Handlers } from "./handlers.ts";
@@ -114,6 +115,10 @@ export class Memberships implements RoomLink {
   }
 
   trigger(roomId: string, event: string, data: unknown, meta: object | undefined): Promise<{ seq: number }> {
+    if (isMarkedDroppable(event, this.state(roomId)?.droppable)) {
+      const sent = this.#requests.sendDroppable<TriggerReply>({ roomId, event, data, meta });
+      return this.#reported(sent.then((reply) => ({ seq: reply?.seq ?? 0 })));
+    }
     const request = { roomId, event, data, meta, clientEventId: `${this.#eventPrefix}-${++this.#events}` };
     return this.#reported(this.#requests.send<TriggerReply>("trigger", request, { limitMs: TRIGGER_MS }).then(({ seq }) => ({ seq })));
   }

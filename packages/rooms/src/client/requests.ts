@@ -1,5 +1,6 @@
 import type { Socket } from "socket.io-client";
-import { DATA_BYTES, MESSAGE_BYTES, META_BYTES } from "../core/limits.ts";
+import { DATA_BYTES, MESSAGE_BYTES, META_BYTES, TRIGGER_RATE } from "../core/limits.ts";
+import { DropGate } from "../generated/drop-gate.ts";
 import { eventJson } from "../generated/event-json.ts";
 import type { Acknowledgement } from "../protocol.ts";
 import { DialogueError } from "./dialogue-error.ts";
@@ -20,6 +21,8 @@ export interface RequestOptions<Reply> {
   readonly isRepeatable?: boolean;
   /** Whether it enters a room again. All other requests for the room wait for it, and it ends with the connection. */
   readonly isRejoin?: boolean;
+  /** Whether it may overtake other requests of its room. */
+  readonly isDroppable?: boolean;
   /** Time before a rejoin is sent, in ms. */
   readonly delayMs?: number;
   /** Called with the reply before any later message is handled. */
@@ -48,6 +51,7 @@ export class Requests {
   readonly #pending = new Set<Request>();
   /** The request that all others of a room wait for, by the ID of the room. */
   readonly #blockers = new Map<string | undefined, Request>();
+  readonly #dropGate = new DropGate(TRIGGER_RATE.count, TRIGGER_RATE.windowMs);
   #isOpen = false;
 
   /** @param firstDelayMs time before the first retry */
@@ -74,6 +78,18 @@ export class Requests {
       if (isRejoin) this.#blockers.set(payload.roomId, request);
       if (options.delayMs) request.retry = setTimeout(() => this.#emit(request), options.delayMs);
       else if (isRejoin || this.#isDue(request)) this.#emit(request);
+    });
+  }
+
+  /** Sends a droppable event now or never. Resolves with null if it is dropped, or may be lost. @throws DialogueError */
+  async sendDroppable<Reply>(fields: object): Promise<Reply | null> {
+    const payload = checkedCopy(fields);
+    if (!this.#isOpen || this.#blockers.has(payload.roomId)) return null;
+    // Without a time limit, so that it counts until it is answered or the connection ends.
+    const send = () => this.send<Reply>("trigger", payload, { isRepeatable: false, isDroppable: true, limitMs: Number.POSITIVE_INFINITY });
+    return this.#dropGate.pass(JSON.stringify(payload).length, send).catch((error: DialogueError) => {
+      if (error.code === "DISCONNECTED" || isTemporary(error, "trigger")) return null;
+      throw error;
     });
   }
 
@@ -120,7 +136,7 @@ export class Requests {
     this.#socket.emit(`dialogue:${request.name}`, request.payload, (reply: Acknowledgement) => {
       if (!this.#pending.has(request)) return;
       if (!reply.ok) return this.#retryOrFail(request, new DialogueError(reply));
-      this.#failOvertaken(request);
+      if (!request.isDroppable) this.#failOvertaken(request);
       this.#end(request);
       request.onReply?.(reply as never);
       request.resolve(reply as never);

@@ -62,6 +62,7 @@ export class RoomContext<Config extends RoomConfig = RoomConfig> {
    * breaks, the event is sent again for up to 90 s, and takes effect once.
    *
    * @throws DialogueError INVALID_REQUEST, without sending, if `data` or `meta` is too large or is not JSON
+   * A droppable event is sent at once or never; `seq` is 0 if it is dropped.
    */
   trigger<const Name extends NameOf<Config>>(
     event: Name,

@@ -142,6 +142,7 @@ class GatewayClient(GatewayMethods):
         *,
         is_repeatable: bool | None = None,
         is_urgent: bool = False,
+        is_droppable: bool = False,
         is_held: Callable[[], bool] | None = None,
         on_reply: Callable[[Any], None] | None = None,
     ) -> asyncio.Future[Any]:
@@ -150,7 +151,9 @@ class GatewayClient(GatewayMethods):
             rejected: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
             rejected.set_exception(ClosedError("The client is closed. Call connect()."))
             return rejected
-        return self._calls.add(type, fields, is_repeatable=is_repeatable, is_urgent=is_urgent, is_held=is_held, on_reply=on_reply)
+        return self._calls.add(
+            type, fields, is_repeatable=is_repeatable, is_urgent=is_urgent, is_droppable=is_droppable, is_held=is_held, on_reply=on_reply
+        )
 
     def send_waiting(self) -> None:
         """For joined rooms: sends the calls that are no longer held."""

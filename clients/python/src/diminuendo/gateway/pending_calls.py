@@ -11,6 +11,7 @@ from .._generated.gateway.calls import READS, MessageType
 from .._generated.gateway.limits import FRAME_BYTES, ROOM_DATA_BYTES, ROOM_META_BYTES, TRIGGERS_PER_WINDOW
 from .._json_text import json_text
 from ..errors import ClosedError, ConnectionLostError, DiminuendoError, GatewayError, QueueFullError, RequestTimeoutError
+from .drop_gate import DropGate
 from .pacer import Pacer
 
 
@@ -47,6 +48,7 @@ class PendingCalls:
         self._trigger_pacer = Pacer()
         """Events for rooms have their own rate limit."""
         self._pacing: asyncio.TimerHandle | None = None
+        self._drop_gate = DropGate()
         self._last_ref = 0
         self._is_ending = False
         """Whether the gateway has announced that it closes the connection."""
@@ -63,6 +65,7 @@ class PendingCalls:
         *,
         is_repeatable: bool | None = None,
         is_urgent: bool = False,
+        is_droppable: bool = False,
         is_held: Callable[[], bool] | None = None,
         on_reply: Callable[[Any], None] | None = None,
     ) -> asyncio.Future[Any]:
@@ -71,6 +74,7 @@ class PendingCalls:
         - is_repeatable: Whether to resend the message if the connection is lost before the answer. By default, only messages
           without side effects are resent.
         - is_urgent: Whether to send the message before all waiting ones. It is exempt from the limit of waiting calls.
+        - is_droppable: Whether to send the message at once or never. The result is None if it is dropped.
         - is_held: Returns whether the message must wait although there is a connection. Call `send_waiting` when that ends.
         - on_reply: Called with the reply before any later event is processed.
         """
@@ -79,7 +83,7 @@ class PendingCalls:
         self._last_ref += 1
         ref = str(self._last_ref)
         text = json_text({**fields, "type": type, "ref": ref})
-        problem = self._refusal(type, fields, text, is_urgent)
+        problem = self._refusal(type, fields, text, is_urgent or is_droppable)
         if problem is not None:
             answer.set_exception(problem)
             return answer
@@ -96,7 +100,9 @@ class PendingCalls:
         )
         answer.add_done_callback(lambda _: self._remove(call))
         self._calls[ref] = call
-        if is_urgent:
+        if is_droppable:
+            self._send_or_drop(call)
+        elif is_urgent:
             self._waiting.appendleft(call)
         else:
             self._waiting.append(call)
@@ -189,6 +195,16 @@ class PendingCalls:
             self._waiting.remove(call)
             call.is_sent = True
             self._send(call.text)
+
+    def _send_or_drop(self, call: _PendingCall) -> None:
+        is_held = call.is_held is not None and call.is_held()
+        if self._send is None or is_held or not self._drop_gate.admit(len(call.text), time.monotonic()):
+            self._remove(call)
+            call.answer.set_result(None)
+            return
+        call.answer.add_done_callback(lambda _: self._drop_gate.release(len(call.text)))
+        call.is_sent = True
+        self._send(call.text)
 
     def _expire(self, ref: str) -> None:
         call = self._calls.get(ref)

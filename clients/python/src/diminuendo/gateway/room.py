@@ -2,13 +2,14 @@
 
 import asyncio
 import secrets
+import time
 from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from types import TracebackType
 from typing import Any, Self
 
 from .._generated.gateway.types import RoomJoined, RoomParticipant, Triggered
 from .._listeners import Listener
-from ..errors import GatewayError, RoomEndedError
+from ..errors import ConnectionLostError, GatewayError, RequestTimeoutError, RoomEndedError
 from .client import GatewayClient
 from .room_membership import RoomMembership, RoomReader
 from .room_stream import RoomItem
@@ -89,6 +90,7 @@ class JoinedRoom:
         self, event: str, data: Any = None, *, meta: Mapping[str, Any] | None = None, client_event_id: str | None = None
     ) -> Triggered:
         """Sends an event. Returns when it is committed. It is sent again after a lost connection, and the room takes it once.
+        A droppable event is sent at once or never; `seq` is 0 if it is dropped.
 
         Raises GatewayError: EVENT_NOT_ALLOWED, VALIDATION_FAILED, FORBIDDEN. Raises RoomEndedError.
         """
@@ -97,6 +99,9 @@ class JoinedRoom:
         fields = {"roomId": self.id, "event": event, "data": data, "clientEventId": event_id}
         if meta is not None:
             fields["meta"] = dict(meta)
+        droppable = self.joined.get("droppable", {})
+        if droppable.get(event, droppable.get("*")):
+            return await self._trigger_droppable(fields)
         triggered: Triggered = await self._client.send("trigger", fields, is_repeatable=True, is_held=lambda: self._membership.holds_calls)
         return triggered
 
@@ -116,6 +121,19 @@ class JoinedRoom:
 
     async def __aexit__(self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None) -> None:
         await self.leave()
+
+    async def _trigger_droppable(self, fields: Mapping[str, Any]) -> Triggered:
+        now, epoch = int(time.time() * 1000), self.joined["epoch"]
+        dropped: Triggered = {"type": "triggered", "roomId": self.id, "seq": 0, "epoch": epoch, "ts": now, "duplicate": False}
+        sent = self._client.send("trigger", fields, is_repeatable=False, is_droppable=True, is_held=lambda: self._membership.holds_calls)
+        # A dropped event is done at once, so a loop of them would starve the connection.
+        await asyncio.sleep(0)
+        try:
+            return await sent or dropped
+        except (ConnectionLostError, RequestTimeoutError, GatewayError) as error:
+            if isinstance(error, GatewayError) and not error.retryable:
+                raise
+            return dropped
 
     def _assert_open(self) -> None:
         if self._reader not in self._membership.readers:
