@@ -72,7 +72,11 @@ const GATEWAY_DEFAULTS: [string, string, unknown][] = [
   ["NotificationSettings", "timeZone", "UTC"],
 ];
 const CONCORDANCE_DEFAULTS: [string, string, unknown][] = [
-  ...["KvGet", "KvList", "KvMget", "ClusterStatus"].map((name): [string, string, unknown] => [`${name}Params`, "consistency", "local"]),
+  ...["KvGet", "KvList", "KvNamespaces", "KvMget", "ClusterStatus"].map((name): [string, string, unknown] => [
+    `${name}Params`,
+    "consistency",
+    "local",
+  ]),
   ...CONCORDANCE.protocol.methods
     .filter(({ name }) => !name.startsWith("watch/"))
     .map(({ params }): [string, string, unknown] => [params, "forward", true]),
@@ -83,6 +87,7 @@ const CONCORDANCE_DEFAULTS: [string, string, unknown][] = [
   ]),
   ["KvListParams", "prefix", ""],
   ["KvListParams", "limit", 1000],
+  ["KvNamespacesParams", "limit", 1000],
   ["ClusterJoinParams", "learner", false],
   ["NewMember", "learner", false],
 ];

@@ -1,7 +1,14 @@
 import { LIMITS } from "../../generated/concordance/limits.ts";
-import type { BatchApplyInput, KvDeleteInput, KvGetInput, KvListInput, KvSetInput } from "../../generated/concordance/operations.ts";
+import type {
+  BatchApplyInput,
+  KvDeleteInput,
+  KvGetInput,
+  KvListInput,
+  KvSetInput,
+  NamespacesListInput,
+} from "../../generated/concordance/operations.ts";
 import type { StoredEntry, StoredEntryPage } from "../../generated/concordance/stored-types.ts";
-import type { BatchResult, DeleteResult, Version } from "../../generated/concordance/types.ts";
+import type { BatchResult, DeleteResult, NamespacePage, Version } from "../../generated/concordance/types.ts";
 import { ConcordanceError } from "../errors.ts";
 import type { ConcordanceNode } from "../node/node.ts";
 import { type Conditions, hasPreconditions, includesVersion, unmetCondition } from "./conditions.ts";
@@ -31,6 +38,10 @@ export class ConditionalEntries {
 
   list(input: KvListInput): Promise<StoredEntryPage> {
     return this.#entries.list(input);
+  }
+
+  namespaces(input: NamespacesListInput): Promise<NamespacePage> {
+    return this.#entries.namespaces(input);
   }
 
   /** @throws ConcordanceError PRECONDITION_FAILED, CAS_CONFLICT, and the errors of `Entries.get` */

@@ -6,10 +6,17 @@ import type {
   KvListReceived,
   KvMethods,
   KvMgetReceived,
+  KvNamespacesReceived,
   KvSetReceived,
 } from "../../generated/concordance/method-handlers.ts";
 import type { StoredEntry, StoredEntryList, StoredEntryPage } from "../../generated/concordance/stored-types.ts";
-import type { BatchResult, DeleteResult, Operation as GivenOperation, SetOperation } from "../../generated/concordance/types.ts";
+import type {
+  BatchResult,
+  DeleteResult,
+  Operation as GivenOperation,
+  NamespacePage,
+  SetOperation,
+} from "../../generated/concordance/types.ts";
 import { ConcordanceError, notLeader, readTimedOut } from "../errors.ts";
 import type { ConcordanceNode } from "../node/node.ts";
 import type { Change } from "../store/change.ts";
@@ -48,6 +55,15 @@ export class Entries implements KvMethods<unknown> {
     const last = fitting.at(-1);
     const isLast = last === undefined || (!more && fitting.length === items.length);
     return { items: fitting, nextCursor: isLast ? null : encodeCursor(last.key), revision };
+  };
+
+  readonly namespaces = async ({ namespace: root, limit, cursor, ...read }: KvNamespacesReceived): Promise<NamespacePage> => {
+    const after = cursor === undefined ? undefined : decodeCursor(cursor);
+    const { items, more, revision } = await this.#read(read, (machine, now) => {
+      return { ...machine.namespaces({ root, after, limit }, now), revision: machine.revision };
+    });
+    const names = items.map(({ namespace }) => namespace);
+    return { items: names, nextCursor: more ? encodeCursor(names.at(-1) ?? "") : null, revision };
   };
 
   readonly mget = async ({ keys, ...read }: KvMgetReceived): Promise<StoredEntryList> => {
@@ -118,7 +134,7 @@ export class Entries implements KvMethods<unknown> {
    * @param look reads from the machine as of a time
    * @throws ConcordanceError NOT_LEADER, NO_LEADER
    */
-  async #read<Found extends { readonly items: readonly (Change | null)[] }>(
+  async #read<Found extends { readonly items: readonly (Pick<Change, "expiresAt"> | null)[] }>(
     read: Pick<KvGetReceived, "consistency" | "forward">,
     look: (machine: KvMachine, now: number) => Found,
   ): Promise<Found> {
@@ -144,7 +160,7 @@ export class Entries implements KvMethods<unknown> {
   }
 }
 
-function isAnyExpired(items: readonly (Change | null)[], now: number): boolean {
+function isAnyExpired(items: readonly (Pick<Change, "expiresAt"> | null)[], now: number): boolean {
   return items.some((item) => item !== null && item.expiresAt !== null && item.expiresAt <= now);
 }
 

@@ -26,14 +26,10 @@ const OPENRPC = new URL("../../generated/openrpc/concordance-stream.json", impor
 export function restOperations({ node, entries, membership, watches, metrics }: RestParts): Operations<HttpCall> {
   const ok = <Body>(body: Body) => ({ status: 200 as const, body });
   const versioned = <Body extends { readonly version: number }>(body: Body) => ({ ...ok(body), headers: { etag: etagOf(body.version) } });
+  const inQuery = (error: unknown) => Promise.reject(withPathPrefix(error, "/query"));
   return {
     kv: {
-      list: async (input) =>
-        ok(
-          await entries.list(input).catch((error: unknown) => {
-            throw withPathPrefix(error, "/query");
-          }),
-        ),
+      list: async (input) => ok(await entries.list(input).catch(inQuery)),
       get: async (input) => {
         const { entry, isKnown } = await entries.get(input);
         return isKnown ? { status: 304, headers: { etag: etagOf(entry.version) } } : versioned(entry);
@@ -41,6 +37,7 @@ export function restOperations({ node, entries, membership, watches, metrics }: 
       set: async (input) => versioned(await entries.set(input)),
       delete: async (input) => ok(await entries.delete(input)),
     },
+    namespaces: { list: async (input) => ok(await entries.namespaces(input).catch(inQuery)) },
     batch: { apply: async (input) => ok(await entries.batch(input)) },
     changes: { list: async (input, { closed }) => ok(await watches.changes(input, closed)) },
     cluster: {

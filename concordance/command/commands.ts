@@ -74,6 +74,14 @@ export const COMMANDS: readonly Command[] = [
     load: async () => (await import("./entries.ts")).list,
   },
   {
+    name: "namespaces",
+    arguments: ["[NAMESPACE]"],
+    summary: "Print the namespaces that have entries: all, or one and those below it.",
+    options: [LOCAL, { ...JSON_OPTION, help: "Print each name as a line of JSON." }],
+    isOnline: true,
+    load: async () => (await import("./entries.ts")).namespaces,
+  },
+  {
     name: "watch",
     arguments: ["NAMESPACE"],
     summary: "Print every change in a namespace and those below it, until Ctrl-C.",

@@ -44,6 +44,14 @@ export const list: Run = (line, terminal) =>
     return EXIT.DONE;
   });
 
+export const namespaces: Run = (line, terminal) =>
+  withClient(line, async (client) => {
+    for await (const name of client.namespaces(line.arguments[0], { consistency: consistencyOf(line) })) {
+      await terminal.print(line.has("--json") ? JSON.stringify(name) : name);
+    }
+    return EXIT.DONE;
+  });
+
 function consistencyOf(line: CommandLine): Consistency {
   return line.has("--local") ? "local" : "linearizable";
 }

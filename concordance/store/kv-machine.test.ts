@@ -252,3 +252,26 @@ test("equal states have equal digests", () => {
   const machine = machineWith(commandAt(1, set("k", '{"a":1}', { expiresAt: 5 })), commandAt(5, set("l", '"\u{1F600}"')));
   expect(machine.digest()).toBe("622f37b0d337372bfc5c9bb8ff7022831f176a62bf2258f98557d95148fdc3d1");
 });
+
+test("namespaces are listed by whole segments while they have an entry, also after a restore", () => {
+  const within = (namespace: string, ...operations: Parameters<typeof commandAt>[1][]) =>
+    commandAt(1, ...operations.map((operation) => ({ ...operation, namespace })));
+  const keys = Array.from({ length: 70 }, (_, index) => `k${index}`);
+  const original = machineWith(
+    ...["ab", "a/c/d", "a0", "a-b", "a"].map((namespace) => within(namespace, set("k", "1"))),
+    within("a/b", set("k", "1"), remove("k"), set("k", "1", { expiresAt: 5 }), set("l", "1", { expiresAt: 9 })),
+    within("a/emptied", ...keys.map((key) => set(key, "1")), ...keys.map((key) => remove(key))),
+  );
+  for (const machine of [original, KvMachine.of(original.records(), original, { bounds: ROOMY })]) {
+    const listed = (query: object, now = 8) => {
+      const { items, more } = machine.namespaces({ limit: 9, ...query }, now);
+      return [...items.map(({ namespace }) => namespace), more];
+    };
+    expect(listed({})).toEqual(["a", "a-b", "a/b", "a/c/d", "a0", "ab", false]);
+    expect(listed({ root: "a", limit: 2 })).toEqual(["a", "a/b", true]);
+    expect(listed({ root: "a", limit: 2, after: "a" })).toEqual(["a/b", "a/c/d", false]);
+    expect(listed({ root: "a", after: "a/c/d" })).toEqual([false]);
+    expect(listed({ root: "a/c" })).toEqual(["a/c/d", false]);
+    expect(listed({ root: "a" }, 9)).toEqual(["a", "a/c/d", false]);
+  }
+});

@@ -4,9 +4,10 @@ import type { Change } from "./change.ts";
 import { ChangeLog, type ChangeLogBounds, type ChangesPage, type ChangesQuery } from "./change-log.ts";
 import type { Command } from "./command.ts";
 import { ExpiryIndex } from "./expiry-index.ts";
-import { type KeyRange, NamespaceEntries } from "./namespace-entries.ts";
+import { byCodeUnits, type KeyRange, NamespaceEntries } from "./namespace-entries.ts";
 import type { RecordCursor } from "./packed-records.ts";
 import { type RecordId, RecordStore } from "./record-store.ts";
+import { sortedTree } from "./sorted-tree.ts";
 
 const DIGEST_CHUNK_LENGTH = 65_536;
 
@@ -44,6 +45,18 @@ export interface ListQuery extends KeyRange {
   readonly limit: number;
 }
 
+export interface NamespacesQuery {
+  /** Only this namespace and those below it. All by default. */
+  readonly root?: string | undefined;
+  /** Only namespaces after this one. */
+  readonly after?: string | undefined;
+  /** At least 1. */
+  readonly limit: number;
+}
+
+/** A namespace, with the expiry time of an entry that it has. */
+type ListedNamespace = Pick<Change, "namespace" | "expiresAt">;
+
 const EXPIRED_BY = "concordance";
 const NONE: readonly never[] = [];
 
@@ -58,6 +71,8 @@ export class KvMachine {
   /** Every change that is the last one of its key, or in the change log, or both. */
   readonly #records = new RecordStore();
   readonly #namespaces = new Map<string, NamespaceEntries>();
+  /** Names of the namespaces that have entries. */
+  readonly #occupied = sortedTree(byCodeUnits);
   readonly #expiry = new ExpiryIndex();
   readonly #log: ChangeLog;
   readonly #strings = new StringPool();
@@ -94,7 +109,10 @@ export class KvMachine {
 
   /** Completes a restore after the last record. */
   restored(): void {
-    for (const entries of this.#namespaces.values()) entries.loaded();
+    for (const entries of this.#namespaces.values()) {
+      entries.loaded();
+      if (entries.hasEntries) this.#occupied.set(entries.name, undefined);
+    }
   }
 
   get revision(): number {
@@ -156,6 +174,20 @@ export class KvMachine {
     return { items, more: false };
   }
 
+  /** Returns the namespaces that have an entry at `now`, in order. */
+  namespaces(query: NamespacesQuery, now: number): { readonly items: ListedNamespace[]; readonly more: boolean } {
+    const items: ListedNamespace[] = [];
+    for (const namespace of this.#namesIn(query)) {
+      for (const entry of this.#namespaces.get(namespace)?.entries({}) ?? NONE) {
+        if (!this.#isVisible(entry, now)) continue;
+        if (items.length >= query.limit) return { items, more: true };
+        items.push({ namespace, expiresAt: this.#records.expiresAtOf(entry) });
+        break;
+      }
+    }
+    return { items, more: false };
+  }
+
   /**
    * Returns the changes after a revision, in order, or "compacted" if some of them are no longer kept. Revisions are not split,
    * so a page may exceed its limit.
@@ -186,6 +218,16 @@ export class KvMachine {
   /** SHA-256 hash of the complete state, including the change log, in hexadecimal. Reads every record. */
   digest(): string {
     return stateDigest(this.records(), this);
+  }
+
+  *#namesIn({ root, after = "" }: NamespacesQuery): Generator<string> {
+    // The root is not next to those below it: "a-b" sorts between "a" and "a/b".
+    if (root !== undefined && root > after) yield root;
+    const prefix = root === undefined ? "" : `${root}/`;
+    for (const name of this.#occupied.keys(after > prefix ? after : prefix)) {
+      if (!name.startsWith(prefix)) return;
+      if (name !== after) yield name;
+    }
   }
 
   #restored(id: RecordId, record: Pick<Change, "namespace" | "key" | "expiresAt">): void {
@@ -219,7 +261,10 @@ export class KvMachine {
   #record(changes: readonly Change[]): void {
     for (const change of changes) {
       const id = this.#records.add(change);
-      this.#replaced(this.#entriesOf(change.namespace).put(change.key, id), change);
+      const entries = this.#entriesOf(change.namespace);
+      if (!entries.hasEntries) this.#occupied.set(entries.name, undefined);
+      this.#replaced(entries.put(change.key, id), change);
+      if (!entries.hasEntries) this.#occupied.delete(entries.name);
       this.#log.append(id);
     }
   }

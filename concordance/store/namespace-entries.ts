@@ -29,6 +29,13 @@ export class NamespaceEntries {
     this.#records = records;
   }
 
+  /** Whether it has more than tombstones. */
+  get hasEntries(): boolean {
+    if (this.#sorted !== null) return this.#sorted.size > 0;
+    for (const change of this.#unsorted.values()) if (this.#records.isEntry(change)) return true;
+    return false;
+  }
+
   /** Returns the entry or tombstone of a key. */
   last(key: string): RecordId | undefined {
     return this.#sorted?.get(key) ?? this.#unsorted.get(key);

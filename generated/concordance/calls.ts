@@ -16,7 +16,9 @@ import type {
   KvGetParams,
   KvListParams,
   KvMgetParams,
+  KvNamespacesParams,
   KvSetParams,
+  NamespacePage,
   Subscribed,
   Unsubscribed,
   WatchChange,
@@ -32,6 +34,9 @@ export interface StreamCalls {
 
   /** Lists the entries of a namespace. Entries of the namespaces below it are not included. */
   "kv/list": { params: KvListParams; result: EntryPage };
+
+  /** Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `METHOD_NOT_FOUND`. */
+  "kv/namespaces": { params: KvNamespacesParams; result: NamespacePage };
 
   /** Returns several entries, all read from the same state. Missing entries are null. */
   "kv/mget": { params: KvMgetParams; result: EntryList };
@@ -114,6 +119,7 @@ export type Safety = "read" | "cas" | "blind";
 export const METHOD_SAFETY: Readonly<Record<StreamMethod, Safety>> = {
   "kv/get": "read",
   "kv/list": "read",
+  "kv/namespaces": "read",
   "kv/mget": "read",
   "kv/set": "cas",
   "kv/delete": "cas",

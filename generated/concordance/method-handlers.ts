@@ -21,7 +21,9 @@ import type {
   KvGetParams,
   KvListParams,
   KvMgetParams,
+  KvNamespacesParams,
   KvSetParams,
+  NamespacePage,
   Subscribed,
   Unsubscribed,
   WatchSubscribeParams,
@@ -33,6 +35,9 @@ export type KvGetReceived = WithDefaults<KvGetParams, "consistency" | "forward">
 
 /** The parameters of `kv/list` after validation, with defaults filled in. */
 export type KvListReceived = WithDefaults<KvListParams, "prefix" | "limit" | "consistency" | "forward">;
+
+/** The parameters of `kv/namespaces` after validation, with defaults filled in. */
+export type KvNamespacesReceived = WithDefaults<KvNamespacesParams, "limit" | "consistency" | "forward">;
 
 /** The parameters of `kv/mget` after validation, with defaults filled in. */
 export type KvMgetReceived = WithDefaults<KvMgetParams, "consistency" | "forward">;
@@ -70,6 +75,9 @@ export interface KvMethods<Call> {
 
   /** Lists the entries of a namespace. Entries of the namespaces below it are not included. */
   readonly list: (params: KvListReceived, call: Call) => Promise<StoredEntryPage>;
+
+  /** Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `METHOD_NOT_FOUND`. */
+  readonly namespaces: (params: KvNamespacesReceived, call: Call) => Promise<NamespacePage>;
 
   /** Returns several entries, all read from the same state. Missing entries are null. */
   readonly mget: (params: KvMgetReceived, call: Call) => Promise<StoredEntryList>;

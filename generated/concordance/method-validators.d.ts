@@ -5,6 +5,7 @@ import type { Validator } from "../runtime/validation.ts";
 export declare const StreamCall: Validator;
 export declare const KvGetParams: Validator;
 export declare const KvListParams: Validator;
+export declare const KvNamespacesParams: Validator;
 export declare const KvMgetParams: Validator;
 export declare const KvSetParams: Validator;
 export declare const KvDeleteParams: Validator;

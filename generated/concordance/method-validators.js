@@ -4,6 +4,7 @@ import { codePoints, isNumeral, jsonBytes, utf8Bytes } from "../runtime/validati
 export const StreamCall = validate_whole_StreamCall;
 export const KvGetParams = validate_whole_KvGetParams;
 export const KvListParams = validate_whole_KvListParams;
+export const KvNamespacesParams = validate_whole_KvNamespacesParams;
 export const KvMgetParams = validate_whole_KvMgetParams;
 export const KvSetParams = validate_whole_KvSetParams;
 export const KvDeleteParams = validate_whole_KvDeleteParams;
@@ -1708,6 +1709,136 @@ return false;
 }
 }
 validate_whole_KvMgetParams.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_KvNamespacesParams(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.limit === undefined){
+data.limit = 1000;
+}
+if(data.consistency === undefined){
+data.consistency = "local";
+}
+if(data.forward === undefined){
+data.forward = true;
+}
+if(data.namespace !== undefined){
+let data0 = data.namespace;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 512 && func_0044e423799d(data0) > 512){
+validate_whole_KvNamespacesParams.errors = [{instancePath:instancePath+"/namespace",schemaPath:"spec://protocol/#/$defs/Namespace/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+return false;
+}
+else {
+if(data0.length > 170 && func_af38e15c7e24(data0) > 512){
+validate_whole_KvNamespacesParams.errors = [{instancePath:instancePath+"/namespace",schemaPath:"spec://protocol/#/$defs/Namespace/x-max-bytes",keyword:"x-max-bytes",params:{},message:"must not be larger than 512 bytes"}];
+return false;
+}
+else {
+if(!pattern_7a98caa3c0a9.test(data0)){
+validate_whole_KvNamespacesParams.errors = [{instancePath:instancePath+"/namespace",schemaPath:"spec://protocol/#/$defs/Namespace/pattern",keyword:"pattern",params:{},message:"must be segments joined by '/', each of letters, digits, ':._@|-' and '%' with two hexadecimal digits, and none empty, '.' or '..'"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_KvNamespacesParams.errors = [{instancePath:instancePath+"/namespace",schemaPath:"spec://protocol/#/$defs/Namespace/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data1 = data.limit;
+const _errs4 = errors;
+if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
+validate_whole_KvNamespacesParams.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs4){
+if((typeof data1 == "number") && (isFinite(data1))){
+if(data1 > 1000 || isNaN(data1)){
+validate_whole_KvNamespacesParams.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000},message:"must be <= 1000"}];
+return false;
+}
+else {
+if(data1 < 1 || isNaN(data1)){
+validate_whole_KvNamespacesParams.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs4 === errors;
+if(valid0){
+if(data.cursor !== undefined){
+let data2 = data.cursor;
+const _errs6 = errors;
+const _errs7 = errors;
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(data2.length > 2048 && func_0044e423799d(data2) > 2048){
+validate_whole_KvNamespacesParams.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2048 characters"}];
+return false;
+}
+else {
+if(!pattern_9d939bc43b6a.test(data2)){
+validate_whole_KvNamespacesParams.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/pattern",keyword:"pattern",params:{},message:"must be a cursor returned with a page"}];
+return false;
+}
+}
+}
+else {
+validate_whole_KvNamespacesParams.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data3 = data.consistency;
+const _errs9 = errors;
+if(typeof data3 !== "string"){
+validate_whole_KvNamespacesParams.errors = [{instancePath:instancePath+"/consistency",schemaPath:"spec://protocol/#/$defs/Consistency/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((data3 === "local") || (data3 === "linearizable"))){
+validate_whole_KvNamespacesParams.errors = [{instancePath:instancePath+"/consistency",schemaPath:"spec://protocol/#/$defs/Consistency/enum",keyword:"enum",params:{allowedValues: schema_e32146093e34.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs9 === errors;
+if(valid0){
+const _errs12 = errors;
+if(typeof data.forward !== "boolean"){
+validate_whole_KvNamespacesParams.errors = [{instancePath:instancePath+"/forward",schemaPath:"#/properties/forward/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs12 === errors;
+}
+}
+}
+}
+}
+else {
+validate_whole_KvNamespacesParams.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_KvNamespacesParams.errors = vErrors;
 return errors === 0;
 }
 

@@ -9,6 +9,7 @@ import * as serializers from "./serializers.ts";
 export type MethodName =
   | "kv/get"
   | "kv/list"
+  | "kv/namespaces"
   | "kv/mget"
   | "kv/set"
   | "kv/delete"
@@ -54,6 +55,16 @@ export const METHODS: Readonly<Record<MethodName, MethodRow>> = {
     validate: validators.KvListParams,
     serialize: serializers.serializeEntryPage,
     handle: (methods, params, call) => methods.kv.list(params as handler.KvListReceived, call),
+  },
+
+  /** Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `METHOD_NOT_FOUND`. */
+  "kv/namespaces": {
+    method: "kv/namespaces",
+    access: "read",
+    forwardable: true,
+    validate: validators.KvNamespacesParams,
+    serialize: serializers.serializeNamespacePage,
+    handle: (methods, params, call) => methods.kv.namespaces(params as handler.KvNamespacesReceived, call),
   },
 
   /** Returns several entries, all read from the same state. Missing entries are null. */

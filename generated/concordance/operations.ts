@@ -23,6 +23,7 @@ import type {
   Key,
   KeyPrefix,
   Namespace,
+  NamespacePage,
   NewBatch,
   NewEntry,
   NewMember,
@@ -126,6 +127,21 @@ export interface BatchApplyInput {
 
 export type BatchApplyResult = { status: 200; body: BatchResult };
 
+export interface NamespacesListInput {
+  /** Return only this namespace and those below it, at any depth. Omit it for the whole store. */
+  namespace?: Namespace;
+  /** Maximum number of namespaces to return. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+  /** Consistency of the read. */
+  consistency: Consistency;
+  /** If true, the node forwards the request to the leader where necessary. If false, it fails with `NOT_LEADER` instead. */
+  forward: boolean;
+}
+
+export type NamespacesListResult = { status: 200; body: NamespacePage };
+
 export interface ChangesListInput {
   /** Return only changes in this namespace and the namespaces below it. */
   namespace: Namespace;
@@ -217,6 +233,11 @@ export interface BatchOperations<Call> {
   readonly apply: (input: BatchApplyInput, call: Call) => Promise<BatchApplyResult>;
 }
 
+export interface NamespacesOperations<Call> {
+  /** Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `NOT_FOUND`. */
+  readonly list: (input: NamespacesListInput, call: Call) => Promise<NamespacesListResult>;
+}
+
 export interface ChangesOperations<Call> {
   /** Lists the changes after a revision, each exactly once. With `waitMs`, waits for a change if there is none yet. */
   readonly list: (input: ChangesListInput, call: Call) => Promise<ChangesListResult>;
@@ -271,6 +292,7 @@ export interface OperationsOperations<Call> {
 export interface Operations<Call> {
   readonly kv: KvOperations<Call>;
   readonly batch: BatchOperations<Call>;
+  readonly namespaces: NamespacesOperations<Call>;
   readonly changes: ChangesOperations<Call>;
   readonly cluster: ClusterOperations<Call>;
   readonly snapshot: SnapshotOperations<Call>;

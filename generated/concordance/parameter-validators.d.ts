@@ -15,6 +15,7 @@ export declare const KvDelete_query: Validator;
 export declare const KvDelete_header: Validator;
 export declare const BatchApply_query: Validator;
 export declare const BatchApply_header: Validator;
+export declare const NamespacesList_query: Validator;
 export declare const ChangesList_query: Validator;
 export declare const ClusterStatus_query: Validator;
 export declare const ClusterJoin_query: Validator;

@@ -7,6 +7,7 @@ export const PATHS = {
   "Kv.set": "/api/v1/kv/{namespace}/{key}",
   "Kv.delete": "/api/v1/kv/{namespace}/{key}",
   "Batch.apply": "/api/v1/batch",
+  "Namespaces.list": "/api/v1/namespaces",
   "Changes.list": "/api/v1/changes",
   "Cluster.status": "/api/v1/cluster/status",
   "Cluster.join": "/api/v1/cluster/join",

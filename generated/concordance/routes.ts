@@ -13,6 +13,7 @@ import {
   serializeEntry,
   serializeEntryPage,
   serializeHealth,
+  serializeNamespacePage,
   serializeReadiness,
 } from "./serializers.ts";
 
@@ -89,6 +90,17 @@ export const ROUTES: readonly RouteRow[] = [
     validators: { query: parameters.BatchApply_query, header: parameters.BatchApply_header, body: bodies.BatchApply_body },
     serializers: { 200: serializeBatchResult },
     handle: (operations, input, call) => operations.batch.apply(input as handler.BatchApplyInput, call),
+  },
+  {
+    operation: "Namespaces.list",
+    method: "GET",
+    path: "/api/v1/namespaces",
+    access: "read",
+    forwardable: true,
+    parameters: [{ name: "namespace", wireName: "namespace", in: "query" }, { name: "limit", wireName: "limit", in: "query" }, { name: "cursor", wireName: "cursor", in: "query" }, { name: "consistency", wireName: "consistency", in: "query" }, { name: "forward", wireName: "forward", in: "query" }],
+    validators: { query: parameters.NamespacesList_query },
+    serializers: { 200: serializeNamespacePage },
+    handle: (operations, input, call) => operations.namespaces.list(input as handler.NamespacesListInput, call),
   },
   {
     operation: "Changes.list",

@@ -18,6 +18,7 @@ import type {
   ErrorData,
   ErrorDetail,
   Health,
+  NamespacePage,
   OperationResult,
   PeerAcknowledgement,
   PeerAddress,
@@ -65,6 +66,10 @@ export function serializeDeleteResult(value: DeleteResult): string {
 
 export function serializeBatchResult(value: BatchResult): string {
   return "{\"revision\":" + jsonNumber(value.revision) + ",\"results\":" + `[${value.results.map(serializeOperationResult).join(",")}]` + "}";
+}
+
+export function serializeNamespacePage(value: NamespacePage): string {
+  return "{\"items\":" + (JSON.stringify(value.items) ?? "null") + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + ",\"revision\":" + jsonNumber(value.revision) + "}";
 }
 
 export function serializeChangePage(value: StoredChangePage): string {

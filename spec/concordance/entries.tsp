@@ -175,6 +175,18 @@ model EntryPage {
   revision: Revision;
 }
 
+/** A page of namespaces, sorted by their bytes. */
+model NamespacePage {
+  /** Full names of the namespaces of this page. */
+  items: Namespace[];
+
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+
+  /** Revision of the state that the page was read from. It contains no later changes. */
+  revision: Revision;
+}
+
 /** Result of reading several entries. */
 model EntryList {
   /** Entries in the order of the requested keys. Null for each entry that does not exist. */

@@ -175,3 +175,27 @@ interface Batch {
     @body body: BatchResult;
   } | Failure;
 }
+
+@route("/api/v1/namespaces")
+@tag("Entries")
+interface Namespaces {
+  /** Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `NOT_FOUND`. */
+  @get
+  @access(Access.read)
+  @raises(ErrorCode.NOT_LEADER, ErrorCode.NO_LEADER)
+  list(
+    /** Return only this namespace and those below it, at any depth. Omit it for the whole store. */
+    @query `namespace`?: Namespace,
+
+    /** Maximum number of namespaces to return. */
+    @query
+    @minValue(1)
+    @maxValue(1000)
+    limit?: safeint = 1000,
+
+    /** The `nextCursor` of the previous page. Omit it to get the first page. */
+    @query cursor?: Cursor,
+
+    ...ReadRequest,
+  ): NamespacePage | Failure;
+}

@@ -185,6 +185,16 @@ enum HttpRules {
   `CC-HTTP-2`,
 }
 
+/** Lists of namespaces. */
+@requirements("concordance-v3")
+enum NamespaceRules {
+  /**
+   * GET `/namespaces` and `kv/namespaces` list, in order and in pages, exactly those namespaces that have an entry and that `namespace`
+   * covers by whole segments.
+   */
+  `CC-NAMESPACES-1`,
+}
+
 /** Backups. */
 @requirements("concordance-v3")
 enum BackupRules {

@@ -38,6 +38,28 @@ model KvListParams {
   ...ReadCall;
 }
 
+/** Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `METHOD_NOT_FOUND`. */
+@rpcMethod("kv/namespaces")
+@chapter("Entries")
+@returns(NamespacePage)
+@access(Access.read)
+@repeatable(Repeat.read)
+@raises(ErrorCode.NOT_LEADER, ErrorCode.NO_LEADER)
+model KvNamespacesParams {
+  /** Return only this namespace and those below it, at any depth. Omit it for the whole store. */
+  `namespace`?: Namespace;
+
+  /** Maximum number of namespaces to return. */
+  @minValue(1)
+  @maxValue(1000)
+  limit?: safeint = 1000;
+
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+
+  ...ReadCall;
+}
+
 /** Returns several entries, all read from the same state. Missing entries are null. */
 @rpcMethod("kv/mget")
 @chapter("Entries")

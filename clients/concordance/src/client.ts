@@ -14,6 +14,7 @@ import type {
   EntryAddress,
   EntryList,
   EntryPage,
+  NamespacePage,
   Operation,
   Revision,
   UnixMillis,
@@ -152,6 +153,22 @@ export class ConcordanceClient {
     let cursor: string | undefined;
     do {
       const page: EntryPage = await this.list(namespace, { ...options, cursor });
+      yield* page.items;
+      cursor = page.nextCursor ?? undefined;
+    } while (cursor !== undefined);
+  }
+
+  /**
+   * Iterates over the namespaces that have entries, sorted by name: all of them, or one and those nested in it. Each page is read
+   * separately. Fails with `METHOD_NOT_FOUND` on a node of version 0.2.0 or earlier.
+   */
+  async *namespaces(
+    namespace?: string,
+    { limit, consistency }: Omit<EntriesOptions, "prefix"> = {},
+  ): AsyncGenerator<string, void, undefined> {
+    let cursor: string | undefined;
+    do {
+      const page: NamespacePage = await this.#call("kv/namespaces", { namespace, limit, cursor, consistency });
       yield* page.items;
       cursor = page.nextCursor ?? undefined;
     } while (cursor !== undefined);

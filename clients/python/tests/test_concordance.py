@@ -77,6 +77,7 @@ async def test_entries_are_written_read_listed_and_deleted(concordance: Concorda
         for number in range(5):
             await client.set("a/c", f"k{number}", number)
         assert [found["value"] async for found in client.entries("a/c", limit=2)] == [0, 1, 2, 3, 4]
+        assert [name async for name in client.namespaces("a", limit=1)] == ["a/b", "a/c"]
         many = await client.mget([{"namespace": "a/c", "key": "k3"}, {"namespace": "a/c", "key": "no"}], consistency="linearizable")
         assert [found and found["value"] for found in many["items"]] == [3, None]
         assert (await client.delete("a/c", "k0", cas=1))["deleted"] is True

@@ -249,6 +249,13 @@ export const CONCORDANCE_MUTANTS: readonly Mutant[] = [
       return changed(frame, { params });
     },
   })),
+  onStream({ name: "lists-all-namespaces", rule: "CC-NAMESPACES-1", about: "Lists namespaces outside of the given one." }, () => ({
+    toServer(frame) {
+      if (frame["method"] !== "kv/namespaces" || !isObject(frame["params"])) return frame;
+      const { namespace: _namespace, ...params } = frame["params"];
+      return changed(frame, { params });
+    },
+  })),
   onStream({ name: "no-progress", rule: "CC-WATCH-4", about: "An idle subscriber receives no progress." }, () => ({
     toClient: (frame) => (frame["method"] === "watch/progress" ? null : frame),
   })),

@@ -66,6 +66,9 @@ const LIST = `
   SELECT json_build_object('revision', revision, 'candidates', (SELECT count(*) FROM candidates), 'items',
     (SELECT coalesce(json_agg(${ENTRY} ORDER BY place), '[]') FROM candidates WHERE place <= $5 AND (bytes <= $6 OR place = 1))) AS result
   FROM config_state`;
+const NAMESPACES = `
+  SELECT coalesce(json_agg(DISTINCT namespace ORDER BY namespace), '[]') AS result FROM config_entries
+  WHERE (namespace = $1 OR (namespace >= $1 || '/' AND namespace < $1 || '0')) AND ${IS_VISIBLE}`;
 const WRITE = "SELECT config_write($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11) AS result";
 /** Sorts behind the rest of every key. */
 const AFTER_ALL = Buffer.alloc(LIMITS.keyBytes * 2, 0xff);
@@ -99,6 +102,9 @@ export class DatabaseEntries {
     const last = items.length < candidates ? items.at(-1) : undefined;
     return { items: items.map(toEntry), nextCursor: last === undefined ? null : cursorAfter(last.key), revision };
   };
+
+  /** See `StoreConnection.namespaces`. */
+  readonly namespaces = (root: string): Promise<string[]> => this.#link.read(NAMESPACES, [root]);
 
   readonly set = async (namespace: string, key: string, given: unknown, options: SetOptions = {}): Promise<Entry> => {
     const params = { namespace, key, value: given, actor: options.actor, cas: options.cas, expiresAt: options.expiresAt };

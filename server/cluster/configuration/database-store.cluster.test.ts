@@ -87,6 +87,7 @@ const AT_LIMITS: readonly ((store: StoreConnection) => Promise<unknown>)[] = [
   ({ client }) => client.mget(large.slice(0, 4)),
   ({ client }) => client.mget(large),
   ({ client }) => client.list("tenant:large"),
+  ...["tenant:a", "tenant:a/b", "tenant:larg"].map((root) => (store: StoreConnection) => store.namespaces(root)),
   ({ history }) => history.read("tenant:large", 0),
   ({ history }) => history.read("tenant:a", 0),
   ({ history }) => history.read("tenant:a/b", 20),

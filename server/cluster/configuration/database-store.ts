@@ -51,6 +51,7 @@ export function databaseStore(options: DatabaseStoreOptions): ConnectStore {
         },
       },
       position: () => link.read(POSITION, []),
+      namespaces: entries.namespaces,
       deleteTree: (root) => link.read("SELECT config_erase($1) AS result", [root]),
       close() {
         link.close();

@@ -33,7 +33,7 @@ export class CallGate {
         batch: (...args) => this.#call(() => client.batch(...args)),
         watch: (...args) => client.watch(...args),
       };
-      return { ...connection, client: guarded };
+      return { ...connection, client: guarded, namespaces: (root) => this.#call(() => connection.namespaces(root)) };
     };
   }
 

@@ -52,6 +52,11 @@ export class ConfigStore {
     return open.tenant(tenantId);
   }
 
+  /** See `StoreConnection.namespaces`. @throws GatewayError CONFIG_UNAVAILABLE */
+  async namespaces(root: string): Promise<readonly string[] | null> {
+    return (await inTime(this.#opened(), this.#startLimit)).namespaces(root);
+  }
+
   /** Returns false if the store has not been created yet, and therefore has no entries. */
   async mayHaveEntries(): Promise<boolean> {
     if (this.#opening !== null || !this.#isEmbedded) return true;

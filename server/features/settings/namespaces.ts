@@ -76,16 +76,22 @@ export function deviceNamespace(tenantId: string, userId: string, deviceId: stri
   return userNamespace(tenantId, userId, `/devices/${segment(deviceId)}`);
 }
 
+/** The namespaces below which all entries of a user are. */
+export function userRoots(tenantId: string, userId: string): string[] {
+  return [...new Set([userNamespace(tenantId, userId, ""), digestRoot(tenantId, userId)])];
+}
+
 /**
  * Returns a namespace of a user. A digest replaces the user's id if the namespace would exceed the limit of the store: ids have up to
  * 255 characters, each of which can take several bytes.
  */
 function userNamespace(tenantId: string, userId: string, rest: string): string {
-  const id = segment(userId);
-  const namespace = `${tenantNamespace(tenantId)}/user:${id}${rest}`;
-  if (namespace.length <= LIMITS.namespaceBytes) return namespace;
-  const digest = createHash("sha256").update(id).digest("hex");
-  return `${tenantNamespace(tenantId)}/user:${DIGEST_MARK}${digest}${rest}`;
+  const namespace = `${tenantNamespace(tenantId)}/user:${segment(userId)}${rest}`;
+  return namespace.length <= LIMITS.namespaceBytes ? namespace : digestRoot(tenantId, userId) + rest;
+}
+
+function digestRoot(tenantId: string, userId: string): string {
+  return `${tenantNamespace(tenantId)}/user:${DIGEST_MARK}${createHash("sha256").update(segment(userId)).digest("hex")}`;
 }
 
 /** Escapes text for use in a segment. Different texts have different results, even if they are not valid Unicode. */

@@ -98,7 +98,14 @@ export class OpenStore {
   /** Deletes all entries of a tenant. @param temporary path for a temporary file */
   async deleteAll(tenantId: string, temporary: string): Promise<void> {
     await this.#options.gateways.publish(PURGED, tenantId);
-    await this.#connection.deleteTree(tenantNamespace(tenantId), temporary);
+    await this.#connection
+      .deleteTree(tenantNamespace(tenantId), temporary)
+      .catch((error: unknown) => Promise.reject(toGatewayError(error)));
+  }
+
+  /** See `StoreConnection.namespaces`. @throws GatewayError CONFIG_UNAVAILABLE */
+  namespaces(root: string): Promise<readonly string[] | null> {
+    return this.#connection.namespaces(root).catch((error: unknown) => Promise.reject(toGatewayError(error)));
   }
 
   /** @throws GatewayError CONFIG_UNAVAILABLE */

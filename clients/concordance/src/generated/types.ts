@@ -305,6 +305,20 @@ export interface KvMgetParams {
   forward?: boolean;
 }
 
+/** Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `METHOD_NOT_FOUND`. */
+export interface KvNamespacesParams {
+  /** Return only this namespace and those below it, at any depth. Omit it for the whole store. */
+  namespace?: Namespace;
+  /** Maximum number of namespaces to return. */
+  limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+  /** Consistency of the read. */
+  consistency?: Consistency;
+  /** If true, the node forwards the request to the leader where necessary. If false, it fails with `NOT_LEADER` instead. */
+  forward?: boolean;
+}
+
 /**
  * Creates or replaces an entry.
  *
@@ -340,6 +354,16 @@ export type MemberRole = "voter" | "joining" | "learner";
  * `tenant:acme2`.
  */
 export type Namespace = string;
+
+/** A page of namespaces, sorted by their bytes. */
+export interface NamespacePage {
+  /** Full names of the namespaces of this page. */
+  items: readonly Namespace[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+  /** Revision of the state that the page was read from. It contains no later changes. */
+  revision: Revision;
+}
 
 /** ID of a node. It belongs to the node's data folder; a node with a new data folder needs a new ID. */
 export type NodeId = string;

@@ -1,4 +1,4 @@
-import { ConcordanceClient } from "#concordance-client";
+import { ConcordanceClient, ConcordanceError } from "#concordance-client";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ConnectStore } from "../store-connection.ts";
 import { ChangeReader, type ChangeReaderOptions } from "./change-reader.ts";
@@ -22,9 +22,10 @@ export function concordanceAt({ addresses, apiKey }: ChangeReaderOptions): Conne
       client,
       history,
       position: () => client.status({ consistency: "linearizable" }),
+      namespaces: (root) => listNamespaces(client, root),
       async deleteTree(root, temporary) {
         const { deleteTree } = await import("./delete-tree.ts");
-        await deleteTree({ addresses, apiKey, client, temporary }, root);
+        await deleteTree({ addresses, apiKey, client, temporary }, root, await listNamespaces(client, root));
       },
       close() {
         history.close();
@@ -32,4 +33,13 @@ export function concordanceAt({ addresses, apiKey }: ChangeReaderOptions): Conne
       },
     };
   };
+}
+
+async function listNamespaces(client: ConcordanceClient, root: string): Promise<string[] | null> {
+  try {
+    return await Array.fromAsync(client.namespaces(root, { consistency: "linearizable" }));
+  } catch (error) {
+    if (error instanceof ConcordanceError && error.code === "METHOD_NOT_FOUND") return null;
+    throw error;
+  }
 }

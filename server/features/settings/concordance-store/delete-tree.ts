@@ -2,7 +2,7 @@ import { createWriteStream } from "node:fs";
 import { rm } from "node:fs/promises";
 import { pipeline } from "node:stream/promises";
 import Database from "better-sqlite3";
-import type { ConcordanceClient, EntryAddress } from "#concordance-client";
+import type { ConcordanceClient, Operation } from "#concordance-client";
 import { LIMITS } from "../../../../generated/concordance/limits.ts";
 import { directFetch } from "../../../../packages/network/fetch.ts";
 import { unavailable } from "../config-errors.ts";
@@ -18,26 +18,35 @@ export interface DeleteTreeOptions {
 
 /** Time limit for downloading the backup of the store, in ms. */
 const DOWNLOAD_MS = 600_000;
-const ENTRIES = "SELECT namespace, key FROM entries WHERE namespace = :root OR (namespace >= :root || '/' AND namespace < :root || '0')";
+const NAMESPACES =
+  "SELECT DISTINCT namespace FROM entries WHERE namespace = :root OR (namespace >= :root || '/' AND namespace < :root || '0')";
 
-/** Deletes the entries of a namespace and of those below it. The store does not list namespaces, so they are read from a backup. */
-export async function deleteTree(options: DeleteTreeOptions, root: string): Promise<void> {
-  const { client, temporary } = options;
-  let entries: EntryAddress[];
+/** Deletes the entries of a namespace and of those below it. @param listed result of `StoreConnection.namespaces` */
+export async function deleteTree(options: DeleteTreeOptions, root: string, listed: readonly string[] | null): Promise<void> {
+  const { client } = options;
+  const deletions: Operation[] = [];
+  const flush = () => client.batch(deletions.splice(0), { actor: "system" });
+  // One at a time, because several full pages would exceed the send buffer of the node.
+  for (const namespace of listed ?? (await namespacesInBackup(options, root))) {
+    for await (const { key } of client.entries(namespace, { consistency: "linearizable" })) {
+      if (deletions.push({ op: "delete", namespace, key }) === LIMITS.batchOperations) await flush();
+    }
+  }
+  if (deletions.length > 0) await flush();
+}
+
+/** Finds the namespaces of a Concordance of version 0.2.0 or earlier, which does not list them. */
+async function namespacesInBackup(options: DeleteTreeOptions, root: string): Promise<string[]> {
   try {
     await download(options);
-    const backup = new Database(temporary, { readonly: true });
+    const backup = new Database(options.temporary, { readonly: true });
     try {
-      entries = backup.prepare(ENTRIES).all({ root }) as EntryAddress[];
+      return backup.prepare(NAMESPACES).pluck().all({ root }) as string[];
     } finally {
       backup.close();
     }
   } finally {
-    await rm(temporary, { force: true });
-  }
-  for (let from = 0; from < entries.length; from += LIMITS.batchOperations) {
-    const deletions = entries.slice(from, from + LIMITS.batchOperations).map((entry) => ({ op: "delete", ...entry }) as const);
-    await client.batch(deletions, { actor: "system" });
+    await rm(options.temporary, { force: true });
   }
 }
 

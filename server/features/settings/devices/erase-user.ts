@@ -1,14 +1,22 @@
 import type { ConfigStore } from "../config-store.ts";
 import { GATEWAY_ACTOR } from "../configuration-service.ts";
-import { deviceNamespace, devicesNamespace, preferencesNamespace } from "../namespaces.ts";
+import { deviceNamespace, devicesNamespace, preferencesNamespace, userRoots } from "../namespaces.ts";
+import type { TenantConfiguration } from "../tenant-configuration.ts";
 
 /** Deletes the preferences and devices of a user. @throws GatewayError CONFIG_UNAVAILABLE */
 export async function eraseUser(store: ConfigStore, tenantId: string, userId: string): Promise<void> {
   if (!(await store.mayHaveEntries())) return;
   const tenant = await store.tenant(tenantId);
-  const devices = devicesNamespace(tenantId, userId);
-  // The index last, so that another attempt finds the devices.
-  for (const { key } of (await tenant.contents(devices)).entries) await tenant.clear(deviceNamespace(tenantId, userId, key), GATEWAY_ACTOR);
-  await tenant.clear(devices, GATEWAY_ACTOR);
-  await tenant.clear(preferencesNamespace(tenantId, userId), GATEWAY_ACTOR);
+  for (const root of userRoots(tenantId, userId)) {
+    const namespaces = (await store.namespaces(root)) ?? (await indexedNamespaces(tenant, tenantId, userId));
+    for (const namespace of namespaces) await tenant.clear(namespace, GATEWAY_ACTOR);
+  }
+}
+
+/** Returns the namespaces of a user in a store that cannot list them. They lack those of devices that were never registered. */
+async function indexedNamespaces(tenant: TenantConfiguration, tenantId: string, userId: string): Promise<string[]> {
+  const index = devicesNamespace(tenantId, userId);
+  const { entries } = await tenant.contents(index);
+  // The index after the devices, so that another attempt finds them.
+  return [...entries.map(({ key }) => deviceNamespace(tenantId, userId, key)), index, preferencesNamespace(tenantId, userId)];
 }

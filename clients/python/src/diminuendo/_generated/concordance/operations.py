@@ -35,6 +35,7 @@ from .types import (
     Key,
     KeyPrefix,
     Namespace,
+    NamespacePage,
     NodeId,
     Operation,
     Readiness,
@@ -301,6 +302,69 @@ class BatchOperations:
         return body
 
 
+class NamespacesOperations:
+    def __init__(self, requester: Requester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        namespace: Optional[Namespace] = None,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        consistency: Optional[Consistency] = None,
+    ) -> NamespacePage:
+        """Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `NOT_FOUND`.
+
+        `GET /api/v1/namespaces`.
+
+        Arguments:
+
+        - namespace: Return only this namespace and those below it, at any depth. Omit it for the whole store.
+        - limit: Maximum number of namespaces to return.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - consistency: Consistency of the read.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/namespaces",
+            query=gathered(
+                {},
+                {
+                    "namespace": namespace,
+                    "limit": limit,
+                    "cursor": cursor,
+                    "consistency": consistency,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: NamespacePage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        namespace: Optional[Namespace] = None,
+        limit: Optional[int] = None,
+        consistency: Optional[Consistency] = None,
+    ) -> AsyncIterator[Namespace]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/namespaces",
+            query=gathered(
+                {},
+                {
+                    "namespace": namespace,
+                    "limit": limit,
+                    "consistency": consistency,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+
 class ChangesOperations:
     def __init__(self, requester: Requester) -> None:
         self._requester = requester
@@ -558,6 +622,7 @@ class ConcordanceOperations:
     def __init__(self, requester: Requester) -> None:
         self.kv = KvOperations(requester)
         self.batch = BatchOperations(requester)
+        self.namespaces = NamespacesOperations(requester)
         self.changes = ChangesOperations(requester)
         self.cluster = ClusterOperations(requester)
         self.snapshot = SnapshotOperations(requester)

@@ -32,6 +32,7 @@ from .types import (
     Key,
     KeyPrefix,
     Namespace,
+    NamespacePage,
     NodeId,
     Operation,
     Revision,
@@ -44,6 +45,7 @@ from .types import (
 Method: TypeAlias = Literal[
     "kv/get",
     "kv/list",
+    "kv/namespaces",
     "kv/mget",
     "kv/set",
     "kv/delete",
@@ -76,6 +78,7 @@ Safety: TypeAlias = Literal["read", "cas", "blind"]
 METHOD_SAFETY: Mapping[Method, Safety] = {
     "kv/get": "read",
     "kv/list": "read",
+    "kv/namespaces": "read",
     "kv/mget": "read",
     "kv/set": "cas",
     "kv/delete": "cas",
@@ -149,6 +152,37 @@ class StreamMethods(ABC):
                 },
                 {
                     "prefix": prefix,
+                    "limit": limit,
+                    "cursor": cursor,
+                    "consistency": consistency,
+                },
+            ),
+        )
+        return result
+
+    async def kv_namespaces(
+        self,
+        *,
+        namespace: Optional[Namespace] = None,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        consistency: Optional[Consistency] = None,
+    ) -> NamespacePage:
+        """Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `METHOD_NOT_FOUND`.
+
+        Arguments:
+
+        - namespace: Return only this namespace and those below it, at any depth. Omit it for the whole store.
+        - limit: Maximum number of namespaces to return.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - consistency: Consistency of the read.
+        """
+        result: NamespacePage = await self.call(
+            "kv/namespaces",
+            gathered(
+                {},
+                {
+                    "namespace": namespace,
                     "limit": limit,
                     "cursor": cursor,
                     "consistency": consistency,

@@ -508,6 +508,21 @@ class KvMgetParams(TypedDict):
     """If true, the node forwards the request to the leader where necessary. If false, it fails with `NOT_LEADER` instead."""
 
 
+class KvNamespacesParams(TypedDict):
+    """Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `METHOD_NOT_FOUND`."""
+
+    namespace: NotRequired[Namespace]
+    """Return only this namespace and those below it, at any depth. Omit it for the whole store."""
+    limit: NotRequired[int]
+    """Maximum number of namespaces to return."""
+    cursor: NotRequired[Cursor]
+    """The `nextCursor` of the previous page. Omit it to get the first page."""
+    consistency: NotRequired[Consistency]
+    """Consistency of the read."""
+    forward: NotRequired[bool]
+    """If true, the node forwards the request to the leader where necessary. If false, it fails with `NOT_LEADER` instead."""
+
+
 class KvSetParams(TypedDict):
     """Creates or replaces an entry.
 
@@ -529,6 +544,17 @@ class KvSetParams(TypedDict):
     """Time to live in milliseconds, starting when the leader accepts the write."""
     forward: NotRequired[bool]
     """If true, the node forwards the request to the leader where necessary. If false, it fails with `NOT_LEADER` instead."""
+
+
+class NamespacePage(TypedDict):
+    """A page of namespaces, sorted by their bytes."""
+
+    items: list[Namespace]
+    """Full names of the namespaces of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+    revision: Revision
+    """Revision of the state that the page was read from. It contains no later changes."""
 
 
 class NewBatch(TypedDict):
