@@ -27,6 +27,7 @@ import { reviewsModule } from "../features/reviews/reviews-module.ts";
 import { roomsModule } from "../features/rooms/rooms-module.ts";
 import { searchModule } from "../features/search/search-module.ts";
 import { settingsModule } from "../features/settings/settings-module.ts";
+import { readForAgent } from "../features/settings/values/agent-values.ts";
 import { setupModule } from "../features/setup/setup-module.ts";
 import { skillsModule } from "../features/skills/skills-module.ts";
 import { storageModule } from "../features/storage/storage-module.ts";
@@ -89,6 +90,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     onLoaded: (tenantId, session) => sessions.rewinds.repositories.resume(tenantId, session),
     onTitle: (title, session, tenantId) => void sessions.sessions.takeTitle(title, session, tenantId),
     mcpToken: (...request) => sessions.mcpConnections.token(...request),
+    readConfig: (...request) => readForAgent(settings.configStore, ...request),
     describeReviews: (call) => reviews.service.describe(call),
     onCommitted: (committed) => rooms.onCommitted(committed),
     onProcesses: (message) => modules.processes.onProcesses(message),

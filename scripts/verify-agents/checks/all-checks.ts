@@ -1,5 +1,6 @@
 import { ABILITY_CHECKS } from "./abilities.ts";
 import type { Checks } from "./check.ts";
+import { CONFIGURATION_CHECKS } from "./configuration.ts";
 import { HISTORY_CHECKS } from "./history.ts";
 import { INTERRUPTION_CHECKS } from "./interruptions.ts";
 import { MCP_CHECKS } from "./mcp.ts";
@@ -17,6 +18,7 @@ export const ALL_CHECKS: Checks = {
   ...HISTORY_CHECKS,
   ...ABILITY_CHECKS,
   ...MCP_CHECKS,
+  ...CONFIGURATION_CHECKS,
   ...SIGN_IN_CHECKS,
   ...JOURNEY_CHECKS,
 };

@@ -7,6 +7,7 @@ import { serverFetch } from "../sandbox/network/server-fetch.ts";
 import type { AgentState } from "./agent-state.ts";
 import { AgentTools, type AgentToolsOptions, type ToolSource } from "./tools/agent-tools.ts";
 import { commandTool } from "./tools/command-tool.ts";
+import { configTools } from "./tools/config-tool.ts";
 import { fileTools } from "./tools/file-tools.ts";
 import { FrontEndTools } from "./tools/front-end-tools.ts";
 import { McpTools } from "./tools/mcp-tools.ts";
@@ -52,6 +53,7 @@ export function createTools({ context, root, groups, contextTokens, state }: Cre
     const onFailure = (failure: McpFailure) => void mcpFailures.push(failure);
     sources.push(new McpTools({ servers, sandbox, root, environment, fetch, launchSettings, mcpToken, keepFile, warn, onFailure }));
   }
+  if (groups.length > 0 && context.readConfig !== undefined) sources.push(configTools(context.readConfig));
   // A tool of the page replaces one of the same name, because the page runs every call that has this name.
   const frontEnd = new FrontEndTools();
   sources.push(frontEnd);

@@ -14,7 +14,8 @@ import { findMarked, killStrays, markEnvironment, signalProcesses } from "./stra
 /** A `SandboxPart` that needs no sandbox. Every user of the machine can connect to its port. */
 export interface LoopbackService {
   open(loopback: { listen(port: number, accept: (connection: Duplex) => void): Promise<number> }): Promise<void>;
-  adaptServer(server: McpServer): McpServer;
+  adapt?(command: Command): Command;
+  adaptServer?(server: McpServer): McpServer;
   close(): Promise<void>;
 }
 
@@ -30,20 +31,23 @@ export class NoSandbox implements Sandbox {
   readonly #start: Sandbox["start"];
   /** Process IDs of the programs that are running. */
   readonly #programs = new Set<number>();
-  readonly #service: LoopbackService | undefined;
+  readonly #services: readonly LoopbackService[];
   readonly #listeners: Server[] = [];
-  #opened: Promise<void> | undefined;
+  #opened: Promise<unknown> | undefined;
   #mayHaveProcesses = false;
 
-  constructor(start: Sandbox["start"] = (command) => ProcessGroup.start(command), service?: LoopbackService) {
-    this.#service = service;
+  constructor(start: Sandbox["start"] = (command) => ProcessGroup.start(command), ...services: LoopbackService[]) {
+    this.#services = services;
     this.#start = start;
   }
 
-  async start(command: Command): Promise<RunningProcess> {
-    this.#mayHaveProcesses ||= command.plainInput === undefined;
-    this.#opened ??= this.#service?.open({ listen: (port, accept) => this.#listen(port, accept) });
-    if (this.#opened !== undefined) await this.#opened;
+  async start(given: Command): Promise<RunningProcess> {
+    this.#mayHaveProcesses ||= given.plainInput === undefined;
+    if (this.#services.length > 0) {
+      this.#opened ??= Promise.all(this.#services.map((service) => service.open({ listen: (port, accept) => this.#listen(port, accept) })));
+      await this.#opened;
+    }
+    const command = this.#services.reduce((adapted, service) => service.adapt?.(adapted) ?? adapted, given);
     const program = await this.#start({ ...command, env: markEnvironment(withGatewayNetwork(command.env, process.env), this.#id) });
     this.#programs.add(program.pid);
     void program.ended.then(() => this.#programs.delete(program.pid));
@@ -51,7 +55,7 @@ export class NoSandbox implements Sandbox {
   }
 
   adaptServer(server: McpServer): McpServer {
-    return this.#service?.adaptServer(server) ?? server;
+    return this.#services.reduce((adapted, service) => service.adaptServer?.(adapted) ?? adapted, server);
   }
 
   async processes(variable?: string): Promise<SandboxProcess[]> {
@@ -76,7 +80,7 @@ export class NoSandbox implements Sandbox {
     await this.#opened?.catch(() => undefined);
     this.#opened = undefined;
     for (const listener of this.#listeners.splice(0)) listener.close();
-    await this.#service?.close();
+    for (const service of this.#services) await service.close();
   }
 
   async #listen(port: number, accept: (connection: Duplex) => void): Promise<number> {

@@ -3,6 +3,7 @@ import type { DurableEventBody } from "../../../generated/gateway/serializers.ts
 import type {
   AgentCommand,
   Cost,
+  ErrorCode,
   HistoryMessage,
   InlineAttachment,
   McpServerFailed,
@@ -65,6 +66,12 @@ export interface McpTokenRequest {
 export type McpTokenProblem = Pick<McpServerFailed, "reason" | "needsConnection">;
 
 export type McpToken = { readonly token: string } | McpTokenProblem;
+
+/** Result of reading a session's configuration: JSON text, or an error that the agent may see. */
+export type ConfigAnswer = { readonly json: string } | { readonly code: ErrorCode; readonly message: string };
+
+/** Reads a current value of a session's configuration; with null, an object of all values. */
+export type ReadConfig = (key: string | null) => Promise<ConfigAnswer>;
 
 type WithoutTurn<T> = T extends unknown ? Omit<T, "turnId"> : never;
 
@@ -236,6 +243,8 @@ export interface AgentContext {
   readonly isAllowed?: ((request: AgentPermission, optionId?: string) => Promise<boolean>) | undefined;
   /** Returns a current access token for one request to an MCP server. The agent must not receive it. Absent without a session. */
   readonly mcpToken?: ((request: McpTokenRequest) => Promise<McpToken>) | undefined;
+  /** Absent without a session. */
+  readonly readConfig?: ReadConfig | undefined;
   /** Asks for a shutdown as soon as no turn runs, so that the next turn starts the agent again. Absent without a session. */
   readonly outdated?: (() => void) | undefined;
   /** The agent's working directory. It exists. */

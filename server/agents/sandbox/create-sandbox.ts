@@ -3,10 +3,11 @@ import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import { certificateVariables } from "../../../packages/network/variables.ts";
 import { withSignIns } from "../home/sign-in-copies.ts";
 import type { Isolation } from "../process/isolation.ts";
-import { NoSandbox } from "../process/no-sandbox.ts";
+import { type LoopbackService, NoSandbox } from "../process/no-sandbox.ts";
 import { withGatewayNetwork } from "../process/process-environment.ts";
 import type { Sandbox } from "../process/sandbox.ts";
 import type { AgentContext, AgentEvent, AgentLaunchSettings } from "../runtime/agent-runtime.ts";
+import { ConfigEndpoint } from "./config-endpoint.ts";
 import { hasModelKeys, proxiedHosts, replacedVariables } from "./keys/key-plan.ts";
 import { KeyProxy } from "./keys/key-proxy.ts";
 import { McpProxy } from "./keys/mcp-proxy.ts";
@@ -19,7 +20,7 @@ import type { SandboxPart } from "./sandbox-part.ts";
 import type { SandboxShare } from "./sandbox-sharing.ts";
 
 export interface SandboxOptions
-  extends Pick<AgentContext, "workspace" | "warn" | "mcpToken">,
+  extends Pick<AgentContext, "workspace" | "warn" | "mcpToken" | "readConfig">,
     Pick<SessionNetworkOptions, "mcpServers" | "reportsAllHosts" | "withhold"> {
   /** The agent's entry in the catalogue; undefined for programs of the gateway itself. */
   readonly entry: AgentConfig | undefined;
@@ -39,7 +40,8 @@ export interface SandboxOptions
 /** Creates the sandbox of a session. It uses no resources before its first program. The caller closes it. */
 export function createSandbox(options: SandboxOptions): Sandbox {
   const { isolation, home } = options.launchSettings;
-  const sandbox = isolation === undefined ? new NoSandbox(options.startUnisolated, mcpProxy(options)) : createIsolated(options, isolation);
+  const sandbox =
+    isolation === undefined ? new NoSandbox(options.startUnisolated, ...loopbackServices(options)) : createIsolated(options, isolation);
   options.share?.sharing.ports.set(options.share.role, sandbox.ports);
   return withSignIns(sandbox, home, options.warn);
 }
@@ -54,8 +56,12 @@ function createIsolated(options: SandboxOptions, isolation: Isolation): RunnerSa
   if (isolation.sharesNetwork) parts.push(hostNetwork(isolation, process.env));
   else parts.push(new SessionNetwork({ ...options, isolation, isReplaced, proxiedHosts: proxiedHosts(keys) }));
   if (share?.role !== "terminals" && hasModelKeys(keys)) parts.push(new KeyProxy(keys));
-  parts.push(...[mcpProxy(options), options.extraPart].filter((part) => part !== undefined));
+  parts.push(...[...loopbackServices(options), options.extraPart].filter((part) => part !== undefined));
   return new RunnerSandbox({ ...options, entry: mountedEntry(options), isolation, home: options.launchSettings.home, parts }, share);
+}
+
+function loopbackServices(options: SandboxOptions): LoopbackService[] {
+  return [mcpProxy(options), options.readConfig && new ConfigEndpoint(options.readConfig)].filter((service) => service !== undefined);
 }
 
 /** Returns the proxy for an agent program that has servers with OAuth. A model agent sends its requests from this process. */

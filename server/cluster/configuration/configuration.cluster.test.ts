@@ -1,5 +1,7 @@
 import { expect, onTestFinished, test } from "vitest";
 import type { AuditPage } from "../../../generated/gateway/types.ts";
+import { AgentCatalogue } from "../../agents/catalogue.ts";
+import { startEndpoint } from "../../agents/model/testing/start-endpoint.ts";
 import { ConcordanceCluster } from "../../test/fixtures/concordance-process.ts";
 import type { TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { RawClient } from "../../transports/acp/testing/raw-client.ts";
@@ -79,4 +81,21 @@ test("while the database is away, requests for configuration fail as such and ch
   ]);
   proxy.restore();
   expect(await client.result("config/get", { scope, key: "limit" })).toMatchObject({ value: 1, version: 1 });
+});
+
+test("a model agent reads what another gateway has just set for its session", async () => {
+  const endpoint = await startEndpoint("openai", (_, index) => ({
+    steps: [index % 2 === 0 ? { call: `call-${index}`, name: "read_config", input: "{}" } : { text: "Done." }],
+  }));
+  const catalogue = new AgentCatalogue({ assistant: { runtime: "ensemble", api: "openai", url: endpoint.url, model: "m" } });
+  const cluster = await startTestCluster();
+  const [first, second] = await Promise.all([cluster.start({ catalogue }), cluster.start({ catalogue })]);
+  const [client, writer] = [await first.connect(), await RawClient.initialized(second.url)];
+  const sessionId = await client.createSession("assistant", { name: "Named" });
+  await client.join(sessionId);
+  for (const value of [1, 2]) {
+    await writer.result("config/set", { scope: "session", sessionId, key: "ticket", value });
+    await client.runTurn(sessionId, "Go");
+    expect(endpoint.requests.at(-1)?.body.messages.at(-1).content).toBe(`{"ticket":${value}}`);
+  }
 });

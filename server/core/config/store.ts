@@ -6,7 +6,7 @@ export interface StoreConfig {
   /** Addresses and key of the configuration store; null to start an embedded one. */
   concordance: { addresses: readonly string[]; apiKey: string } | null;
   /**
-   * Read-only key for agents. The gateway does not use it, but checks that it differs from the full key, as both can be set in the same
+   * Read-only key of the store. The gateway does not use it, but checks that it differs from the full key, as both can be set in the same
    * environment.
    */
   concordanceAgentKey: string | null;

@@ -239,7 +239,10 @@ const CONFIGURATION_STORE = {
       "nodes of [Concordance](../../concordance/README.md) as `http://host:port`, separated by commas. Without it, the gateway runs a node in `DATA_DIR/concordance` from first use until shutdown, or with `DATABASE_URL` uses that database",
   },
   CONCORDANCE_API_KEY: { default: "dev", about: "full key for `CONCORDANCE_URL`. Production rejects the default" },
-  CONCORDANCE_AGENT_API_KEY: { about: "read-only key of that store, for agents. The gateway does not use it" },
+  CONCORDANCE_AGENT_API_KEY: {
+    about:
+      "read-only key of that store. The gateway only checks that it differs from the full key and, in production, from the development keys; agents never receive it",
+  },
 } as const;
 
 const CLUSTER = {

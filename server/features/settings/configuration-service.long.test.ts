@@ -7,6 +7,7 @@ import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { eraseUser } from "./devices/erase-user.ts";
 import { useSharedStore } from "./testing/shared-store.ts";
 import { refusal, testCaller, testConfiguration } from "./testing/test-configuration.ts";
+import { readForAgent } from "./values/agent-values.ts";
 
 const SESSION = "3f2b8c1e-6a4d-4f0a-9b7c-2d1e5a6b7c8d";
 const NO_SESSION = "00000000-0000-4000-8000-000000000000";
@@ -290,4 +291,21 @@ test("an erasure and a purge work on a store that does not list namespaces", asy
   expect(await counts()).toEqual([0, 1, 1]);
   await configs.purge(store.tenantId, join(await temporaryFolder(), "backup"));
   expect(await counts()).toEqual([0, 0, 1]);
+});
+
+test("an agent reads the current values of its session, and no others", async () => {
+  const { service, store: configs } = await started();
+  const read = (key: string | null) => readForAgent(configs, store.tenantId, SESSION, key);
+  const set = (key: string, value: unknown, sessionId = SESSION, caller = newCaller()) =>
+    service.set({ scope: "session", sessionId, key, value }, caller);
+  for (const scope of ["user", "tenant"] as const) await service.set({ scope, key: "other", value: 1 }, newCaller());
+  await set("other", 1, SESSION.replace("3", "4"));
+  await set("other", 1, SESSION, testCaller("ada", `${store.tenantId}b`));
+  await set("own", null);
+  expect([await read(null), await read("own")]).toEqual([{ json: '{"own":null}' }, { json: "null" }]);
+  for (const key of ["other", "../../settings/other"]) expect(await read(key)).toMatchObject({ code: "NOT_FOUND" });
+  expect(await read("..")).toMatchObject({ code: "INVALID_MESSAGE" });
+  const large = "x".repeat(600_000);
+  for (const key of ["own", "second"]) await set(key, large);
+  expect([await read(null), await read("own")]).toMatchObject([{ code: "MESSAGE_TOO_LARGE" }, { json: `"${large}"` }]);
 });

@@ -67,13 +67,18 @@ export function locate(target: ConfigTarget, membership: Membership, access: Acc
   return { target: { scope, ...(own === null ? {} : { [own]: id }) }, namespace, readPermission };
 }
 
+/** Whether the gateway keeps its own data under a key. */
+export function isOwnKey(scope: ConfigScope, key: string): boolean {
+  return OWN_KEYS[scope]?.test(key) === true;
+}
+
 /**
  * Checks that an entry may be written by `config/*`.
  *
  * @throws GatewayError INVALID_MESSAGE
  */
 export function mustBeWritable({ scope }: ConfigTarget, key: string, at = ""): void {
-  if (OWN_KEYS[scope]?.test(key)) throw invalidField(`${at}/key`, `is written over REST only in the scope "${scope}"`);
+  if (isOwnKey(scope, key)) throw invalidField(`${at}/key`, `is written over REST only in the scope "${scope}"`);
 }
 
 /** Returns UUIDs in lower case. Device ids are chosen by clients and stay unchanged. */

@@ -5,7 +5,14 @@ import { type DrivenAgent, drivenAgent } from "../../agents/driven-agent.ts";
 import type { ModelClient } from "../../agents/model/requests/model-client.ts";
 import type { PodiumAccess } from "../../agents/podium/podium.ts";
 import type { PodiumClient } from "../../agents/podium/podium-client.ts";
-import type { AgentInstance, AgentRuntime, BackgroundResult, Conversation, McpToken } from "../../agents/runtime/agent-runtime.ts";
+import type {
+  AgentInstance,
+  AgentRuntime,
+  BackgroundResult,
+  ConfigAnswer,
+  Conversation,
+  McpToken,
+} from "../../agents/runtime/agent-runtime.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import type { TurnHost } from "../../agents/runtime/turn-host.ts";
 import type { SandboxSharing } from "../../agents/sandbox/sandbox-sharing.ts";
@@ -339,6 +346,7 @@ export class HostedSession {
       conversation,
       startInBackground: (command) => this.#call("startInBackground", [randomUUID(), command]) as Promise<BackgroundResult>,
       mcpToken: (request) => this.#call("mcpToken", [request]) as Promise<McpToken>,
+      readConfig: (key) => this.#call("readConfig", [key]) as Promise<ConfigAnswer>,
       isAllowed: (...args) => this.#call("isAllowed", args) as Promise<boolean>,
       keepFile: (bytes) => keepFileOfAgent(layout, sessionId, bytes, (message, error) => this.#warn(message, error)),
       warn: (message, detail) => this.#options.send({ type: "warn", sessionId, message, detail }),

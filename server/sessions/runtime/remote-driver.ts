@@ -9,6 +9,7 @@ import {
   type Conversation,
   type McpToken,
   type McpTokenRequest,
+  type ReadConfig,
 } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
 import type { TurnCharges } from "../../billing/turn-charges.ts";
@@ -48,6 +49,7 @@ export interface RemoteDriverOptions extends Pick<AgentDriverOptions, "mcpServer
   readonly logger: Logger;
   /** See `AgentContext.startInBackground`. A repeated call has the same ID. */
   readonly startInBackground: (processId: string, command: string) => Promise<BackgroundResult>;
+  readonly readConfig: ReadConfig;
   /** See `AgentContext.mcpToken`. */
   readonly mcpToken: (request: McpTokenRequest) => Promise<McpToken>;
 }
@@ -307,6 +309,8 @@ export class RemoteDriver implements SessionDriver, HostListener {
         return this.#options.startInBackground(...(args as [string, string]));
       case "mcpToken":
         return this.#options.mcpToken(args[0] as McpTokenRequest);
+      case "readConfig":
+        return this.#options.readConfig(args[0] as string | null);
       case "isAllowed":
         return this.#options.turn.isAllowed(...(args as Parameters<TurnControl["isAllowed"]>));
       case "whenFunded":

@@ -4,7 +4,7 @@ import type { DurableEventBody } from "../../../generated/gateway/serializers.ts
 import type { AgentCommand, StateSnapshot, TurnUsage } from "../../../generated/gateway/types.ts";
 import { withTimeout } from "../../../packages/async/timeout.ts";
 import type { DrivenAgent } from "../../agents/driven-agent.ts";
-import type { BackgroundResult, McpToken, McpTokenRequest } from "../../agents/runtime/agent-runtime.ts";
+import type { BackgroundResult, ConfigAnswer, McpToken, McpTokenRequest } from "../../agents/runtime/agent-runtime.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import { uncoveredAgents } from "../../billing/budget.ts";
 import { TurnCharges, type TurnCredits } from "../../billing/turn-charges.ts";
@@ -59,6 +59,8 @@ export interface RuntimeHooks extends ApprovalHooks {
   readonly onTitle: (title: string, session: SessionRuntime, tenantId: string) => void;
   /** Starts a command that an agent runs in the background. */
   readonly startInBackground: (session: SessionRuntime, processId: string, command: string) => Promise<BackgroundResult>;
+  /** See `ReadConfig`. */
+  readonly readConfig: (tenantId: string, sessionId: string, key: string | null) => Promise<ConfigAnswer>;
   /** See `AgentContext.mcpToken`. */
   readonly mcpToken: (tenantId: string, session: SessionRecord, request: McpTokenRequest) => Promise<McpToken>;
 }
@@ -192,6 +194,7 @@ export class SessionRuntime {
       logger: this.#logger,
       mcpServers: () => this.#mcpServers,
       mcpToken: (request) => this.#mcpToken(request),
+      readConfig: (key) => this.#readConfig(key),
       startInBackground: (processId, command) => services.hooks.startInBackground(this, processId, command),
     });
   }
@@ -209,7 +212,11 @@ export class SessionRuntime {
       agent,
       log: this.log,
       files: workspace,
-      prepareWorkspace: async (signal) => ({ ...(await workspace.prepare(signal)), mcpToken: (request) => this.#mcpToken(request) }),
+      prepareWorkspace: async (signal) => ({
+        ...(await workspace.prepare(signal)),
+        mcpToken: (request) => this.#mcpToken(request),
+        readConfig: (key) => this.#readConfig(key),
+      }),
       pathOf: (hash) => this.#services.storage.layout.blob(this.record.id, hash),
       report: (input) => this.#loop.dispatch(input),
       state: () => this.#loop.state,
@@ -219,6 +226,10 @@ export class SessionRuntime {
       cover: (turnId, need) => this.#charges.cover(turnId, need),
       warn: (message, error) => this.#logger.warn({ error }, message),
     });
+  }
+
+  #readConfig(key: string | null): Promise<ConfigAnswer> {
+    return this.#services.hooks.readConfig(this.log.tenantId, this.record.id, key);
   }
 
   #mcpToken(request: McpTokenRequest): Promise<McpToken> {

@@ -31,6 +31,7 @@ export const NO_HOOKS: SessionHooks = {
   standingApprovals: () => ({ keep: async () => undefined, allows: async () => false, audit: async () => undefined }),
   onProcesses: () => undefined,
   onCommitted: () => undefined,
+  readConfig: async () => ({ json: "{}" }),
   mcpToken: async () => ({ reason: "These sessions have no connections." }),
   startInBackground: () => Promise.reject(new Error("These sessions have no terminals.")),
   permitsProject: async () => false,

@@ -19,7 +19,7 @@ export interface TestTools {
   call(name: string, input: unknown, signal?: AbortSignal): Promise<ToolResult>;
 }
 
-export interface TestToolsOptions {
+export interface TestToolsOptions extends Pick<AgentContext, "readConfig"> {
   readonly mode?: string;
   readonly groups?: readonly ToolGroup[];
   readonly contextTokens?: number;
@@ -42,6 +42,7 @@ export async function testTools(options: TestToolsOptions = {}): Promise<TestToo
     launchSettings,
     mcpServers,
     host: () => host,
+    readConfig: options.readConfig,
     mcpToken: connection && (async () => connection),
     ...(options.memory === undefined ? {} : { memory: options.memory }),
   });
