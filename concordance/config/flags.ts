@@ -53,7 +53,7 @@ export const SETTINGS = {
     flag: "--agent-key",
     variable: "CONCORDANCE_AGENT_API_KEY",
     value: "KEY",
-    help: "API key with read-only access. Default in development: dev-agent; in production: none.",
+    help: "API key that reads all namespaces; not for the agents of a gateway. Default in development: dev-agent; in production: none.",
   },
   peerKey: {
     flag: "--peer-key",
