@@ -98,7 +98,7 @@ enum Permission {
   /** Create rooms, and change and delete the caller's own. */
   roomCreate: "room:create",
 
-  /** Enter all private rooms, send events that are reserved for the backend, and change and delete rooms of other users. */
+  /** Enter all private rooms, issue and revoke room tokens, send events that are reserved for the backend, and change and delete rooms of other users. */
   roomManage: "room:manage",
 
   /** Read the names of credentials, and what uses them. */

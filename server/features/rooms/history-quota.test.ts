@@ -19,7 +19,7 @@ async function open(quotaBytes: number) {
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
   onTestFinished(() => void vi.useRealTimers());
   const quota = new Quota(storage, Date.now, async () => quotaBytes);
-  const rooms: Rooms = new Rooms({ storage: logs, admitStored: (...event) => history.admit(...event) });
+  const rooms: Rooms = new Rooms({ storage: logs, admitStored: (target, bytes, event) => history.admit(target, bytes, event) });
   const restart = () => new HistoryQuota({ tenantId: "acme", quota, rooms, logs, logger: testLog() });
   const history = restart();
   const room = rooms.define({ id: "chat", name: "Chat", events: [storing("a", 2), { name: "t" }, storing("*", 1)] });

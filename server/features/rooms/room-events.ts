@@ -4,6 +4,7 @@ import { serializeRoomJoined } from "../../../generated/gateway/serializers.ts";
 import type { RoomEvent, RoomEventPage } from "../../../generated/gateway/types.ts";
 import type { JoinRequest } from "../../../packages/rooms/src/core/client.ts";
 import { ANY_EVENT, isDroppable, type RoomDefinition } from "../../../packages/rooms/src/core/definitions.ts";
+import type { RoomUser } from "../../../packages/rooms/src/core/participant.ts";
 import { narrow, rightsIn, wireFor } from "../../../packages/rooms/src/core/restriction.ts";
 import type { Room } from "../../../packages/rooms/src/core/room.ts";
 import type { Transport, Wire } from "../../../packages/rooms/src/core/wire.ts";
@@ -35,7 +36,7 @@ export async function readEventPage(
   logs: RoomLogs,
   { id, channel, definition }: Room,
   request: RoomsEventsInput,
-  user: MemberUser,
+  user: RoomUser,
 ): Promise<RoomEventPage> {
   const { limit, cursor, event = ANY_EVENT, order, afterSeq, lastEventId } = request;
   const names = [...narrow(new Set(event.split(",")), rightsIn(user, id).receive)];

@@ -103,13 +103,18 @@ test("pages of events follow the cursor of their epoch in both orders, and end e
   const pages = async (request: Partial<RoomsEventsInput>) => {
     const seqs: number[][] = [];
     for (let cursor: string | null | undefined; cursor !== null; ) {
-      const page: RoomEventPage = await readEventPage(logs, room, {
-        roomId: "chat",
-        limit: 3,
-        order: "oldest",
-        ...request,
-        ...(cursor ? { cursor } : {}),
-      });
+      const page: RoomEventPage = await readEventPage(
+        logs,
+        room,
+        {
+          roomId: "chat",
+          limit: 3,
+          order: "oldest",
+          ...request,
+          ...(cursor ? { cursor } : {}),
+        },
+        { id: "ada" },
+      );
       expect(page).toMatchObject({ lastSeq: 6, epoch });
       seqs.push(page.items.map(({ seq }) => seq));
       cursor = page.nextCursor;
@@ -141,9 +146,9 @@ test("the reply to a join has the last event, the newest people, and the history
   const history = [9, 8, 7].map((seq) => ({ seq, data: "x".repeat(0.4 * LIMITS.listBytes) }));
   const room = { id: "chat", definition: { id: "chat", name: "Chat", events: [] }, size: 1 };
   const joined = { room, epoch: "first", seq: 9, afterSeq: 3, resume: "continued", events: [], participants, history } as unknown as Joined;
-  const message = joinedMessage(joined);
+  const message = joinedMessage(joined, { id: "ada" });
   expect([message.lastSeq, message.participants]).toEqual([9, participants.slice(1)]);
   expect(message.history?.map(({ type, seq }) => `${type} ${seq}`)).toEqual(["room_event 9", "room_event 8"]);
-  expect(joinedMessage({ ...joined, history: null })).not.toHaveProperty("history");
+  expect(joinedMessage({ ...joined, history: null }, { id: "ada" })).not.toHaveProperty("history");
   expect(JSON.parse(noticeMessage({ type: "failed", roomId: "chat" }))).toMatchObject({ type: "error", code: "INTERNAL", roomId: "chat" });
 });

@@ -33,7 +33,7 @@
 - `room:read`: List and join rooms, and read their events.
 - `room:write`: Send events to rooms, and direct messages.
 - `room:create`: Create rooms, and change and delete the caller's own.
-- `room:manage`: Enter all private rooms, send events that are reserved for the backend, and change and delete rooms of other users.
+- `room:manage`: Enter all private rooms, issue and revoke room tokens, send events that are reserved for the backend, and change and delete rooms of other users.
 - `credential:read`: Read the names of credentials, and what uses them.
 - `credential:manage`: Store, replace and delete credentials.
 - `integration:manage`: Set up and remove integrations.
