@@ -40,7 +40,7 @@ async function expectUsable(page: Page): Promise<void> {
   expect(await findings(page)).toEqual([]);
 }
 
-test("in the support chat, the agent answers, and the conversation survives a reload", async () => {
+test("in the support chat, the agent answers, and the conversation survives a reload and is private", async () => {
   const page = await (await start("support-chat"))();
   await page.getByLabel("Your question").fill("When are you <b>open</b>?");
   await page.getByRole("button", { name: "Send" }).click();
@@ -50,6 +50,10 @@ test("in the support chat, the agent answers, and the conversation survives a re
     .poll(async () => (await page.locator(".bubble").allTextContents()).slice(1))
     .toEqual(["When are you <b>open</b>?", "We are open Monday to Saturday, from 9 to 18."]);
   await expectUsable(page);
+  await page.context().clearCookies();
+  await page.reload();
+  await page.getByRole("button", { name: "Send", disabled: false }).waitFor();
+  expect(await page.locator(".bubble").count()).toBe(1);
 });
 
 test("the dashboard draws samples as they arrive, and counts who is watching", async () => {

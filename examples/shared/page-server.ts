@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
-import { createServer, type Server } from "node:http";
+import { createServer, type RequestListener, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { build } from "rolldown";
@@ -11,8 +11,13 @@ const DEFAULT_PORT = 3000;
  * Creates a server for the page of an example: its `index.html`, `page.css` and `page.ts`.
  *
  * @param constants values of names that `page.ts` declares
+ * @param routes handlers of further paths
  */
-export async function pageServer(folder: string, constants: Readonly<Record<string, string>> = {}): Promise<Server> {
+export async function pageServer(
+  folder: string,
+  constants: Readonly<Record<string, string>> = {},
+  routes: Readonly<Record<string, RequestListener>> = {},
+): Promise<Server> {
   const define = Object.fromEntries(Object.entries(constants).map(([name, value]) => [name, JSON.stringify(value)]));
   const { output } = await build({ input: join(folder, "page.ts"), platform: "browser", transform: { define }, write: false });
   const styles = await Promise.all([join(import.meta.dirname, "base.css"), join(folder, "page.css")].map((path) => readFile(path, "utf8")));
@@ -21,9 +26,11 @@ export async function pageServer(folder: string, constants: Readonly<Record<stri
     ["/page.css", { type: "text/css", body: styles.join("\n") }],
     ["/page.js", { type: "text/javascript", body: output[0].code }],
   ]);
-  return createServer(({ url = "/" }, response) => {
-    const file = files.get(url.replace(/\?.*/s, ""));
-    if (file === undefined) response.writeHead(404).end();
+  return createServer((request, response) => {
+    const path = (request.url ?? "/").replace(/\?.*/s, "");
+    const file = files.get(path);
+    if (Object.hasOwn(routes, path)) routes[path]?.(request, response);
+    else if (file === undefined) response.writeHead(404).end();
     else response.writeHead(200, { "content-type": `${file.type}; charset=utf-8` }).end(file.body);
   });
 }

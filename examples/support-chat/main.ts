@@ -3,9 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { RestClient } from "../../clients/typescript/src/index.ts";
 import { listen, pageServer } from "../shared/page-server.ts";
+import { serveChatToken } from "./chat-token.ts";
 
-/* Starts a gateway with the room of `rooms.json` and temporary data, and serves the page that joins it. */
+/* Starts a gateway with temporary data, and serves the shop's page and its tokens. */
 
 const here = import.meta.dirname;
 const folder = mkdtempSync(join(tmpdir(), "support-chat-"));
@@ -13,7 +15,7 @@ const agentsFile = join(folder, "agents.json");
 const helpdesk = { runtime: "acp", command: process.execPath, args: [join(here, "faq-agent.ts")], outlivesGateway: false };
 writeFileSync(agentsFile, JSON.stringify({ helpdesk }));
 
-const settings = { PORT: "0", DATA_DIR: join(folder, "data"), ROOMS_FILE: join(here, "rooms.json") };
+const settings = { PORT: "0", DATA_DIR: join(folder, "data") };
 const gateway = spawn(process.execPath, [join(here, "../../server/serve.js")], {
   env: { AGENTS_FILE: agentsFile, LOG_LEVEL: "warn", ...process.env, ...settings },
   stdio: ["ignore", "pipe", "inherit"],
@@ -34,5 +36,12 @@ const gatewayUrl = await new Promise<string>((resolve) => {
     else resolve(url);
   });
 });
-process.stdout.write(`The console shows the room at ${gatewayUrl}/rooms/support\n`);
-await listen(await pageServer(here, { GATEWAY_URL: gatewayUrl }));
+process.stdout.write(`The console shows the rooms at ${gatewayUrl}/rooms\n`);
+const rest = new RestClient({ url: gatewayUrl });
+await listen(
+  await pageServer(
+    here,
+    { GATEWAY_URL: gatewayUrl },
+    { "/chat-token": (request, response) => void serveChatToken(rest, request, response) },
+  ),
+);

@@ -9,14 +9,23 @@ const problem = find("#problem");
 const input = find<HTMLInputElement>("input");
 const greeting = [...messages.children];
 
-const client = new DiminuendoClient({ url: GATEWAY_URL });
+let roomId = "";
+/** Gets a token from the shop. The client calls it for each connection, and before a token expires. */
+async function token(): Promise<string> {
+  const issued = (await (await fetch("/chat-token")).json()) as { roomId: string; token: string };
+  roomId = issued.roomId;
+  return issued.token;
+}
+
+const client = new DiminuendoClient({ url: GATEWAY_URL, token, requestTimeoutMs: 90_000 });
 client.on("state", ({ state }) => showStatus(state === "open" ? "The help desk is here" : null));
 await client.connect();
-const room = await JoinedRoom.join(client, "support");
+const room = await JoinedRoom.join(client, roomId);
 
 for (const event of room.joined.history?.toReversed() ?? []) show(event);
 room.on("room_event", show);
 room.on("reset", () => messages.replaceChildren(...greeting));
+room.on("ended", () => find("#status").replaceChildren("The chat has ended"));
 
 find<HTMLButtonElement>("button").disabled = false;
 find("form").addEventListener("submit", (event) => {

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from diminuendo import Backoff, GatewayClient, GatewayError, JoinedRoom, RestClient, RoomEndedError
+from diminuendo import Backoff, ClosedError, GatewayClient, GatewayError, JoinedRoom, RestClient, RoomEndedError
 from diminuendo.gateway import room_stream
 
 from .testing.processes import GatewayProcess
@@ -123,3 +123,30 @@ async def test_droppable_events_do_not_queue_before_a_message(gateway: GatewayPr
         replies = await asyncio.gather(*(room.trigger(name, "x" * 5000) for name in ("cursor", "cursor", "cursor", "message")))
         assert [reply["seq"] for reply in replies] == [1, 2, 0, 3]
         assert (await room.trigger("cursor"))["seq"] == 4
+
+
+async def test_a_visitor_renews_the_token_outlasts_its_expiry_and_stops_when_it_is_revoked(gateway: GatewayProcess) -> None:
+    room_id = await create_room(gateway)
+    renewed, expired = asyncio.Event(), asyncio.Event()
+    async with RestClient(gateway.url) as rest:
+
+        async def token() -> str:
+            if renewed.is_set() and not expired.is_set():
+                raise OSError("The backend is down.")
+            issued = await rest.room_tokens.create(
+                visitor_id="17",
+                rooms=[{"roomId": room_id, "send": ["*"], "receive": ["*"]}],
+                expires_in_seconds=600 if expired.is_set() else 2,
+            )
+            return issued["token"]
+
+        async with GatewayClient(gateway.url, token=token) as client:
+            client.on("authenticated", lambda _: renewed.set() if client.state == "open" else None)
+            client.on("state", lambda _: expired.set() if renewed.is_set() else None)
+            room = await JoinedRoom.join(client, room_id)
+            await expired.wait()
+            await room.trigger("message")
+            assert dict(await anext(room.events()))["from"] == "visitor:17"
+            await rest.room_tokens.revoke(visitor_id="17")
+            with pytest.raises(ClosedError):
+                await read(room, 1)

@@ -156,3 +156,22 @@ test("a room rejects what it does not accept, and ends with the client", async (
   expect(await all(first.events())).toEqual([]);
   expect(await all(second.events())).toMatchObject([{ data: 2 }]);
 });
+
+test("a visitor renews the token, gets a new one after it has expired, and stops when it is revoked", async () => {
+  const { id: roomId, rest } = await createRoom();
+  const seen: string[] = [];
+  const token = async (): Promise<string> => {
+    if (client.state === "open" && seen.includes("renewed")) throw new Error("The backend is down.");
+    const expiresInSeconds = seen.includes("renewed") ? 600 : 2;
+    const body = { visitorId: "17", rooms: [{ roomId, send: ["*"], receive: ["*"] }], expiresInSeconds };
+    return (await rest.roomTokens.create({ body })).body.token;
+  };
+  const client: DiminuendoClient = testClient((await gateway()).url, { token });
+  client.on("authenticated", () => seen.push(client.state === "open" ? "renewed" : "connected"));
+  await client.connect();
+  const room = await JoinedRoom.join(client, roomId);
+  await expect.poll(() => seen.slice(-2)).toEqual(["renewed", "connected"]);
+  await room.trigger("message");
+  expect((await room.events().next()).value).toMatchObject({ from: "visitor:17" });
+  await Promise.all([nextState(client, "closed"), rest.roomTokens.revoke({ body: { visitorId: "17" } })]);
+});
