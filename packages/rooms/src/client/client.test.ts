@@ -125,7 +125,8 @@ test("data that is too large or is not JSON is rejected by the client before sen
 });
 
 test.each(["open", "synced"])("overlapping joins of the room %s have their own handlers, and the last one leaves", async (roomId) => {
-  const { dialogue, client } = await unreliable();
+  const { dialogue, client, failures } = await unreliable();
+  failures.beforeJoin = roomId === "synced" ? 1 : 0;
   const [, second] = await Promise.all([client.join(roomId).then((room) => room.leave()), client.join(roomId)]);
   const early = dataOf(second);
   await second.trigger("count", 1);

@@ -164,7 +164,9 @@ export class Requests {
     const earlier: Request[] = [];
     for (const request of this.#pending) {
       if (request === accepted) break;
-      if (request.payload.roomId === roomId) earlier.push(request);
+      // Events are ordered among themselves, and so are the other requests. Joins need no order.
+      const isOrdered = request.name !== "join" && (request.name === "trigger") === (accepted.name === "trigger");
+      if (isOrdered && request.payload.roomId === roomId) earlier.push(request);
     }
     // The blocker comes last, because its end sends the others.
     for (const request of earlier.reverse()) if (request.failure !== null) this.#fail(request, request.failure);
