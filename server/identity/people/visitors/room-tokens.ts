@@ -25,8 +25,7 @@ interface RoomClaims {
   readonly expiresAt: number;
 }
 
-/** Reads the last revocation of a visitor by its subject. */
-// @reads journal: its entry is the only record of a revocation, and is kept longer than any token is valid.
+/** Reads the last revocation of a visitor by its subject. The journal is its only record, and keeps it longer than any token is valid. */
 export const LAST_REVOCATION = "SELECT sequence FROM journal WHERE subject = ? ORDER BY sequence DESC LIMIT 1";
 
 /**
