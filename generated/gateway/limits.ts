@@ -266,7 +266,7 @@ export const LIMITS = {
   previewConnections: 512,
   /** Maximum number of events that a connection can send to rooms within `messageWindow`. Droppable events count separately. In events. */
   triggersPerWindow: 600,
-  /** Maximum number of events that a visitor can send to rooms within `messageWindow`, on all connections and over REST together. In events. */
+  /** Maximum number of events that a visitor can send to rooms within `messageWindow`, on all connections and over REST together. Droppable ones count towards `triggersPerWindow` instead. In events. */
   visitorEventsPerWindow: 300,
   /** Maximum number of REST requests of a visitor in a minute. In requests. */
   visitorRequestsPerMinute: 120,

@@ -389,7 +389,7 @@ enum Limit {
   /** Maximum number of events that a connection can send to rooms within `messageWindow`. Droppable events count separately. */
   @unit("events") triggersPerWindow: 600,
 
-  /** Maximum number of events that a visitor can send to rooms within `messageWindow`, on all connections and over REST together. */
+  /** Maximum number of events that a visitor can send to rooms within `messageWindow`, on all connections and over REST together. Droppable ones count towards `triggersPerWindow` instead. */
   @unit("events") visitorEventsPerWindow: 300,
 
   /** Maximum number of REST requests of a visitor in a minute. */

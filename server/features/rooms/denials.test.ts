@@ -44,6 +44,9 @@ test("a reserved event needs room:manage, or room:create in the sender's own roo
   for (const id of ["bob", "eve"]) await tenant.ok(id, "POST rooms", { ...ROOM, id, events });
   const status = (id: string): ApiRequest => [`POST rooms/${id}/events`, { event: "status", data: "refunded" }];
   await tenant.ok("bob", ...status("eve"));
+  const { token } = await tenant.ok("ada", "POST room-tokens", { visitorId: "eve", rooms: [{ roomId: "eve", send: ["*"], receive: [] }] });
+  const forged = await tenant.gateway.request("POST", "/api/v1/rooms/eve/events", { token, body: { event: "status" } });
+  expect(await forged.json()).toMatchObject({ code: "FORBIDDEN", detail: expect.stringContaining("reserved") });
   await tenant.limitBob("room:manage");
   await tenant.ok("bob", ...status("bob"));
   await tenant.expectDenied("bob", status("eve"), "reserved for the backend", "rooms/eve/events");

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { BOB, startRoomsGateway } from "./testing/rooms-gateway.ts";
+import { BOB, joinRoom, startRoomsGateway, trigger } from "./testing/rooms-gateway.ts";
 import { BOARD, expectCursorsToYield } from "./testing/slow-receivers.ts";
 
 test("cursors neither use up the rate of messages, nor queue before them, nor fill pages", async () => {
@@ -19,4 +19,13 @@ test("a droppable event has no history, and no agent names it", async () => {
     "/agents/0/events/2",
     "/agents/0/answerEvent",
   ]);
+});
+
+test("an agent that follows all events gets no droppable ones, and answers with a reserved one", async () => {
+  const gateway = await startRoomsGateway();
+  const events = [...(BOARD.events ?? []), { name: "answer", backendOnly: true }];
+  await gateway.create(BOB, { ...BOARD, events, agents: [{ agentType: "echo", events: ["*"], answerEvent: "answer" }] });
+  await joinRoom(gateway.owner, "board", { events: ["answer"] });
+  for (const event of ["cursor", "message"]) await trigger(gateway.owner, "board", event, `sent-${event}`);
+  expect(JSON.stringify(await gateway.owner.next("room_event")).match(/sent-\w+/g)).toEqual(["sent-message"]);
 });

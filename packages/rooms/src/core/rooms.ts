@@ -298,9 +298,10 @@ export class Rooms {
     if (!covers(rightsIn(user, room.id).send, event)) {
       throw new RoomError("PERMISSION_DENIED", `You may not send '${event}' to room '${room.id}'.`);
     }
-    // Droppable events count apart, so that they never displace others.
-    const sender = `${room.channel.isDroppable?.(event) === true} ${user.id}`;
-    admit(windowOf(this.#sent, sender, this.#options.restrictedRate ?? TRIGGER_RATE), "events");
+    // Droppable events count apart, so that they never displace others, and at the rate to which clients pace them.
+    const isDroppable = room.channel.isDroppable?.(event) === true;
+    const rate = isDroppable ? TRIGGER_RATE : (this.#options.restrictedRate ?? TRIGGER_RATE);
+    admit(windowOf(this.#sent, `${isDroppable} ${user.id}`, rate), "events");
   }
 
   /** Reads the cursor of a client. For the core. */

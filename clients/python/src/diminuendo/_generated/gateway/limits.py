@@ -380,7 +380,7 @@ TRIGGERS_PER_WINDOW: Final = 600
 """Maximum number of events that a connection can send to rooms within `messageWindow`. Droppable events count separately. In events."""
 
 VISITOR_EVENTS_PER_WINDOW: Final = 300
-"""Maximum number of events that a visitor can send to rooms within `messageWindow`, on all connections and over REST together. In events."""
+"""Maximum number of events that a visitor can send to rooms within `messageWindow`, on all connections and over REST together. Droppable ones count towards `triggersPerWindow` instead. In events."""
 
 VISITOR_REQUESTS_PER_MINUTE: Final = 120
 """Maximum number of REST requests of a visitor in a minute. In requests."""
