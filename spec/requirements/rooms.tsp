@@ -50,6 +50,9 @@ enum RoomEventRules {
 
   /** An event with `droppable` is exempt from the rules of delivery: a connection may miss it, and it is never replayed. */
   `WS-ROOM-DROP-1`,
+
+  /** Events of visitors start turns of an agent only if it has `visitors`, and at most `maxTurnsPerDay`. */
+  `WS-ROOM-AGENT-3`,
 }
 
 /** Rooms over REST. */

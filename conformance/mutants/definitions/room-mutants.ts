@@ -57,6 +57,11 @@ export const ROOM_MUTANTS: readonly Mutant[] = [
     '"droppable":true',
     '"droppable":false',
   ),
+  creating(
+    { name: "room-agent-open-to-visitors", rule: "WS-ROOM-AGENT-3", about: "Lets visitors start any agent." },
+    '"answerEvent"',
+    '"visitors":{"maxTurnsPerDay":9},"answerEvent"',
+  ),
   creating({ name: "room-always-public", rule: "REST-ROOM-1", about: "Shows private rooms to all members." }, '"private"', '"public"'),
   onHttp({ name: "room-deleted-by-anybody", rule: "REST-ROOM-2", about: "Lets every member delete a room." }, () => ({
     answer: ({ method, path }, answer) =>

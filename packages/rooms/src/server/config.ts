@@ -38,6 +38,8 @@ export interface DialogueConfig<Rooms extends PredefinedRooms = RoomConfigs, App
   readonly cors?: CorsConfig | boolean;
   /** Maximum size of the data that a client has not read. A slower one is cut off, and resumes. Default: 8 MiB. */
   readonly sendBufferBytes?: number;
+  /** Number of rooms that a user may create within an hour. Default: 100. */
+  readonly roomsPerHour?: number;
   /** Has no effect: the same code serves both runtimes. */
   readonly runtime?: Runtime;
 }
@@ -133,6 +135,7 @@ const OPTIONS: OptionChecks<DialogueConfig> = {
   logger: "any",
   cors: "any",
   sendBufferBytes: "any",
+  roomsPerHour: "any",
   runtime: "string",
 };
 
@@ -141,5 +144,7 @@ const CORS: OptionChecks<CorsConfig> = { origin: "any", methods: "any", credenti
 /** @throws TypeError if an option of `createDialogue` would be ignored */
 export function checkConfig(config: DialogueConfig<PredefinedRooms>): void {
   checkOptions(config, OPTIONS, "createDialogue");
+  const { roomsPerHour = 1 } = config;
+  if (!Number.isInteger(roomsPerHour) || roomsPerHour < 1) throw new TypeError("roomsPerHour must be a whole number from 1.");
   if (config.cors !== undefined && typeof config.cors !== "boolean") checkOptions(config.cors, CORS, "cors");
 }

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { z } from "zod";
 import type { RoomContext } from "../client/index.ts";
-import { CREATION_RATE } from "../core/limits.ts";
 import { createDialogue, defineEvent, Err, type EventMessage, Ok } from "../index.ts";
 import { dataOf, first, testClient } from "../testing/acceptance-client.ts";
 import { FaultyNetwork } from "../testing/faulty-network.ts";
@@ -231,14 +230,14 @@ test("defect 10: a deleted room is in nobody's list, and a new one with its ID h
   expect(old?.trigger(Message, { text: "late" }).isErr).toBe(true);
 });
 
-test("defect 13: a person may create 100 rooms an hour, and only members learn of a private room", async () => {
-  const { dialogue, connect } = await testDialogue({ rooms: {} });
+test("defect 13: a person may create a number of rooms in an hour, and only members learn of a private room", async () => {
+  const { dialogue, connect } = await testDialogue({ rooms: {}, roomsPerHour: 3 });
   const [ada, ben] = [await connect("ada"), await connect("ben")];
   dialogue.createRoom("club", { ...open, visibility: "private", members: ["ada"] });
   dialogue.deleteRoom("club");
   expect([(await ada.rest()).length, await ben.rest()]).toEqual([2, []]);
   const create = (_: unknown, index: number) => ada.request("createRoom", { id: `room-${index}`, name: "Room" });
-  const replies = await Promise.all(Array.from({ length: CREATION_RATE.count + 1 }, create));
+  const replies = await Promise.all(Array.from({ length: 4 }, create));
   expect(replies.filter(({ ok }) => !ok)).toMatchObject([{ code: "RATE_LIMITED" }]);
 });
 

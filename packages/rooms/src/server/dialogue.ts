@@ -207,11 +207,12 @@ export class Dialogue<Configs extends RoomConfigs = RoomConfigs, App extends Hos
   readonly #onError: ErrorHandler = (error, where) => this.#logger.error({ message: "call failed", atFunction: where, data: error });
 
   #createRooms(storage: RoomStorage): Rooms {
-    const { hooks = {}, permits, hasUser } = this.#config;
+    const { hooks = {}, permits, hasUser, roomsPerHour } = this.#config;
     const stored = this.#stored;
     const rooms: Rooms = new Rooms({
       storage,
       hooks: roomHooks(this.#config, this.#handles),
+      roomsPerHour,
       hasUser: hasUser ?? ((userId) => rooms.clientsOf(userId).length > 0),
       onError: this.#onError,
       // Without `all`: predefined rooms come first, and hooks need the finished object.

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import type { LedgerPage, NewRoom, RoomAgentState, RoomEvent } from "../../../../generated/gateway/types.ts";
+import type { LedgerPage, NewRoom, RoomAgentState, RoomEvent, RoomToken } from "../../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
@@ -161,6 +161,27 @@ test("the agent of a predefined room is paid by the owner of the tenant, until t
   expect(await fromAgent()).toMatchObject({ event: "agent.failed", data: { code: "INSUFFICIENT_CREDITS" } });
   const { items } = (await (await gateway.request("GET", "/api/v1/billing/ledger", { token: OWNER })).json()) as LedgerPage;
   expect(items.filter(({ turnId }) => turnId !== undefined)).toContainEqual(expect.objectContaining({ userId: "ada", amount: "-1" }));
+});
+
+test("the credits of visitors are limited across a restart, and a member is still answered", async () => {
+  const catalogue = new AgentCatalogue({
+    scripted: { runtime: "demo", script: "echo", pricing: { reserve: "1", turn: "1" } },
+    free: { runtime: "demo", script: "echo" },
+  });
+  const agent = { ...AGENT, visitors: { maxTurnsPerDay: 5, maxCostPerDay: "1" } };
+  const before = await start({ agents: [agent] }, { catalogue });
+  const unpriced = await before.gateway.call(BOB, "PATCH", "/help", { agents: [{ ...agent, agentType: "free" }] });
+  expect(unpriced.body).toMatchObject({ details: [{ path: "/body/agents/0/visitors/maxCostPerDay" }] });
+  const body = { visitorId: "eve", rooms: [{ roomId: "help", send: ["ask"], receive: [] }] };
+  const { token } = (await (await before.gateway.request("POST", "/api/v1/room-tokens", { token: OWNER, body })).json()) as RoomToken;
+  await before.gateway.call(token, "POST", "/help/events", { event: "ask" });
+  expect(await before.fromAgent()).toMatchObject({ event: "ask" });
+  await before.gateway.close();
+  const { gateway, ask, fromAgent } = await start(null, { catalogue, dataDir: before.gateway.dataDir });
+  await gateway.call(token, "POST", "/help/events", { event: "ask" });
+  expect(await fromAgent()).toMatchObject({ event: "agent.failed", data: { code: "BUDGET_EXCEEDED" } });
+  await ask("Of a member");
+  expect(await fromAgent()).toMatchObject({ event: "ask" });
 });
 
 test("the agent of a private room has a private session, and stops when its user may not see the room any longer", async () => {
