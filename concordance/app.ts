@@ -5,7 +5,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { LIMITS } from "../generated/concordance/limits.ts";
 import { ConditionalEntries } from "./api/conditional-entries.ts";
 import { Entries } from "./api/entries.ts";
-import { rejectInvalidHttp } from "./api/http-errors.ts";
+import { endWithError, rejectInvalidHttp, sendError } from "./api/http-errors.ts";
 import { createRequestListener } from "./api/http-server.ts";
 import { hostNameOf, Keys } from "./api/keys.ts";
 import { LeaderForwarder } from "./api/leader-forwarder.ts";
@@ -17,20 +17,23 @@ import { SERVER_OPTIONS } from "./api/server-options.ts";
 import { SimpleConnections } from "./api/simple-connections.ts";
 import { StreamCalls } from "./api/stream-calls.ts";
 import { StreamServer } from "./api/stream-server.ts";
+import { acceptTls } from "./api/tls-listener.ts";
 import { UpgradeHandler } from "./api/upgrade-handler.ts";
 import { Watches } from "./api/watches.ts";
 import { advertisedAddress, hostPort, isLocalDevNode, type NodeOptions } from "./config/options.ts";
-import { dataLost } from "./errors.ts";
+import { dataLost, notJoined } from "./errors.ts";
 import { ConcordanceNode } from "./node/node.ts";
 import type { Logger } from "./observability/logger.ts";
 import { NodeMetrics } from "./observability/metrics.ts";
 import { RepeatFilter } from "./observability/repeat-filter.ts";
+import { Usage } from "./observability/usage.ts";
 import { PeerNetwork } from "./peers/peer-network.ts";
 import { PeerServer } from "./peers/peer-server.ts";
 import { announce } from "./startup/announce.ts";
 import { hasLostFolder } from "./startup/lost-folder.ts";
 import { MembersKeeper } from "./startup/members-file.ts";
 import { openNode, StartupError } from "./startup/open-node.ts";
+import { TlsFiles } from "./tls/tls-files.ts";
 import { WatchHub } from "./watch/watch-hub.ts";
 
 /** An `import` would also load the HTTP client of `fetch`, which takes 13 MiB and a fifth of the startup time. */
@@ -51,26 +54,38 @@ export interface App {
 /**
  * Creates all parts of a node and starts it.
  *
+ * @param cancelled ends the wait for the node of `--join`
  * @throws StartupError; system errors if the address cannot be used; LogError or StateError if the files cannot be used
  */
-export async function startApp(options: NodeOptions, logger: Logger): Promise<App> {
+export async function startApp(options: NodeOptions, logger: Logger, cancelled: AbortSignal): Promise<App> {
+  const tls = await openTls(options, logger);
+  const plain = new Usage();
+  const stopped = new AbortController();
+  let isWaitingToJoin = false;
   const requests = Promise.withResolvers<RequestListener>();
   const upgrades = Promise.withResolvers<UpgradeHandler>();
   const server = createServer(SERVER_OPTIONS);
-  // Requests that arrive while the files are opened wait.
-  const wait: RequestListener = (request, response) => void requests.promise.then((listener) => listener(request, response));
+  // Requests that arrive while the files are opened wait. They do not wait for another node, which may take any time.
+  const wait: RequestListener = (request, response) => {
+    if (isWaitingToJoin) void sendError(notJoined(), request, response);
+    else void requests.promise.then((listener) => listener(request, response));
+  };
   server.on("request", wait);
   server.on("clientError", rejectInvalidHttp);
   const connections = new SimpleConnections(server);
+  if (tls !== null) acceptTls(server, { identity: () => tls.current.identity, plain: options.tls?.mode === "require" ? null : plain });
   server.on("upgrade", (request, socket, head) => {
     // The client may disconnect while it waits.
     socket.on("error", () => socket.destroy());
-    void upgrades.promise.then((ready) => ready.handle(request, socket, head));
+    if (isWaitingToJoin) endWithError(notJoined(), socket);
+    else void upgrades.promise.then((ready) => ready.handle(request, socket, head));
   });
   server.listen({ host: options.host, port: options.port });
   await once(server, "listening");
   const { port } = server.address() as AddressInfo;
-  const link = new LeaderLink(options.apiKey, options.nodeId);
+  void tls?.follow(logger, stopped.signal);
+  const trust = tls === null || options.tls?.mode === "accept" ? null : () => tls.current.trust;
+  const link = new LeaderLink({ nodeId: options.nodeId, key: options.apiKey, oldKey: options.oldApiKey, trust });
   const address = advertisedAddress(options, port);
   let node: ConcordanceNode | undefined;
   const opened = await openNode({
@@ -78,13 +93,19 @@ export async function startApp(options: NodeOptions, logger: Logger): Promise<Ap
     address,
     link,
     logger,
+    stopped: cancelled,
+    onWaiting: () => {
+      isWaitingToJoin = true;
+    },
     onPersisted: (id) => node?.persisted(id),
     onFailure: (error) => node?.fail(error),
   }).catch((error: unknown) => {
+    stopped.abort();
     server.close();
     link.close();
     throw error;
   });
+  isWaitingToJoin = false;
   const { id, cluster } = opened.raft;
   const createdAt = opened.isNewCluster ? performance.now() : null;
   const repeats = new RepeatFilter();
@@ -93,7 +114,7 @@ export async function startApp(options: NodeOptions, logger: Logger): Promise<Ap
     nodeId: id,
     cluster,
     address,
-    headers: { authorization: `Bearer ${options.peerKey}`, "user-agent": `concordance/${id}` },
+    caller: { nodeId: id, key: options.peerKey, oldKey: options.oldPeerKey, trust },
     onMessage: (message) => node?.receive(message),
     onUnreachable: (peer) => node?.unreachable(peer),
     onProblem: (peer, problem) => {
@@ -134,6 +155,8 @@ export async function startApp(options: NodeOptions, logger: Logger): Promise<Ap
     openPeers: peers.openLinks,
     isReady: started.isReady,
   }));
+  metrics.observeOldKeys(keys.oldUsage);
+  if (tls !== null) metrics.observeTls(tls, plain);
   const calls = new StreamCalls({
     methods: { kv: entries, cluster: membership, watch: watches },
     unavailableError,
@@ -153,7 +176,6 @@ export async function startApp(options: NodeOptions, logger: Logger): Promise<Ap
   started.start();
   // Accept peers at once: an election needs them.
   upgrades.resolve(new UpgradeHandler({ keys, streams, peers: raftServer, unavailableError: () => started.failure }));
-  const stopped = new AbortController();
   const { join, learner } = options;
   void announce({ node: started, peers, address, join, learner, link, logger, stopped: stopped.signal });
   // A single node becomes leader at once. Others may have to wait for each other.
@@ -197,4 +219,14 @@ export async function startApp(options: NodeOptions, logger: Logger): Promise<Ap
     close,
     writeFailure: started.writeFailure,
   };
+}
+
+/** Returns null for a node without TLS. @throws StartupError */
+async function openTls(options: NodeOptions, logger: Logger): Promise<TlsFiles | null> {
+  const { tls, port } = options;
+  if (tls === null) return null;
+  if (tls.mode !== "require") logger.warn({ mode: tls.mode }, "plain text is still accepted, see --tls-mode");
+  return TlsFiles.open(tls, hostNameOf(advertisedAddress(options, port))).catch(({ message }: Error) => {
+    throw new StartupError(message);
+  });
 }

@@ -103,6 +103,14 @@ export function removedFromCluster(id: string): ConcordanceError {
   );
 }
 
+export function tlsRequired(): ConcordanceError {
+  return new ConcordanceError("INVALID_REQUEST", "This node requires TLS. Begin its address with https://.");
+}
+
+export function notJoined(): ConcordanceError {
+  return new ConcordanceError("NO_LEADER", "This node has not joined its cluster yet. Its log says what it waits for.");
+}
+
 export function shuttingDown(): ConcordanceError {
   return new ConcordanceError("SHUTTING_DOWN", "This node is shutting down.");
 }

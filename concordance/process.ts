@@ -29,20 +29,23 @@ export async function serve(args: readonly string[]): Promise<void> {
   const logger = createLogger(options.logLevel, options.nodeId);
   const installation = new Installation();
   const stopped = new AbortController();
-  let app = await startOrExit(options, logger);
-  // From now on, collect garbage before the heap has grown by a third. It would otherwise double, and marking is fast, because
-  // records are outside.
-  setFlagsFromString("--heap-growing-percent=30");
+  let starting = startOrExit(options, logger, stopped.signal);
   shutDownOnSignal(
-    () => {
+    async () => {
       stopped.abort();
-      return app.close();
+      await (await starting).close();
     },
     options,
     logger,
   );
+  await starting;
+  // From now on, collect garbage before the heap has grown by a third. It would otherwise double, and marking is fast, because
+  // records are outside.
+  setFlagsFromString("--heap-growing-percent=30");
+  const scheme = options.tls === null ? "http" : "https";
   for (;;) {
-    process.stdout.write(`Concordance node ${app.nodeId} listens on http://${app.address} (cluster ${app.cluster})\n`);
+    const app = await starting;
+    process.stdout.write(`Concordance node ${app.nodeId} listens on ${scheme}://${app.address} (cluster ${app.cluster})\n`);
     if (!isDiskFull(await app.writeFailure)) return;
     logger.warn("disk is full, the node continues when there is room");
     await waitForDiskSpace(options.dataDir, stopped.signal);
@@ -54,14 +57,15 @@ export async function serve(args: readonly string[]): Promise<void> {
       process.exit(EXIT_FAILURE);
     }
     const port = Number(app.address.slice(app.address.lastIndexOf(":") + 1));
-    app = await startOrExit({ ...options, port }, logger);
+    starting = startOrExit({ ...options, port }, logger, stopped.signal);
   }
 }
 
-async function startOrExit(options: NodeOptions, logger: Logger): Promise<App> {
+async function startOrExit(options: NodeOptions, logger: Logger, stopped: AbortSignal): Promise<App> {
   try {
-    return await startApp(options, logger);
+    return await startApp(options, logger, stopped);
   } catch (error) {
+    if (error === stopped.reason) return process.exit(0);
     if (error instanceof StartupError || OPERATOR_ERROR_CODES.includes((error as { code?: string }).code ?? ""))
       process.stderr.write(`${(error as Error).message}\n`);
     else if (isDiskFull(error as Error))

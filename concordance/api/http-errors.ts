@@ -39,8 +39,8 @@ export interface ErrorResponse {
   readonly body: string;
 }
 
-/** @param url target of the request, to which a redirect to the leader leads */
-export function errorResponse(error: ConcordanceError, url?: string): ErrorResponse {
+/** A redirect to the leader has the scheme of `socket`, and `url` as its target. */
+export function errorResponse(error: ConcordanceError, socket: Duplex, url?: string): ErrorResponse {
   const { code, httpStatus: status, message } = error;
   const { leader } = error.data;
   const body = serializeErrorBody({ error: { code, message, ...error.data } });
@@ -49,7 +49,8 @@ export function errorResponse(error: ConcordanceError, url?: string): ErrorRespo
   if (error instanceof MethodNotFound)
     headers["allow"] = error.methods.flatMap((name) => (name === "GET" ? [name, "HEAD"] : name)).join(", ");
   if (status === 503) headers["retry-after"] = String(LIMITS.retryAfter);
-  if (status === 307 && typeof leader === "string") headers["location"] = `http://${leader}${localTarget(url)}`;
+  if (status === 307 && typeof leader === "string")
+    headers["location"] = `${"encrypted" in socket ? "https" : "http"}://${leader}${localTarget(url)}`;
   return { status, headers, body };
 }
 
@@ -62,7 +63,7 @@ export async function sendError(error: ConcordanceError, request: IncomingMessag
     response.destroy();
     return;
   }
-  const { status, headers, body } = errorResponse(error, request.url);
+  const { status, headers, body } = errorResponse(error, request.socket, request.url);
   // Most clients read the response only after sending the complete request. If the connection closes before, they never see the
   // error.
   if (status === 413) await requestReceived(request);
@@ -86,7 +87,7 @@ const LAST_RESPONSE_MS = 1_000;
 
 /** Answers a request outside of the HTTP server with an error, and closes the connection. @param status default: that of the error */
 export function endWithError(error: ConcordanceError, socket: Duplex, status?: number): void {
-  const { status: ownStatus, headers, body } = errorResponse(error);
+  const { status: ownStatus, headers, body } = errorResponse(error, socket);
   const lines = Object.entries({ ...headers, ...jsonHeaders(body), connection: "close" }).map(([name, value]) => `${name}: ${value}\r\n`);
   socket.end(`HTTP/1.1 ${status ?? ownStatus} ${error.code}\r\n${lines.join("")}\r\n${body}`);
   // The client may leave its side open. Closing at once could reset the connection before it has read the response.

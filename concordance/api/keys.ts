@@ -1,36 +1,69 @@
 import { hash, timingSafeEqual } from "node:crypto";
 import type { IncomingHttpHeaders } from "node:http";
 import { isIP } from "node:net";
-import { DEV_KEYS } from "../config/options.ts";
+import type { Duplex } from "node:stream";
+import { DEV_KEYS, type NodeOptions } from "../config/options.ts";
 import { ConcordanceError } from "../errors.ts";
+import { Usage } from "../observability/usage.ts";
 
 /** Access level of an API key. */
 export type Grant = "read" | "write";
 
+type KeyOptions = Pick<NodeOptions, "apiKey" | "agentKey" | "peerKey"> &
+  Partial<Pick<NodeOptions, "oldApiKey" | "oldAgentKey" | "oldPeerKey">>;
+
 /** The API keys of a node. Compared in constant time. */
 export class Keys {
-  readonly #full: Secret;
-  readonly #readOnly: Secret | null;
-  readonly #peer: Secret;
+  readonly #full: RotatingKey;
+  readonly #readOnly: RotatingKey;
+  readonly #peer: RotatingKey;
 
-  constructor({ apiKey, agentKey, peerKey }: { readonly apiKey: string; readonly agentKey: string | null; readonly peerKey: string }) {
-    this.#full = new Secret(apiKey);
-    this.#readOnly = agentKey === null ? null : new Secret(agentKey);
-    this.#peer = new Secret(peerKey);
+  constructor({ apiKey, agentKey, peerKey, oldApiKey, oldAgentKey, oldPeerKey }: KeyOptions) {
+    this.#full = new RotatingKey(apiKey, oldApiKey);
+    this.#readOnly = new RotatingKey(agentKey, oldAgentKey);
+    this.#peer = new RotatingKey(peerKey, oldPeerKey);
   }
 
-  /** Returns the access level for an `Authorization` header, or null if its key is not valid. */
-  grantOf(authorization: string | undefined): Grant | null {
+  /** Uses of the old keys. */
+  get oldUsage(): Readonly<Record<"api" | "agent" | "peer", Usage>> {
+    return { api: this.#full.oldUsage, agent: this.#readOnly.oldUsage, peer: this.#peer.oldUsage };
+  }
+
+  /**
+   * Returns the access level for an `Authorization` header, or null if its key is not valid.
+   *
+   * @param connection given if the header authenticates a whole connection
+   */
+  grantOf(authorization: string | undefined, connection?: Duplex): Grant | null {
     const key = bearer(authorization);
     if (key === null) return null;
-    if (this.#full.equals(key)) return "write";
-    return this.#readOnly?.equals(key) === true ? "read" : null;
+    if (this.#full.accepts(key, connection)) return "write";
+    return this.#readOnly.accepts(key, connection) ? "read" : null;
   }
 
-  /** Whether an `Authorization` header has the peer key of this cluster. */
-  isPeer(authorization: string | undefined): boolean {
+  /** Whether an `Authorization` header has a peer key of this cluster. */
+  isPeer(authorization: string | undefined, connection?: Duplex): boolean {
     const key = bearer(authorization);
-    return key !== null && this.#peer.equals(key);
+    return key !== null && this.#peer.accepts(key, connection);
+  }
+}
+
+/** A key, and the one that it replaces. */
+class RotatingKey {
+  readonly oldUsage = new Usage();
+  readonly #current: Secret | null;
+  readonly #old: Secret | null;
+
+  constructor(current: string | null, old: string | null = null) {
+    this.#current = current === null ? null : new Secret(current);
+    this.#old = old === null ? null : new Secret(old);
+  }
+
+  accepts(key: string, connection: Duplex | undefined): boolean {
+    if (this.#current?.equals(key)) return true;
+    if (!this.#old?.equals(key)) return false;
+    this.oldUsage.count(connection);
+    return true;
   }
 }
 

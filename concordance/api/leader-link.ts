@@ -1,11 +1,10 @@
-import type { WebSocket } from "ws";
 import { LIMITS } from "../../generated/concordance/limits.ts";
 import { SOCKETS } from "../../generated/concordance/sockets.ts";
 import type { StreamError } from "../../generated/concordance/types.ts";
 import { ConcordanceError, outcomeUnknown } from "../errors.ts";
 import { PendingRequests } from "../node/pending-requests.ts";
 import type { CorkedSocket } from "../wire/corked-socket.ts";
-import { dial } from "../wire/dial.ts";
+import { type Caller, type DialFailure, dial } from "../wire/dial.ts";
 
 /** JSON-RPC response of the leader. */
 interface RpcResponse {
@@ -19,12 +18,11 @@ const OPEN_MS = 2_000;
 
 /** Forwards calls to the leader over its `/stream`. All calls share one connection, which follows the leader. */
 export class LeaderLink {
-  readonly #headers: Readonly<Record<string, string>>;
+  readonly #caller: Caller;
   #connection: Connection | null = null;
 
-  /** @param nodeId ID of this node, if known; sent as user agent */
-  constructor(apiKey: string, nodeId: string | null) {
-    this.#headers = { authorization: `Bearer ${apiKey}`, ...(nodeId === null ? {} : { "user-agent": `concordance/${nodeId}` }) };
+  constructor(caller: Caller) {
+    this.#caller = caller;
   }
 
   /**
@@ -34,7 +32,7 @@ export class LeaderLink {
   async call(address: string, method: string, params: object): Promise<unknown> {
     if (this.#connection?.address !== address || this.#connection.isOver) {
       this.#connection?.retire();
-      this.#connection = new Connection(address, this.#headers);
+      this.#connection = new Connection(address, this.#caller);
     }
     return this.#connection.call(method, params);
   }
@@ -46,62 +44,58 @@ export class LeaderLink {
 
 class Connection {
   readonly address: string;
-  /** Null if no connection can be attempted. */
-  readonly #socket: WebSocket | null;
+  readonly end: () => void;
   readonly #opened: Promise<CorkedSocket>;
   readonly #waiting = new PendingRequests<unknown>(LIMITS.proposalTimeout, outcomeUnknown);
   #ids = 0;
+  /** Number of pending calls, including those that wait for the connection to open. */
+  #calls = 0;
   #isRetired = false;
   isOver = false;
 
-  constructor(address: string, headers: Readonly<Record<string, string>>) {
+  constructor(address: string, caller: Caller) {
     this.address = address;
     const opened = Promise.withResolvers<CorkedSocket>();
-    const options = { headers, maxPayload: LIMITS.frameBytes, handshakeTimeout: OPEN_MS };
-    const socket = dial(`ws://${address}${SOCKETS.stream}`, options, opened.resolve);
     this.#opened = opened.promise;
-    this.#opened.catch(() => undefined);
-    if (socket instanceof Error) {
-      this.#socket = null;
-      this.isOver = true;
-      opened.reject(unreachable(address, socket.message));
-      return;
-    }
-    this.#socket = socket;
-    let reason: string | undefined;
-    socket.on("error", (error: NodeJS.ErrnoException) => {
-      reason ??= error.message || error.code;
-    });
-    socket.on("unexpected-response", (_request, { statusCode = 0 }) => {
-      reason = statusCode === 401 ? "it has another API key" : `unexpected response with status ${statusCode}`;
-      socket.terminate();
-    });
-    socket.on("message", (data) => this.#onResponse(JSON.parse(data.toString()) as RpcResponse));
-    socket.on("close", () => {
-      this.isOver = true;
-      opened.reject(unreachable(address, reason));
-      this.#waiting.rejectAll(outcomeUnknown);
+    this.end = dial(`${address}${SOCKETS.stream}`, {
+      caller,
+      maxPayload: LIMITS.frameBytes,
+      handshakeTimeout: OPEN_MS,
+      onOpen: (wire, socket) => {
+        socket.on("message", (data) => this.#onResponse(JSON.parse(data.toString()) as RpcResponse));
+        socket.on("close", () => {
+          this.isOver = true;
+          this.#waiting.rejectAll(outcomeUnknown);
+        });
+        opened.resolve(wire);
+      },
+      onFailure: (failure) => {
+        this.isOver = true;
+        opened.reject(new UnreachableError(address, failure));
+      },
     });
   }
 
   async call(method: string, params: object): Promise<unknown> {
-    const wire = await this.#opened;
-    if (this.isOver) throw unreachable(this.address);
-    this.#ids += 1;
-    const id = this.#ids;
-    const answer = this.#waiting.add(id);
-    wire.send(JSON.stringify({ jsonrpc: "2.0", id, method, params }));
-    return answer;
+    this.#calls += 1;
+    try {
+      const wire = await this.#opened;
+      if (this.isOver) throw new UnreachableError(this.address, { reason: "the connection was closed", isFinal: false });
+      this.#ids += 1;
+      const id = this.#ids;
+      const answer = this.#waiting.add(id);
+      wire.send(JSON.stringify({ jsonrpc: "2.0", id, method, params }));
+      return await answer;
+    } finally {
+      this.#calls -= 1;
+      if (this.#isRetired && this.#calls === 0) this.end();
+    }
   }
 
   /** Closes the connection after its last pending call, because the leader has changed. */
   retire(): void {
     this.#isRetired = true;
-    if (this.#waiting.size === 0) this.end();
-  }
-
-  end(): void {
-    this.#socket?.terminate();
+    if (this.#calls === 0) this.end();
   }
 
   #onResponse({ id, result, error }: RpcResponse): void {
@@ -111,10 +105,16 @@ class Connection {
       const { code, ...data } = error.data;
       this.#waiting.reject(id, new ConcordanceError(code, error.message, data));
     }
-    if (this.#isRetired && this.#waiting.size === 0) this.end();
   }
 }
 
-function unreachable(address: string, reason = "the connection was closed"): ConcordanceError {
-  return new ConcordanceError("NO_LEADER", `The node at ${address} could not be reached: ${reason}.`);
+/** A call was not sent, because there is no connection to the node. */
+export class UnreachableError extends ConcordanceError {
+  /** See `DialFailure`. */
+  readonly isFinal: boolean;
+
+  constructor(address: string, { reason, isFinal }: DialFailure) {
+    super("NO_LEADER", `The node at ${address} could not be reached: ${reason}.`);
+    this.isFinal = isFinal;
+  }
 }

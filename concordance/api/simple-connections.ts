@@ -125,7 +125,7 @@ class Connection implements HttpCall {
       status = result.status;
       text = encodeResponse(status, result.headers, serializeResult(row, result));
     } catch (error) {
-      const response = errorResponse(toKnownError(error, options.logger, path), request.url);
+      const response = errorResponse(toKnownError(error, options.logger, path), this.#socket, request.url);
       status = response.status;
       text = encodeResponse(status, response.headers, response.body);
     }

@@ -32,12 +32,12 @@ export class UpgradeHandler {
     const { authorization } = request.headers;
     const [path] = splitTarget(localTarget(request.url));
     if (path === SOCKETS.stream) {
-      const grant = keys.grantOf(authorization);
+      const grant = keys.grantOf(authorization, socket);
       const problem = grant === null ? unauthorized() : unavailableError();
       if (grant === null || problem !== null) endWithError(problem ?? unauthorized(), socket);
       else streams.upgrade(request, socket, head, grant);
     } else if (path === SOCKETS.raft) {
-      const problem = keys.isPeer(authorization) ? unavailableError() : unauthorized();
+      const problem = keys.isPeer(authorization, socket) ? unavailableError() : unauthorized();
       if (problem === null) peers.upgrade(request, socket, head);
       else endWithError(problem, socket);
     } else {

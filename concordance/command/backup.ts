@@ -2,12 +2,13 @@ import { createWriteStream, existsSync } from "node:fs";
 import { rename, rm } from "node:fs/promises";
 import { pipeline } from "node:stream/promises";
 import { ConcordanceError, ConnectionError, type ErrorData } from "#concordance-client";
-import { directFetch } from "../../packages/network/fetch.ts";
+import { directFetchTrusting } from "../../packages/network/fetch.ts";
+import { isAddress } from "../wire/address.ts";
 import { verifyBackup } from "./backup-file.ts";
 import type { Run } from "./command.ts";
 import { EXIT } from "./command.ts";
 import type { CommandLine } from "./command-line.ts";
-import { withClient } from "./with-client.ts";
+import { authoritiesOf, withClient } from "./with-client.ts";
 
 /** Error response of a node. */
 interface ErrorResponse {
@@ -20,7 +21,7 @@ export const backup: Run = async (line, terminal) => {
   // Rename the file only when it is complete.
   const part = `${file}.part`;
   try {
-    await download(await nodesOf(line), line.apiKey, part);
+    await download(await nodesOf(line), line, part);
     const { revision, records } = verifyBackup(part);
     await rename(part, file);
     await terminal.print(`${file}: revision ${revision}, ${records} records, verified`);
@@ -35,30 +36,31 @@ export const backup: Run = async (line, terminal) => {
 };
 
 /**
- * Returns the addresses to try: first the leader, whose state is the most recent. Requires a leader, because nodes of version 0.2.0 send
+ * Returns the URLs to try: first the leader, whose state is the most recent. Requires a leader, because nodes of version 0.2.0 send
  * their state without one, however old it is.
  */
 async function nodesOf(line: CommandLine): Promise<readonly string[]> {
-  const { leader, members } = await withClient(line, (client) => client.status({ consistency: "linearizable" }));
-  const leading = members.filter(({ nodeId }) => nodeId === leader).map(({ address }) => address);
-  return [...leading, ...line.addresses.map((address) => address.replace(/^http:\/\//, "").replace(/\/$/, ""))];
+  return withClient(line, async (client) => {
+    const { leader, members } = await client.status({ consistency: "linearizable" });
+    const leading = members.filter(({ nodeId, address }) => nodeId === leader && isAddress(address)).map(({ address }) => address);
+    return [...leading, ...line.addresses].map((address) => client.urlOf(address));
+  });
 }
 
 /**
  * Downloads the state from the first node that can be reached. @throws ConnectionError; ConcordanceError; Error of the file
  * system
  */
-async function download(addresses: readonly string[], apiKey: string, file: string): Promise<void> {
-  for (const address of addresses) {
-    const response = await directFetch(`http://${address}/api/v1/snapshot`, { headers: { authorization: `Bearer ${apiKey}` } }).catch(
-      () => null,
-    );
+async function download(urls: readonly string[], line: CommandLine, file: string): Promise<void> {
+  const fetch = directFetchTrusting(authoritiesOf(line));
+  for (const url of urls) {
+    const response = await fetch(`${url}/api/v1/snapshot`, { headers: { authorization: `Bearer ${line.apiKey}` } }).catch(() => null);
     if (response === null) continue;
     if (!response.ok || response.body === null) throw await readErrorResponse(response);
     await pipeline(response.body, createWriteStream(file, { flush: true }));
     return;
   }
-  throw new ConnectionError(`No node could be reached for the backup: ${addresses.join(", ")}.`);
+  throw new ConnectionError(`No node could be reached for the backup: ${urls.join(", ")}.`);
 }
 
 async function readErrorResponse(response: Response): Promise<Error> {

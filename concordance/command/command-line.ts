@@ -25,12 +25,17 @@ export class UsageError extends Error {
 
 /** Options of all commands that connect to the cluster. */
 export const CONNECTION_OPTIONS: readonly Option[] = [
-  { flag: "--url", value: "HOST:PORT[,…]", help: "Nodes of the cluster. Default: CONCORDANCE_URL or 127.0.0.1:4100." },
+  {
+    flag: "--url",
+    value: "HOST:PORT[,…]",
+    help: "Nodes of the cluster, after https:// for TLS. Default: CONCORDANCE_URL or 127.0.0.1:4100.",
+  },
   {
     flag: "--api-key",
     value: "KEY",
     help: "API key. Default: CONCORDANCE_API_KEY or dev. Prefer the variable: other users can see arguments.",
   },
+  { flag: "--tls-ca", value: "FILE", help: "Use TLS, and trust only these authorities. Default: CONCORDANCE_TLS_CA." },
 ];
 
 const HELP_OPTION: Option = { flag: "--help", help: "Show this help." };
@@ -99,6 +104,11 @@ export class CommandLine {
   get addresses(): readonly string[] {
     const urls = this.text("--url") ?? (this.#env["CONCORDANCE_URL"] || "127.0.0.1:4100");
     return urls.split(",").map((url) => url.trim());
+  }
+
+  /** File with the trusted authorities. */
+  get caFile(): string | undefined {
+    return this.text("--tls-ca") ?? (this.#env["CONCORDANCE_TLS_CA"] || undefined);
   }
 
   get apiKey(): string {

@@ -1,27 +1,29 @@
-import type { ClusterStatus } from "#concordance-client";
-import { directFetch } from "../../packages/network/fetch.ts";
+import type { ClusterStatus, ConcordanceClient } from "#concordance-client";
+import { directFetchTrusting } from "../../packages/network/fetch.ts";
 import type { Run } from "./command.ts";
 import { EXIT } from "./command.ts";
+import type { CommandLine } from "./command-line.ts";
 import { type ClusterView, clusterView, statusTable } from "./status-view.ts";
-import { withClient } from "./with-client.ts";
+import { authoritiesOf, withClient } from "./with-client.ts";
 
 /** Timeout for the status of a node, in ms. A busy leader that misses it is reported as no leader. */
 const ASK_MS = 5000;
 
 export const status: Run = async (line, terminal) => {
-  const { members, ...asked } = await withClient(line, (client) => client.status());
-  const own = await Promise.all(members.map(({ address }) => ask(address, line.apiKey)));
-  const view = clusterView({ ...asked, members }, own);
+  const view = await withClient(line, async (client) => {
+    const asked = await client.status();
+    return clusterView(asked, await Promise.all(asked.members.map(({ address }) => ask(address, client, line))));
+  });
   if (line.has("--json")) await terminal.print(JSON.stringify(view));
   else await terminal.print(statusTable(view, (style, text) => terminal.styled(style, text)));
   return problemOf(view) === null ? EXIT.DONE : ended(problemOf(view) ?? "", terminal.printError);
 };
 
 /** Returns the status reported by a node, or null if it does not respond. */
-async function ask(address: string, apiKey: string): Promise<ClusterStatus | null> {
+async function ask(address: string, client: ConcordanceClient, line: CommandLine): Promise<ClusterStatus | null> {
   try {
-    const response = await directFetch(`http://${address}/api/v1/cluster/status`, {
-      headers: { authorization: `Bearer ${apiKey}` },
+    const response = await directFetchTrusting(authoritiesOf(line))(`${client.urlOf(address)}/api/v1/cluster/status`, {
+      headers: { authorization: `Bearer ${line.apiKey}` },
       signal: AbortSignal.timeout(ASK_MS),
     });
     return response.ok ? ((await response.json()) as ClusterStatus) : null;

@@ -1,4 +1,5 @@
 import { ConcordanceClient } from "#concordance-client";
+import { followCertificates, pemProblem } from "../../packages/network/pem.ts";
 import { type CommandLine, UsageError } from "./command-line.ts";
 
 /** Timeout of a command, in ms. Longer than an election and longer than the timeout of a proposal. */
@@ -17,9 +18,20 @@ export async function withClient<Result>(line: CommandLine, action: (client: Con
   }
 }
 
-function clientOf({ addresses, apiKey }: CommandLine): ConcordanceClient {
+/** Returns the authorities of `--tls-ca`, if it is given. @throws UsageError */
+export function authoritiesOf({ caFile }: CommandLine): (() => string) | undefined {
   try {
-    return new ConcordanceClient({ addresses, apiKey, timeoutMs: TIMEOUT_MS });
+    return caFile === undefined ? undefined : followCertificates(caFile);
+  } catch (error) {
+    throw new UsageError(`The file of --tls-ca (CONCORDANCE_TLS_CA) ${pemProblem(error)}.`);
+  }
+}
+
+function clientOf(line: CommandLine): ConcordanceClient {
+  const { addresses, apiKey } = line;
+  const ca = authoritiesOf(line);
+  try {
+    return new ConcordanceClient({ addresses, apiKey, ca, timeoutMs: TIMEOUT_MS });
   } catch (error) {
     throw new UsageError((error as Error).message);
   }

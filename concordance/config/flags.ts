@@ -36,7 +36,7 @@ export const SETTINGS = {
     flag: "--join",
     variable: "CONCORDANCE_JOIN",
     value: "HOST:PORT",
-    help: "Join the cluster of the node at this address. A member only needs it to find the others after all nodes have moved.",
+    help: "Join the cluster of the node at this address, and wait for it if necessary. A member only needs it to find the others after all nodes have moved.",
   },
   learner: {
     flag: "--learner",
@@ -60,6 +60,48 @@ export const SETTINGS = {
     variable: "CONCORDANCE_PEER_KEY",
     value: "KEY",
     help: "Key that authenticates nodes to each other. Default: the API key with full access.",
+  },
+  oldApiKey: {
+    flag: "--old-api-key",
+    variable: "CONCORDANCE_OLD_API_KEY",
+    value: "KEY",
+    help: "Previous key with full access, which stays valid during a rotation.",
+  },
+  oldAgentKey: {
+    flag: "--old-agent-key",
+    variable: "CONCORDANCE_OLD_AGENT_API_KEY",
+    value: "KEY",
+    help: "Previous key with read-only access.",
+  },
+  oldPeerKey: {
+    flag: "--old-peer-key",
+    variable: "CONCORDANCE_OLD_PEER_KEY",
+    value: "KEY",
+    help: "Previous peer key. Default without --peer-key: the previous key with full access.",
+  },
+  tlsCert: {
+    flag: "--tls-cert",
+    variable: "CONCORDANCE_TLS_CERT",
+    value: "FILE",
+    help: "Certificate of this node, followed by intermediate ones, as PEM. Turns on TLS for clients and peers.",
+  },
+  tlsKey: {
+    flag: "--tls-key",
+    variable: "CONCORDANCE_TLS_KEY",
+    value: "FILE",
+    help: "Private key of the certificate, as PEM without a passphrase.",
+  },
+  tlsCa: {
+    flag: "--tls-ca",
+    variable: "CONCORDANCE_TLS_CA",
+    value: "FILE",
+    help: "Authorities that sign the certificates of the nodes, as PEM. Default: those of Node.js.",
+  },
+  tlsMode: {
+    flag: "--tls-mode",
+    variable: "CONCORDANCE_TLS_MODE",
+    value: "MODE",
+    help: "For moving a cluster to TLS: accept (serve it beside plain text), connect (also use it to reach peers) or require. Default: require.",
   },
   electionMs: {
     flag: "--election-ms",

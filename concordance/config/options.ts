@@ -21,11 +21,28 @@ export interface NodeOptions {
   readonly apiKey: string;
   readonly agentKey: string | null;
   readonly peerKey: string;
+  /** Keys that stay valid during a rotation. */
+  readonly oldApiKey: string | null;
+  readonly oldAgentKey: string | null;
+  readonly oldPeerKey: string | null;
+  /** Null: plain text only. */
+  readonly tls: TlsOptions | null;
   readonly electionMs: number;
   readonly heartbeatMs: number;
   /** Shut down when standard input ends. */
   readonly untilStdinEnds: boolean;
   readonly logLevel: string;
+}
+
+const TLS_MODES = ["accept", "connect", "require"] as const;
+
+/** Paths of the TLS files, and the extent to which TLS is used. */
+export interface TlsOptions {
+  readonly cert: string;
+  readonly key: string;
+  /** Null: trust the authorities of Node.js. */
+  readonly ca: string | null;
+  readonly mode: (typeof TLS_MODES)[number];
 }
 
 /** Invalid settings. The message names the flag and the remedy for each problem. */
@@ -64,6 +81,7 @@ export function readOptions(args: readonly string[], env: Env): NodeOptions {
   const join = text("join");
   checkMemberAddress(join, "join", problems);
   const apiKey = text("apiKey");
+  const oldKey = (name: SettingName) => checkPattern(text(name), /^\S+$/, name, "no spaces or line breaks", problems);
   const options: NodeOptions = {
     nodeId: checkPattern(text("nodeId"), NODE_ID, "nodeId", "letters, digits, '.', '_' and '-', at most 64", problems),
     host,
@@ -76,6 +94,10 @@ export function readOptions(args: readonly string[], env: Env): NodeOptions {
     apiKey: apiKey ?? DEV_API_KEY,
     agentKey: text("agentKey") ?? (production ? null : DEV_AGENT_KEY),
     peerKey: text("peerKey") ?? apiKey ?? DEV_API_KEY,
+    oldApiKey: oldKey("oldApiKey"),
+    oldAgentKey: oldKey("oldAgentKey"),
+    oldPeerKey: oldKey("oldPeerKey") ?? (text("peerKey") === null ? text("oldApiKey") : null),
+    tls: tlsOptions(text, problems),
     electionMs: milliseconds(text("electionMs"), LIMITS.electionTimeoutMin, "electionMs", problems),
     heartbeatMs: milliseconds(text("heartbeatMs"), LIMITS.raftHeartbeat, "heartbeatMs", problems),
     untilStdinEnds: isOn(flags, "untilStdinEnds", env, problems),
@@ -87,7 +109,8 @@ export function readOptions(args: readonly string[], env: Env): NodeOptions {
   }
   if (options.bootstrap && join !== null)
     problems.push(`${named("bootstrap")} creates a cluster and ${named("join")} joins one: use only one of them.`);
-  if (options.agentKey === options.apiKey) problems.push(`${named("agentKey")} must differ from the full key.`);
+  problems.push(...keyProblems(options, production));
+  if (apiKey === null && options.oldApiKey !== null) problems.push(`${named("oldApiKey")} requires ${named("apiKey")}.`);
   if (apiKey === null && (production || !LOOPBACK.test(host))) {
     problems.push(`${named("apiKey")} is required. The default key is only allowed in development on a loopback address.`);
   }
@@ -96,9 +119,31 @@ export function readOptions(args: readonly string[], env: Env): NodeOptions {
   return options;
 }
 
+function keyProblems(options: NodeOptions, production: boolean): string[] {
+  const full = [options.apiKey, options.oldApiKey];
+  const shared = (["agentKey", "oldAgentKey"] as const).filter((name) => options[name] !== null && full.includes(options[name]));
+  const known = (["oldApiKey", "oldAgentKey", "oldPeerKey"] as const).filter(
+    (name) => production && DEV_KEYS.includes(options[name] ?? ""),
+  );
+  return [
+    ...shared.map((name) => `${named(name)} must differ from the full key, and from the old one.`),
+    ...known.map((name) => `${named(name)} must not be a development key in production.`),
+  ];
+}
+
+function tlsOptions(text: (name: SettingName) => string | null, problems: string[]): TlsOptions | null {
+  const [cert, key] = [text("tlsCert"), text("tlsKey")];
+  const mode = TLS_MODES.find((name) => name === (text("tlsMode") ?? "require"));
+  if (mode === undefined) problems.push(`${named("tlsMode")} must be one of ${TLS_MODES.join(", ")}.`);
+  if (cert !== null && key !== null) return { cert, key, ca: text("tlsCa"), mode: mode ?? "require" };
+  const given = (["tlsCert", "tlsKey", "tlsCa", "tlsMode"] as const).find((name) => text(name) !== null);
+  if (given !== undefined) problems.push(`${named(given)} requires ${named(cert === null ? "tlsCert" : "tlsKey")}.`);
+  return null;
+}
+
 /** Whether a node listens on a loopback address and accepts a development key. */
-export function isLocalDevNode({ host, apiKey, agentKey }: NodeOptions): boolean {
-  return LOOPBACK.test(host) && DEV_KEYS.some((key) => key === apiKey || key === agentKey);
+export function isLocalDevNode({ host, apiKey, agentKey, oldApiKey, oldAgentKey }: NodeOptions): boolean {
+  return LOOPBACK.test(host) && DEV_KEYS.some((key) => [apiKey, agentKey, oldApiKey, oldAgentKey].includes(key));
 }
 
 /** Returns the address that other nodes use to reach this one. */

@@ -36,7 +36,7 @@ test("a node starts with invalid addresses in its log, and their members can be 
 });
 
 test("a call to a leader with an invalid address fails with NO_LEADER", async () => {
-  const link = new LeaderLink("key", null);
+  const link = new LeaderLink({ nodeId: null, key: "key", oldKey: null, trust: null });
   await expect(link.call("127.0.0.1:99999", "cluster/status", {})).rejects.toMatchObject({ code: "NO_LEADER" });
   link.close();
 });

@@ -1,5 +1,12 @@
 import { Counter, Gauge, Histogram, Registry } from "prom-client";
 import { collectProcessMetrics } from "../../packages/metrics/process-metrics.ts";
+import type { Usage } from "./usage.ts";
+
+/** State of a node's TLS files. */
+interface ObservedTls {
+  readonly current: { readonly expiresAt: Readonly<Record<string, number>> };
+  readonly isRejected: boolean;
+}
 
 /** State of a node that is exported as gauges. */
 export interface Observed {
@@ -20,6 +27,8 @@ export interface Observed {
 
 /** Interface through which a call arrived. */
 export type Surface = "rest" | "stream";
+
+type Sample = readonly [labels: Record<string, string>, value: number];
 
 const SECONDS = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 5];
 const ROLES = ["follower", "pre_candidate", "candidate", "leader"];
@@ -49,7 +58,7 @@ export class NodeMetrics {
       labelNames: ["surface", "call", "code"],
       registers,
     });
-    this.#gauges(registers);
+    this.#gauges();
   }
 
   /** @param rejection error code or HTTP status, or null on success */
@@ -68,22 +77,40 @@ export class NodeMetrics {
     return series;
   }
 
+  /** Exports the uses of old keys, by their kind. */
+  observeOldKeys(usage: Readonly<Record<string, Usage>>): void {
+    const read = (field: "total" | "open") => (): Sample[] => Object.entries(usage).map(([key, uses]) => [{ key }, uses[field]]);
+    this.#add("counter", "old_key_uses_total", "Requests and WebSockets that were accepted with an old key.", ["key"], read("total"));
+    this.#add("gauge", "old_key_connections", "Open WebSockets that were accepted with an old key.", ["key"], read("open"));
+  }
+
+  /** Exports the state of the TLS files, and the connections without TLS. */
+  observeTls(files: ObservedTls, plain: Usage): void {
+    this.#add("gauge", "tls_expiry_timestamp_seconds", "Unix time at which a certificate in use expires.", ["certificate"], () =>
+      Object.entries(files.current.expiresAt).map(([certificate, ms]) => [{ certificate }, ms / 1000]),
+    );
+    this.#add("gauge", "tls_files_rejected", "1 if the TLS files are not valid.", [], () => [[{}, Number(files.isRejected)]]);
+    this.#add("counter", "plain_accepted_total", "Connections that were accepted without TLS.", [], () => [[{}, plain.total]]);
+    this.#add("gauge", "plain_connections", "Open connections that were accepted without TLS.", [], () => [[{}, plain.open]]);
+  }
+
+  /** Adds a metric whose values are read when it is collected. */
+  #add(kind: "counter" | "gauge", name: string, help: string, labelNames: string[], read: () => Sample[]): void {
+    const collect = (): void => {
+      metric.reset();
+      for (const [labels, value] of read()) metric.inc(labels, value);
+    };
+    const config = { name: `concordance_${name}`, help, labelNames, registers: [this.#registry], collect };
+    const metric: Pick<Gauge, "reset" | "inc"> = kind === "counter" ? new Counter(config) : new Gauge(config);
+  }
+
   text(): Promise<string> {
     return this.#registry.metrics();
   }
 
-  #gauges(registers: Registry[]): void {
-    const add = (name: string, help: string, read: (observed: Observed) => number) => {
-      const observe = this.#observe;
-      new Gauge({
-        name: `concordance_${name}`,
-        help,
-        registers,
-        collect() {
-          this.set(read(observe()));
-        },
-      });
-    };
+  #gauges(): void {
+    const add = (name: string, help: string, read: (observed: Observed) => number) =>
+      this.#add("gauge", name, help, [], () => [[{}, read(this.#observe())]]);
     for (const role of ROLES)
       add(`is_${role}`, `1 if the node is a ${role.replace("_", " ")}.`, (observed) => Number(observed.role === role));
     add("ready", "1 if the node is ready to serve.", ({ isReady }) => Number(isReady));

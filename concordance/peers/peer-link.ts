@@ -4,7 +4,7 @@ import { LIMITS } from "../../generated/concordance/limits.ts";
 import { SOCKETS } from "../../generated/concordance/sockets.ts";
 import { Backoff } from "../../packages/async/backoff.ts";
 import type { CorkedSocket } from "../wire/corked-socket.ts";
-import { dial } from "../wire/dial.ts";
+import { type Caller, dial } from "../wire/dial.ts";
 
 /** Delays between connection attempts. The first is short because a restarting peer is soon available. */
 const BACKOFF = { firstMs: 20, maxMs: 500 };
@@ -18,14 +18,12 @@ const WRONG_NODE_DELAY_MS = 100;
 export interface PeerLinkOptions {
   /** Returns the addresses to try, as `host:port`. */
   readonly addresses: () => readonly string[];
-  readonly headers: Readonly<Record<string, string>>;
+  readonly caller: Caller;
   readonly onMessage: (text: string) => void;
   /** Called when the connection is lost. Recently sent messages are probably lost as well. */
   readonly onLost: () => void;
-  /** Called when the peer rejects the connection. */
-  readonly onRejected: (status: number, reason: string) => void;
-  /** Called once for each address to which no connection can be attempted, for example because it is not valid. */
-  readonly onImpossible: (reason: string) => void;
+  /** Called when an attempt fails, unless the peer is merely down. */
+  readonly onProblem: (problem: string) => void;
 }
 
 /** A connection to a peer. Reconnects whenever it is lost, and tries the peer's addresses in turn. */
@@ -33,14 +31,14 @@ export class PeerLink {
   /** The address of the connection, or of the last attempt. Null if no address is known. */
   address: string | null = null;
   readonly #options: PeerLinkOptions;
-  #socket: WebSocket | null = null;
+  /** Ends the current attempt or connection. */
+  #end: (() => void) | null = null;
   #wire: CorkedSocket | null = null;
   readonly #backoff = new Backoff(BACKOFF);
   #timer: NodeJS.Timeout | undefined;
   #isClosed = false;
   /** Number of failed attempts, which selects the next address. */
   #failures = 0;
-  readonly #impossible = new Set<string>();
 
   constructor(options: PeerLinkOptions) {
     this.#options = options;
@@ -64,9 +62,8 @@ export class PeerLink {
     clearTimeout(this.#timer);
     this.#failures = 0;
     this.#backoff.reset();
-    const attempt = this.#socket;
-    this.#socket = null;
-    attempt?.terminate();
+    this.#end?.();
+    this.#end = null;
     this.#connect();
   }
 
@@ -74,11 +71,11 @@ export class PeerLink {
     this.#isClosed = true;
     clearTimeout(this.#timer);
     this.#wire = null;
-    this.#socket?.terminate();
+    this.#end?.();
   }
 
   #connect(): void {
-    const { addresses, headers, onMessage, onRejected } = this.#options;
+    const { addresses, caller, onProblem } = this.#options;
     const all = addresses();
     const address = all[this.#failures % all.length];
     this.address = address ?? null;
@@ -86,32 +83,35 @@ export class PeerLink {
       this.#connectLater();
       return;
     }
-    const options = { headers, maxPayload: LIMITS.peerFrameBytes, handshakeTimeout: SILENCE_MS };
-    let watch: NodeJS.Timeout | undefined;
-    let heardAt = performance.now();
-    const dialled = dial(`ws://${address}${SOCKETS.raft}`, options, (wire) => {
-      this.#backoff.reset();
-      this.#wire = wire;
-      heardAt = performance.now();
-      let lookedAt = heardAt;
-      watch = setInterval(() => {
-        const now = performance.now();
-        // If this process was suspended, responses of the peer may have arrived but are not read yet.
-        if (now - lookedAt > 2 * PING_MS) heardAt = now;
-        lookedAt = now;
-        if (now - heardAt > SILENCE_MS) socket.terminate();
-        else socket.ping();
-      }, PING_MS);
+    const end = dial(`${address}${SOCKETS.raft}`, {
+      caller,
+      maxPayload: LIMITS.peerFrameBytes,
+      handshakeTimeout: SILENCE_MS,
+      onOpen: (wire, socket) => this.#opened(wire, socket),
+      onFailure: ({ reason, isFinal, status }) => {
+        // `retry` has replaced this attempt.
+        if (this.#end !== end) return;
+        if (isFinal || status !== undefined) onProblem(`The node at ${address} could not be reached: ${reason}.`);
+        this.#lost(false);
+      },
     });
-    if (dialled instanceof Error) {
-      if (!this.#impossible.has(address)) this.#options.onImpossible(dialled.message);
-      this.#impossible.add(address);
-      this.#failures += 1;
-      this.#connectLater();
-      return;
-    }
-    const socket = dialled;
-    this.#socket = socket;
+    this.#end = end;
+  }
+
+  #opened(wire: CorkedSocket, socket: WebSocket): void {
+    const { onMessage } = this.#options;
+    this.#backoff.reset();
+    this.#wire = wire;
+    let heardAt = performance.now();
+    let lookedAt = heardAt;
+    const watch = setInterval(() => {
+      const now = performance.now();
+      // If this process was suspended, responses of the peer may have arrived but are not read yet.
+      if (now - lookedAt > 2 * PING_MS) heardAt = now;
+      lookedAt = now;
+      if (now - heardAt > SILENCE_MS) socket.terminate();
+      else socket.ping();
+    }, PING_MS);
     socket.on("pong", () => {
       heardAt = performance.now();
     });
@@ -119,15 +119,9 @@ export class PeerLink {
       heardAt = performance.now();
       onMessage(data.toString());
     });
-    socket.on("unexpected-response", (_request, response) => {
-      onRejected(response.statusCode ?? 0, response.statusMessage ?? "");
-      response.resume();
-      socket.terminate();
-    });
     socket.on("close", (code) => {
       clearInterval(watch);
-      // `retry` has replaced this attempt.
-      if (this.#socket === socket) this.#lost(code === CLOSE_CODES.OTHER_CLUSTER);
+      this.#lost(code === CLOSE_CODES.OTHER_CLUSTER);
     });
   }
 

@@ -7,6 +7,7 @@ import { isElection, type Message, NO_ROUND } from "../raft/messages.ts";
 import { EncodedCommand } from "../store/command.ts";
 import { isMemberAddress } from "../wire/address.ts";
 import type { CorkedSocket } from "../wire/corked-socket.ts";
+import type { Caller } from "../wire/dial.ts";
 import { AddressBook, type NodeAddress } from "./address-book.ts";
 import { PeerLink } from "./peer-link.ts";
 
@@ -15,7 +16,7 @@ export interface PeerNetworkOptions {
   readonly nodeId: NodeId;
   /** Address at which other nodes reach this one. */
   readonly address: string;
-  readonly headers: Readonly<Record<string, string>>;
+  readonly caller: Caller;
   readonly onMessage: (message: Message) => void;
   readonly onUnreachable: (peer: NodeId) => void;
   readonly onProblem: (peer: NodeId, problem: string) => void;
@@ -147,10 +148,10 @@ export class PeerNetwork {
   }
 
   #dial(id: NodeId): PeerLink {
-    const { headers, onUnreachable, onProblem } = this.#options;
+    const { caller, onUnreachable, onProblem } = this.#options;
     return new PeerLink({
       addresses: () => this.#addresses.addressesOf(id),
-      headers,
+      caller,
       onMessage: (text) => {
         try {
           this.receive(text);
@@ -159,8 +160,7 @@ export class PeerNetwork {
         }
       },
       onLost: () => onUnreachable(id),
-      onRejected: (status, reason) => onProblem(id, `The peer rejected the connection: ${status} ${reason}`),
-      onImpossible: (reason) => onProblem(id, `No connection can be attempted: ${reason}`),
+      onProblem: (problem) => onProblem(id, problem),
     });
   }
 }

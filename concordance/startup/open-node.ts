@@ -1,13 +1,10 @@
 import { randomBytes, randomUUID } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import { LIMITS } from "../../generated/concordance/limits.ts";
-import type { ClusterStatus } from "../../generated/concordance/types.ts";
-import type { LeaderLink } from "../api/leader-link.ts";
 import { ClockKeeper, machineClocks } from "../clock/clock-keeper.ts";
 import type { NodeOptions } from "../config/options.ts";
 import { addressInUse } from "../errors.ts";
 import { type LogFile, openLog } from "../log/log-file.ts";
-import type { Logger } from "../observability/logger.ts";
 import { createRaft, NOTHING_RESTORED, type Restored } from "../raft/create-raft.ts";
 import type { RaftOptions } from "../raft/options.ts";
 import type { RaftState } from "../raft/state.ts";
@@ -16,6 +13,7 @@ import type { KvMachine } from "../store/kv-machine.ts";
 import { openState, type StateFile } from "../store/state/state-file.ts";
 import { isMemberAddress } from "../wire/address.ts";
 import { readMembers } from "./members-file.ts";
+import { type SeedOptions, seedStatus } from "./seed-status.ts";
 
 /** Open files of a node, and the core restored from them. */
 export interface OpenedNode {
@@ -28,12 +26,10 @@ export interface OpenedNode {
   readonly isNewCluster: boolean;
 }
 
-export interface OpenNodeOptions {
+export interface OpenNodeOptions extends SeedOptions {
   readonly options: NodeOptions;
   /** Address at which other nodes reach this one. */
   readonly address: string;
-  readonly link: LeaderLink;
-  readonly logger: Logger;
   readonly onPersisted: (id: number) => void;
   readonly onFailure: (error: Error) => void;
 }
@@ -48,8 +44,9 @@ export class StartupError extends Error {
  *
  * @throws StartupError; LogError or StateError if the files are damaged or in use
  */
-export async function openNode({ options, address, link, logger, onPersisted, onFailure }: OpenNodeOptions): Promise<OpenedNode> {
+export async function openNode({ options, address, onPersisted, onFailure, ...seed }: OpenNodeOptions): Promise<OpenedNode> {
   const { dataDir } = options;
+  const { logger } = seed;
   await mkdir(dataDir, { recursive: true });
   // Files of the state are opened after the log, which locks the folder. Its thread starts before, while this one reads the log.
   const openingLog = Promise.resolve().then(() => openLog(dataDir, { onPersisted, onFailure }));
@@ -67,7 +64,7 @@ export async function openNode({ options, address, link, logger, onPersisted, on
       identity = { cluster: randomUUID(), node: id };
       restored = { ...NOTHING_RESTORED, snapshot };
     } else {
-      identity = { cluster: await clusterToJoin(options, id, address, link), node: id };
+      identity = { cluster: await clusterToJoin(options, id, address, seed), node: id };
     }
     await logFile.create(identity);
   }
@@ -89,7 +86,7 @@ export async function openNode({ options, address, link, logger, onPersisted, on
 }
 
 /** Returns the ID of the cluster that a new node joins. */
-async function clusterToJoin({ join, nodeId }: NodeOptions, id: string, address: string, link: LeaderLink): Promise<string> {
+async function clusterToJoin({ join, nodeId }: NodeOptions, id: string, address: string, seed: SeedOptions): Promise<string> {
   if (join === null) {
     throw new StartupError("The data folder is empty. Create a cluster with --bootstrap, or join one with --join HOST:PORT.");
   }
@@ -97,9 +94,11 @@ async function clusterToJoin({ join, nodeId }: NodeOptions, id: string, address:
   if (!isMemberAddress(address)) {
     throw new StartupError(`Other nodes cannot connect to ${address}. Set another address with --advertise HOST:PORT.`);
   }
-  const status = (await link.call(join, "cluster/status", {}).catch((error: Error) => {
+  if (join === address) throw new StartupError("--join names this node itself. Name another one, or create a cluster with --bootstrap.");
+  const status = await seedStatus(join, seed).catch((error: Error) => {
+    seed.stopped.throwIfAborted();
     throw new StartupError(`The cluster could not be joined. ${error.message}`);
-  })) as ClusterStatus;
+  });
   // A member whose folder was lost has also lost its votes and acknowledgements, so it must not rejoin with the same ID.
   if (nodeId !== null && status.members.some((member) => member.nodeId === id)) {
     throw new StartupError(

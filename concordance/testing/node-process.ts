@@ -7,7 +7,7 @@ import { ALLOCATOR, HEAP_FLAGS } from "../config/memory.ts";
 
 /** Without `main.ts`, which would start Node.js a second time. */
 const ENTRY = fileURLToPath(new URL("../serve.js", import.meta.url));
-const LISTENS = /listens on (http:\/\/\S+)/;
+const LISTENS = /listens on (https?:\/\/\S+)/;
 
 export interface NodeProcessOptions {
   readonly dataDir: string;

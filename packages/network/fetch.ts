@@ -1,5 +1,5 @@
 import type { ClientRequest, IncomingMessage } from "node:http";
-import type { RequestOptions as NodeRequestOptions } from "node:https";
+import https, { type RequestOptions as NodeRequestOptions } from "node:https";
 import { pipeline, Readable } from "node:stream";
 import { untilAborted } from "../async/timeout.ts";
 import { OperatorProxyError } from "./operator-proxy.ts";
@@ -25,6 +25,13 @@ export const ownOutgoingFetch: StreamingFetch = streamingFetch(async (url, optio
 
 /** `fetch` for our own processes and the members of a cluster. It uses no proxy, even with `NODE_USE_ENV_PROXY`. */
 export const directFetch: typeof fetch = fetchBy(new Outgoing([], IDLE_MS));
+
+/** Like `directFetch`, but only for HTTPS with the authorities that `ca` returns, if it is given. */
+export function directFetchTrusting(ca: (() => string) | undefined): StreamingFetch {
+  if (ca === undefined) return directFetch;
+  const agent = new https.Agent({ keepAlive: true, timeout: IDLE_MS });
+  return streamingFetch(async (url, options) => https.request(url, { ...options, agent, ca: ca(), rejectUnauthorized: true }));
+}
 
 function fetchBy(outgoing: Outgoing): typeof fetch {
   const send = streamingFetch(async (url, options) => outgoing.request(url, options as RequestOptions));

@@ -2,6 +2,7 @@ import { makeCall } from "./calls.ts";
 import { readAddress } from "./cluster/address.ts";
 import { ConcordanceError } from "./cluster/errors.ts";
 import { type ClientState, Router } from "./cluster/router.ts";
+import { type Authorities, readTrust } from "./cluster/tls.ts";
 import type { ParamsOf, ResultOf, StreamMethod } from "./generated/calls.ts";
 import type {
   BatchResult,
@@ -27,10 +28,16 @@ export interface ClientOptions {
   /**
    * Addresses of cluster nodes, each as `host:port`. One is enough, more improve availability; the client learns the others from
    * the cluster. Watches and reads that need not be linearizable go to the first node that answers.
+   * With `https://` before one, all connections use TLS.
    */
   readonly addresses: readonly string[];
   /** The cluster's API key, or its read-only key. */
   readonly apiKey: string;
+  /**
+   * Authorities to trust instead of those of Node.js. Turns on TLS. A function is called for each new connection, so that they can be
+   * renewed.
+   */
+  readonly ca?: Authorities | undefined;
   /** Time limit for a call including all attempts, in ms. 10,000 by default. */
   readonly timeoutMs?: number | undefined;
   /** Name recorded as the author of changes. `api` by default. */
@@ -114,15 +121,23 @@ const TIMEOUT_MS = 10_000;
 export class ConcordanceClient {
   readonly #router: Router;
   readonly #watches: WatchConnections;
+  readonly #scheme: "http" | "https";
   readonly #actor: string | undefined;
 
   /** Creates a client without connecting it; the first call connects. @throws TypeError if an address is invalid or missing */
-  constructor({ addresses, apiKey, timeoutMs = TIMEOUT_MS, actor, onState = () => undefined }: ClientOptions) {
+  constructor({ addresses, apiKey, ca, timeoutMs = TIMEOUT_MS, actor, onState = () => undefined }: ClientOptions) {
     if (addresses.length === 0) throw new TypeError("addresses must contain at least one node.");
     if (!(timeoutMs > 0)) throw new TypeError("timeoutMs must be a positive number.");
-    this.#router = new Router({ addresses: addresses.map(readAddress), apiKey, timeoutMs, onState });
+    const trust = readTrust(addresses, ca);
+    this.#scheme = trust === null ? "http" : "https";
+    this.#router = new Router({ addresses: addresses.map(readAddress), apiKey, trust, timeoutMs, onState });
     this.#watches = new WatchConnections(this.#router);
     this.#actor = actor;
+  }
+
+  /** Returns the URL of a node for requests to its REST API, with the scheme that this client uses. @throws TypeError */
+  urlOf(address: string): string {
+    return `${this.#scheme}://${readAddress(address)}`;
   }
 
   /** Reads an entry; null if it does not exist. */

@@ -14,6 +14,7 @@ export {
 } from "./client.ts";
 export * from "./cluster/errors.ts";
 export type { ClientState } from "./cluster/router.ts";
+export type { Authorities } from "./cluster/tls.ts";
 export type { ResultOf } from "./generated/calls.ts";
 export { ERROR_CODES, type ErrorCodeFacts } from "./generated/error-codes.ts";
 export type * from "./generated/types.ts";

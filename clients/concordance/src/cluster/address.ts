@@ -6,9 +6,9 @@ export function isAddress(address: unknown): address is string {
   return typeof address === "string" && PATTERN.test(address) && URL.canParse(`ws://${address}`);
 }
 
-/** Returns a node's address as `host:port`. Also accepts `http://host:port`. @throws TypeError */
+/** Returns a node's address as `host:port`. Also accepts it after `http://` or `https://`. @throws TypeError */
 export function readAddress(given: string): string {
-  const address = given.replace(/^http:\/\//, "").replace(/\/$/, "");
+  const address = given.replace(/^https?:\/\//, "").replace(/\/$/, "");
   if (!isAddress(address))
     throw new TypeError(`Invalid node address: ${JSON.stringify(given)}. Use host:port, for example 127.0.0.1:4100.`);
   return address;

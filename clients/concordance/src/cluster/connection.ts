@@ -7,6 +7,7 @@ import { type ConcordanceError, ConnectionError } from "./errors.ts";
 import { parseErrorBody, readFrame } from "./frame-reader.ts";
 import { FrameWriter } from "./frame-writer.ts";
 import { LivenessMonitor } from "./liveness.ts";
+import { connectionProblem, type Trust } from "./tls.ts";
 
 /** Receives the outcome of a call. Exactly one of its methods is called, once. */
 export interface Waiter {
@@ -67,10 +68,12 @@ export class Connection {
   #isOver = false;
   #problem: string | null = null;
 
-  constructor(address: string, apiKey: string, owner: ConnectionOwner) {
+  /** @param trust null for plain text */
+  constructor(address: string, apiKey: string, trust: Trust | null, owner: ConnectionOwner) {
     this.address = address;
     this.#owner = owner;
-    const webSocket = new WebSocket(`ws://${address}/stream`, [SUBPROTOCOL], {
+    const webSocket = new WebSocket(`${trust === null ? "ws" : "wss"}://${address}/stream`, [SUBPROTOCOL], {
+      ...(trust !== null && { ca: trust(), rejectUnauthorized: true }),
       headers: { authorization: `Bearer ${apiKey}` },
       perMessageDeflate: false,
       maxPayload: MAX_BYTES,
@@ -90,7 +93,7 @@ export class Connection {
     webSocket.on("pong", () => this.#liveness.onReceived());
     // A close event follows every error and handles it.
     webSocket.on("error", (error: NodeJS.ErrnoException) => {
-      this.#problem ??= error.message || (error.code ?? "the connection failed");
+      this.#problem ??= connectionProblem(error);
     });
     webSocket.on("close", (code, reason) => this.#closed(code, String(reason)));
   }

@@ -4,6 +4,7 @@ import { LeaderTracker } from "./leader-tracker.ts";
 import type { Node } from "./nodes.ts";
 import { Nodes } from "./nodes.ts";
 import { concernsNode } from "./retry-policy.ts";
+import type { Trust } from "./tls.ts";
 
 /** An item to be sent to a node. */
 export interface Routed {
@@ -33,6 +34,8 @@ export interface ClientState {
 export interface RouterOptions {
   readonly addresses: readonly string[];
   readonly apiKey: string;
+  /** Null for plain text. */
+  readonly trust: Trust | null;
   readonly timeoutMs: number;
   readonly onState: (state: ClientState) => void;
 }
@@ -60,12 +63,13 @@ export class Router {
   #lastState = "";
   #closed: ConnectionError | null = null;
 
-  constructor({ addresses, apiKey, timeoutMs, onState }: RouterOptions) {
+  constructor({ addresses, apiKey, trust, timeoutMs, onState }: RouterOptions) {
     this.timeoutMs = timeoutMs;
     this.#onState = onState;
     this.nodes = new Nodes({
       addresses,
       apiKey,
+      trust,
       onOpened: (node) => this.#opened(node),
       onClosed: (node, connection, reason, hasChanged) => this.#lost(node, connection.wasOpen, reason, hasChanged),
     });

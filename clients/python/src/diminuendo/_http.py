@@ -7,9 +7,14 @@ import ssl
 import httpx
 
 
-def http_client(limits: httpx.Limits) -> httpx.AsyncClient:
-    """Returns a new client. All share their certificates, because loading them blocks the event loop for about 100 ms."""
-    return httpx.AsyncClient(limits=limits, verify=_tls_context(os.environ.get("SSL_CERT_FILE"), os.environ.get("SSL_CERT_DIR")))
+def http_client(limits: httpx.Limits, tls: ssl.SSLContext | None = None) -> httpx.AsyncClient:
+    """Returns a new client."""
+    return httpx.AsyncClient(limits=limits, verify=tls or default_tls())
+
+
+def default_tls() -> ssl.SSLContext:
+    """Returns the certificates that all clients share, because loading them blocks the event loop for about 100 ms."""
+    return _tls_context(os.environ.get("SSL_CERT_FILE"), os.environ.get("SSL_CERT_DIR"))
 
 
 @functools.cache

@@ -1,9 +1,10 @@
 """A WebSocket that sends messages without waiting."""
 
 import asyncio
+import ssl
 import time
 from collections.abc import Mapping, Sequence
-from typing import Protocol
+from typing import Any, Protocol
 
 from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, InvalidStatus, WebSocketException
@@ -70,12 +71,15 @@ class WebSocket:
         ping_interval: float | None = None,
         ping_timeout: float | None = None,
         max_queue: int = 16,
+        tls: ssl.SSLContext | None = None,
     ) -> None:
         self._owner = owner
         self._connection: _Connection | None = None
         self._outgoing: asyncio.Queue[str | None] = asyncio.Queue()
         """Messages to send; None is a ping."""
         self._is_over = False
+        # Without the argument, wss:// uses the default certificates; None would be rejected.
+        secure: dict[str, Any] = {} if tls is None else {"ssl": tls}
         self._connecting = _Connect(
             url,
             subprotocols=[Subprotocol(name) for name in subprotocols] or None,
@@ -88,6 +92,7 @@ class WebSocket:
             ping_timeout=ping_timeout,
             max_queue=max_queue,
             create_connection=_Connection,
+            **secure,
         )
         self._task = asyncio.ensure_future(self._live())
 

@@ -1,6 +1,7 @@
 """Client of Concordance."""
 
 import asyncio
+import ssl
 from collections.abc import AsyncIterator, Callable, Sequence
 from types import TracebackType
 from typing import Any, Self
@@ -51,6 +52,7 @@ class ConcordanceClient:
         addresses: Sequence[str],
         api_key: str,
         *,
+        tls: ssl.SSLContext | None = None,
         timeout: float = 10.0,
         actor: str | None = None,
         on_state: Callable[[ClusterState], None] | None = None,
@@ -59,7 +61,9 @@ class ConcordanceClient:
 
         - addresses: Addresses of cluster nodes, each as `host:port`. One is enough, more improve availability; the client learns
           the others from the cluster. Watches and reads that need not be linearizable go to the first node that answers.
+          With `https://` before one, all connections use TLS.
         - api_key: The cluster's API key, or its read-only key.
+        - tls: Context with the authorities to trust, such as `ssl.create_default_context(cafile="ca.crt")`. Turns on TLS.
         - timeout: Time limit for a call including all attempts, in seconds.
         - actor: Name recorded as the author of changes.
         - on_state: Called when the leader changes, and when a node is unreachable.
@@ -68,9 +72,9 @@ class ConcordanceClient:
         """
         # Check the key here, instead of failing at every node.
         bearer_of(api_key)
-        self._nodes = Nodes(addresses, on_state)
+        self._nodes = Nodes(addresses, on_state, tls)
         self._actor = actor
-        self._http = http_client(httpx.Limits(keepalive_expiry=KEEP_ALIVE))
+        self._http = http_client(httpx.Limits(keepalive_expiry=KEEP_ALIVE), tls)
         self.rest = ConcordanceOperations(NodeRequester(self._http, self._nodes, api_key, timeout))
         self._forced = ConcordanceOperations(NodeRequester(self._http, self._nodes, api_key, timeout, is_forced=True))
         self.stream = StreamCalls(self._nodes, api_key, timeout)

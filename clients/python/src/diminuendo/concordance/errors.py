@@ -86,3 +86,9 @@ def _error(data: Mapping[str, Any], otherwise: str, message: Any) -> Concordance
     known = code if isinstance(code, str) and code in ERROR_CODES else otherwise
     rest = {name: value for name, value in data.items() if name != "code"}
     return ConcordanceError(known, message if isinstance(message, str) else known, rest)
+
+
+def unreachable(address: str, problem: str) -> ConcordanceConnectionError:
+    """Returns the error for a connection that could not be opened."""
+    is_plain = any(reason in problem for reason in ("wrong version number", "record layer failure", "packet length too long"))
+    return ConcordanceConnectionError(f"{address} cannot be reached: {'it does not use TLS' if is_plain else problem}.")

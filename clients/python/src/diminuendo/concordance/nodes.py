@@ -1,10 +1,13 @@
 """The nodes of a cluster."""
 
 import re
+import ssl
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from typing import Literal
 
+from .._http import default_tls
 from .errors import ConcordanceError
 
 AVOID = 0.5
@@ -35,12 +38,14 @@ class Destination:
 class Nodes:
     """The nodes of a cluster. Tracks the leader and unavailable nodes."""
 
-    def __init__(self, addresses: Sequence[str], on_state: Callable[[ClusterState], None] | None) -> None:
+    def __init__(self, addresses: Sequence[str], on_state: Callable[[ClusterState], None] | None, tls: ssl.SSLContext | None = None) -> None:
         """Raises ValueError if an address is invalid or missing."""
         if not addresses:
             raise ValueError("addresses must contain at least one node.")
         self._addresses = list(dict.fromkeys(map(read_address, addresses)))
         """In the order of connection attempts: configured addresses first."""
+        self.tls = _read_tls(addresses, tls)
+        """None for plain text. It applies to all nodes, so that no address learned from the cluster leads to plain text."""
         self._given = frozenset(self._addresses)
         self._on_state = on_state
         self._leader: str | None = None
@@ -50,6 +55,10 @@ class Nodes:
     @property
     def leader(self) -> str | None:
         return self._leader
+
+    def url(self, scheme: Literal["http", "ws"], address: str, path: str) -> str:
+        """Returns a URL of a node, with the secure form of the scheme if the cluster uses TLS."""
+        return f"{scheme}{'' if self.tls is None else 's'}://{address}{path}"
 
     def destination(self, goes_to_leader: bool) -> Destination:
         """Returns the node for a call. Any node names the leader in its answer. If the leader is unreachable from here, another
@@ -124,9 +133,18 @@ class Nodes:
             self._on_state(ClusterState(self._leader, problem))
 
 
+def _read_tls(addresses: Sequence[str], tls: ssl.SSLContext | None) -> ssl.SSLContext | None:
+    if tls is None and not any(address.startswith("https://") for address in addresses):
+        return None
+    for address in addresses:
+        if address.startswith("http://"):
+            raise ValueError(f"{address} cannot be combined with TLS. Use https:// for all nodes.")
+    return tls or default_tls()
+
+
 def read_address(given: str) -> str:
-    """Returns a node's address as `host:port`. Also accepts `http://host:port`. Raises ValueError if it is invalid."""
-    address = given.removeprefix("http://").removesuffix("/")
+    """Returns a node's address as `host:port`. Also accepts it after `http://` or `https://`. Raises ValueError if it is invalid."""
+    address = re.sub("^https?://", "", given).removesuffix("/")
     if not _ADDRESS.fullmatch(address) or int(address.rpartition(":")[2]) > 65_535:
         raise ValueError(f"Invalid node address: {given!r}. Use host:port, for example 127.0.0.1:4100.")
     return address

@@ -9,7 +9,7 @@ import httpx
 from .._requester import Answer, Request, json_of
 from .._retry_policy import retry_policy_of
 from .attempts import Plan, make_call
-from .errors import AnswerLostError, ConcordanceConnectionError, ConcordanceError, error_of_body
+from .errors import AnswerLostError, ConcordanceConnectionError, ConcordanceError, error_of_body, unreachable
 from .nodes import Destination, Nodes
 
 CONNECT_TIMEOUT = 1.0
@@ -49,7 +49,7 @@ class NodeRequester:
     async def read(self, request: Request) -> AsyncIterator[bytes]:
         # A response that has started cannot continue on another node.
         address = self._nodes.destination(False).address
-        url = f"http://{address}{request.target}"
+        url = self._nodes.url("http", address, request.target)
         try:
             async with self._http.stream(
                 request.method, url, params=request.query, headers=self._headers(), timeout=self._timeout
@@ -59,7 +59,7 @@ class NodeRequester:
                 async for piece in response.aiter_bytes():
                     yield piece
         except httpx.TransportError as error:
-            raise ConcordanceConnectionError(f"{address} cannot be reached: {_text_of(error)}.") from error
+            raise unreachable(address, _text_of(error)) from error
 
     def _headers(self) -> dict[str, str]:
         return {"authorization": f"Bearer {self._api_key}"}
@@ -70,13 +70,13 @@ class NodeRequester:
         if content is not None:
             headers["content-type"] = "application/json"
         timeout = httpx.Timeout(max(time_limit, 0.001), connect=min(CONNECT_TIMEOUT, max(time_limit, 0.001)))
-        url = f"http://{address}{request.target}"
+        url = self._nodes.url("http", address, request.target)
         try:
             response = await self._http.request(
                 request.method, url, params=request.query, headers=headers, content=content, timeout=timeout
             )
         except NOT_SENT as error:
-            raise ConcordanceConnectionError(f"{address} cannot be reached: {_text_of(error)}.") from error
+            raise unreachable(address, _text_of(error)) from error
         except httpx.TransportError as error:
             raise AnswerLostError(f"The response of {address} was lost: {_text_of(error)}.") from error
         if response.status_code not in request.statuses:

@@ -12,7 +12,7 @@ from .._retry_policy import retry_policy_of
 from .._rpc_message import call_text, read_rpc_message
 from .._web_socket import WebSocket
 from .attempts import Plan, make_call
-from .errors import AnswerLostError, ConcordanceConnectionError, ConcordanceError, error_of_body, error_of_rpc
+from .errors import AnswerLostError, ConcordanceConnectionError, ConcordanceError, error_of_body, error_of_rpc, unreachable
 from .nodes import Destination, Nodes
 from .watch import OPEN_TIMEOUT, PING_INTERVAL, PING_TIMEOUT
 
@@ -48,14 +48,14 @@ class StreamCalls(StreamMethods):
     def _connection(self, address: str) -> "StreamConnection":
         connection = self._connections.get(address)
         if connection is None or connection.is_over:
-            connection = self._connections[address] = StreamConnection(address, self._api_key)
+            connection = self._connections[address] = StreamConnection(self._nodes, address, self._api_key)
         return connection
 
 
 class StreamConnection:
     """A WebSocket connection to a node. Calls on it run concurrently."""
 
-    def __init__(self, address: str, api_key: str) -> None:
+    def __init__(self, nodes: Nodes, address: str, api_key: str) -> None:
         self.is_over = False
         self._address = address
         self._answers: dict[int, asyncio.Future[Any]] = {}
@@ -64,13 +64,14 @@ class StreamConnection:
         self._opening: asyncio.Future[None] = loop.create_future()
         self._opening.add_done_callback(lambda opening: opening.cancelled() or opening.exception())
         self._socket = WebSocket(
-            f"ws://{address}{STREAM_PATH}",
+            nodes.url("ws", address, STREAM_PATH),
             self,
             subprotocols=[f"{SUBPROTOCOL_PREFIX}{PROTOCOL_VERSION}"],
             headers={"authorization": f"Bearer {api_key}"},
             open_timeout=OPEN_TIMEOUT,
             ping_interval=PING_INTERVAL,
             ping_timeout=PING_TIMEOUT,
+            tls=nodes.tls,
         )
 
     async def call(self, method: str, params: Mapping[str, Any], timeout: float) -> Any:
@@ -111,7 +112,7 @@ class StreamConnection:
 
     def socket_rejected(self, problem: str, response: Response | None) -> None:
         rejection = None if response is None else error_of_body(read_rpc_message(bytes(response.body or b"")))
-        self._end(rejection or ConcordanceConnectionError(f"{self._address} cannot be reached: {problem}."))
+        self._end(rejection or unreachable(self._address, problem))
 
     def _end(self, error: ConcordanceError | ConcordanceConnectionError) -> None:
         self.is_over = True

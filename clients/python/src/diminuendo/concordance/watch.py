@@ -171,7 +171,8 @@ class Watch:
                 params["clusterId"] = self.cluster_id
         try:
             connection = await connect(
-                f"ws://{address}{STREAM_PATH}",
+                self._options.nodes.url("ws", address, STREAM_PATH),
+                ssl=self._options.nodes.tls,
                 subprotocols=[SUBPROTOCOL],
                 additional_headers={"authorization": f"Bearer {self._options.api_key}"},
                 compression=None,
