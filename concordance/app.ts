@@ -5,8 +5,8 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { LIMITS } from "../generated/concordance/limits.ts";
 import { ConditionalEntries } from "./api/conditional-entries.ts";
 import { Entries } from "./api/entries.ts";
-import { endWithError, rejectInvalidHttp, sendError } from "./api/http-errors.ts";
-import { createRequestListener } from "./api/http-server.ts";
+import { endWithError, rejectInvalidHttp } from "./api/http-errors.ts";
+import { answerBeforeJoining, createRequestListener } from "./api/http-server.ts";
 import { hostNameOf, Keys } from "./api/keys.ts";
 import { LeaderForwarder } from "./api/leader-forwarder.ts";
 import { LeaderLink } from "./api/leader-link.ts";
@@ -67,7 +67,7 @@ export async function startApp(options: NodeOptions, logger: Logger, cancelled: 
   const server = createServer(SERVER_OPTIONS);
   // Requests that arrive while the files are opened wait. They do not wait for another node, which may take any time.
   const wait: RequestListener = (request, response) => {
-    if (isWaitingToJoin) void sendError(notJoined(), request, response);
+    if (isWaitingToJoin) answerBeforeJoining(request, response);
     else void requests.promise.then((listener) => listener(request, response));
   };
   server.on("request", wait);

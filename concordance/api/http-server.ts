@@ -3,6 +3,7 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { RouteRow } from "../../generated/concordance/routes.ts";
 import type { ByteStream, OperationResult } from "../../generated/runtime/operation-types.ts";
+import { type ConcordanceError, notJoined } from "../errors.ts";
 import { jsonHeaders, sendError, toKnownError } from "./http-errors.ts";
 import { RequestCall } from "./http-request.ts";
 import { receiveBody } from "./request-input.ts";
@@ -26,6 +27,18 @@ export function createRequestListener(options: HttpServerOptions): RequestListen
     if (endpoint !== undefined) onAnswered(endpoint.row.operation, response.statusCode, performance.now() - began);
   };
 }
+
+/** Serves a node that waits for the node of `--join`: it is alive, but not ready. */
+export const answerBeforeJoining: RequestListener = (request, response) => {
+  try {
+    const { row } = findEndpoint(request);
+    const ok = row.operation === "Operations.health";
+    if (!ok && row.operation !== "Operations.ready") throw notJoined();
+    void send(row, { status: ok ? 200 : 503, body: { ok } }, response);
+  } catch (error) {
+    void sendError(error as ConcordanceError, request, response);
+  }
+};
 
 async function send(row: RouteRow, result: OperationResult, response: ServerResponse): Promise<void> {
   const { status, headers, contentType, body } = result;

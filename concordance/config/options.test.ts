@@ -25,3 +25,22 @@ test("--listen accepts port 0 and names that only this machine knows", () => {
   expect(readOptions(["--listen", "123456789012:4100", "--api-key", "key"], {})).toMatchObject({ host: "123456789012", port: 4100 });
   expect(() => readOptions(["--listen", "127.0.0.1:65536"], {})).toThrow(OptionsError);
 });
+
+test("the old full key is the old peer key only if peers have no separate key", () => {
+  const keys = ["--api-key=new", "--old-api-key=old"];
+  expect([readOptions(keys, {}).oldPeerKey, readOptions([...keys, "--peer-key=peers"], {}).oldPeerKey]).toEqual(["old", null]);
+});
+
+test.each([
+  ["--old-api-key=a", /--old-api-key .* requires --api-key/],
+  ["--api-key=a --old-api-key=b --agent-key=b", /--agent-key .* must differ/],
+  ["--api-key=a --old-agent-key=a", /--old-agent-key .* must differ/],
+  ["--api-key=a --old-api-key=dev", /--old-api-key .* development key/],
+  ["--old-peer-key=a\n", /--old-peer-key .* no spaces/],
+  ["--tls-cert=a", /--tls-cert .* requires --tls-key/],
+  ["--tls-ca=a", /--tls-ca .* requires --tls-cert/],
+  ["--tls-mode=require", /--tls-mode .* requires --tls-cert/],
+  ["--tls-cert=a --tls-key=b --tls-mode=on", /--tls-mode .* must be one of/],
+])("%j is rejected", (args, reason) => {
+  expect(() => readOptions(args.split(" "), { NODE_ENV: "production" })).toThrow(reason);
+});

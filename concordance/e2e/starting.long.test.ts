@@ -58,13 +58,17 @@ test("a node with a new port announces its address to the cluster", async () => 
   await expect.poll(status).toMatchObject({ members: [{ address: after.address }] });
 });
 
-test("joining requires a reachable cluster and an unused node ID", async () => {
+test("joining requires an unused node ID, and a signal ends the wait for the cluster", async () => {
   const first = await NodeProcess.start({ dataDir: await folder(), args: [...SILENT, "--bootstrap", "--node-id", "a"] });
   onTestFinished(() => first.kill());
   expect(await failure(await folder(), ["--join", first.address, "--node-id", "a"])).toMatch(/The cluster already has a member a/);
-  expect(await failure(await folder(), ["--join", first.address], { CONCORDANCE_API_KEY: "other" })).toMatch(/could not be reached/);
   await first.kill();
-  expect(await failure(await folder(), ["--join", first.address])).toMatch(/could not be reached/);
+  const waiting = new NodeProcess({ dataDir: await folder(), args: ["--join", first.address] });
+  onTestFinished(() => waiting.kill());
+  waiting.start().catch(() => undefined);
+  await expect.poll(() => waiting.errors).toContain("waiting for the node of --join");
+  expect(await waiting.end("SIGTERM")).toBe(0);
+  expect(waiting.errors).not.toContain("timed out");
 });
 
 test.each([

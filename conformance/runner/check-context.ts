@@ -34,6 +34,8 @@ function socketName(spec: Spec, service: ServiceName, path: string): string {
 
 /** Context of a check: opens connections, sends requests, and provides the spec. */
 export class CheckContext {
+  /** Scheme of the last request: `http` or `https`. */
+  lastScheme = "http";
   readonly spec: Spec;
   readonly servers: TargetServers;
   readonly limits: ReadonlyMap<string, number>;
@@ -99,6 +101,7 @@ export class CheckContext {
   async request(step: RequestStep): Promise<HttpResponse> {
     const { service = "gateway", method, path, body, text } = step;
     const url = `${await this.servers.url(service, step.node)}${path}`;
+    this.lastScheme = url.slice(0, url.indexOf(":"));
     const isJson = body !== undefined;
     const headers = {
       ...(isJson ? { "content-type": "application/json" } : {}),

@@ -168,6 +168,7 @@ class Replay {
     for (;;) {
       const request = this.#expand(step.request as unknown as Json) as unknown as typeof step.request;
       const answer = (await this.#scene.request({ service: this.#service, ...request })) as unknown as Json;
+      this.#variables.set("scheme", this.#scene.lastScheme);
       const expected = this.#expand(step.answer);
       if (!step.eventually || performance.now() > deadline || match(expected, answer, this.#variables).length === 0) {
         return this.#verify(step.answer, answer, rule);

@@ -105,8 +105,8 @@ function signalGroup(child: ChildProcess, signal: NodeJS.Signals): void {
   }
 }
 
-/** Environment that a server inherits: enough to find programs, and nothing that configures it. */
+/** Environment that a server inherits: enough to find programs and to trust the same servers, and nothing else that configures it. */
 function inherited(): Record<string, string> {
-  const names = ["PATH", "HOME", "LANG", "TMPDIR"];
+  const names = ["PATH", "HOME", "LANG", "TMPDIR", "NODE_EXTRA_CA_CERTS"];
   return Object.fromEntries(names.flatMap((name) => (process.env[name] === undefined ? [] : [[name, process.env[name] ?? ""]])));
 }

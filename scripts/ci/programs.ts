@@ -24,6 +24,7 @@ const DEBIAN: Readonly<Record<string, string>> = {
   junit4: "ls /usr/share/java/junit4.jar",
   "libjackson2-databind-java": "ls /usr/share/java/jackson-databind.jar",
   maven: "command -v mvn",
+  openssl: "command -v openssl",
   pgbouncer: "command -v pgbouncer",
   postgresql: "ls /usr/lib/postgresql/*/bin/initdb || command -v initdb",
   procps: "command -v ps",

@@ -15,6 +15,7 @@ type Program =
   | "fish"
   | "jq"
   | "mvn"
+  | "openssl"
   | "prlimit"
   | "ps"
   | "python3"

@@ -180,6 +180,7 @@ test.each<[Env, Partial<Config>]>([
   ],
   [{ PODIUM_API_KEY: "pod_1" }, {}],
   [{ CONCORDANCE_URL: "http://127.0.0.1:4100" }, { concordance: { addresses: ["127.0.0.1:4100"], apiKey: "dev" } }],
+  [{ CONCORDANCE_URL: "HTTPS://a:1,b:2" }, { concordance: { addresses: ["https://a:1", "https://b:2"], apiKey: "dev" } }],
   [{ CONCORDANCE_URL: "127.0.0.1:1" }, { concordance: { addresses: ["127.0.0.1:1"], apiKey: "dev" } }],
   [
     { CONCORDANCE_URL: "http://n1.example:80/, HTTP://[::1]:65535 ,n1.example:80", CONCORDANCE_API_KEY: "own" },
@@ -266,9 +267,14 @@ test.each<[Env, string]>([
   ...["0.0.0.0", "::", "10.0.0.1", "example.com", "localhost.example.com", "127.0.0.1.example.com", "1127.0.0.1"].map(
     (HOST): [Env, string] => [{ HOST }, TRUSTING],
   ),
-  ...["n1.example", "n1.example:", "n1:0", "n1:65536", "n1:4e3", "https://n1:4100", "n1:4100/path", "a@n1:4100", "::1:4100", ""].map(
+  ...["n1.example", "n1.example:", "n1:0", "n1:65536", "n1:4e3", "ftp://n1:4100", "n1:4100/path", "a@n1:4100", "::1:4100", ""].map(
     (address): [Env, string] => [{ CONCORDANCE_URL: `http://fine:4100,${address}` }, notANode(address)],
   ),
+  [
+    { CONCORDANCE_URL: "https://a:1,http://b:2" },
+    "CONCORDANCE_URL: http:// cannot be combined with https:// or CONCORDANCE_TLS_CA. Use https:// for all nodes.",
+  ],
+  [{ CONCORDANCE_URL: "https://a:1", CONCORDANCE_TLS_CA: "missing.crt" }, "CONCORDANCE_TLS_CA: the file cannot be read (ENOENT)."],
   [{ ...PRODUCTION, CONCORDANCE_URL: "http://n1:4100" }, DEV_KEY],
   [{ ...PRODUCTION, CONCORDANCE_URL: "http://n1:4100", CONCORDANCE_API_KEY: "dev" }, DEV_KEY],
   [

@@ -1,10 +1,11 @@
 import { SCALARS } from "../../../generated/concordance/scalars.ts";
+import { followCertificates, pemProblem } from "../../../packages/network/pem.ts";
 import { type Variables, valueOrDefault } from "./variables.ts";
 
 /** Configuration of the connection to the configuration store. */
 export interface StoreConfig {
-  /** Addresses and key of the configuration store; null to start an embedded one. */
-  concordance: { addresses: readonly string[]; apiKey: string } | null;
+  /** Addresses, key and authorities of the configuration store; null to start an embedded one. With TLS, addresses begin with `https://`. */
+  concordance: { addresses: readonly string[]; apiKey: string; ca?: () => string } | null;
   /**
    * Read-only key of the store. The gateway does not use it, but checks that it differs from the full key, as both can be set in the same
    * environment.
@@ -39,7 +40,7 @@ function concordance(env: Variables, problems: string[]): StoreConfig["concordan
   const addresses = text.split(",").map((url) =>
     url
       .trim()
-      .replace(/^http:\/\//i, "")
+      .replace(/^https?:\/\//i, "")
       .replace(/\/$/, ""),
   );
   for (const address of addresses) {
@@ -50,5 +51,19 @@ function concordance(env: Variables, problems: string[]): StoreConfig["concordan
     );
   }
   if (!/^[!-~]+$/.test(apiKey)) problems.push("CONCORDANCE_API_KEY: must contain only printable ASCII characters without spaces.");
-  return { addresses: [...new Set(addresses)], apiKey };
+  const ca = authorities(env["CONCORDANCE_TLS_CA"], problems);
+  const isSecure = ca !== null || /https:\/\//i.test(text);
+  if (isSecure && /http:\/\//i.test(text)) {
+    problems.push("CONCORDANCE_URL: http:// cannot be combined with https:// or CONCORDANCE_TLS_CA. Use https:// for all nodes.");
+  }
+  return { addresses: [...new Set(addresses)].map((address) => (isSecure ? `https://${address}` : address)), apiKey, ...(ca && { ca }) };
+}
+
+function authorities(file: string | undefined, problems: string[]): (() => string) | null {
+  try {
+    return file ? followCertificates(file) : null;
+  } catch (error) {
+    problems.push(`CONCORDANCE_TLS_CA: the file ${pemProblem(error)}.`);
+    return null;
+  }
 }

@@ -236,7 +236,11 @@ const CONTENT = {
 const CONFIGURATION_STORE = {
   CONCORDANCE_URL: {
     about:
-      "nodes of [Concordance](../../concordance/README.md) as `http://host:port`, separated by commas. Without it, the gateway runs a node in `DATA_DIR/concordance` from first use until shutdown, or with `DATABASE_URL` uses that database",
+      "nodes of [Concordance](../../concordance/README.md) as `http://host:port` or `https://host:port`, separated by commas. Without it, the gateway runs a node in `DATA_DIR/concordance` from first use until shutdown, or with `DATABASE_URL` uses that database",
+  },
+  CONCORDANCE_TLS_CA: {
+    ifUnset: "those of Node.js",
+    about: "PEM file with the authorities of the nodes of `CONCORDANCE_URL`. It turns on TLS, and is read again for new connections",
   },
   CONCORDANCE_API_KEY: { default: "dev", about: "full key for `CONCORDANCE_URL`. Production rejects the default" },
   CONCORDANCE_AGENT_API_KEY: {

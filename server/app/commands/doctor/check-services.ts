@@ -9,14 +9,19 @@ const STORE_MS = 3000;
 /** Checks whether the configuration store answers. */
 export async function checkStore({ concordance }: Pick<Config, "concordance">): Promise<Finding> {
   if (concordance === null) return { check: "store", status: "ok", message: "The gateway starts a configuration store of its own." };
-  const { addresses, apiKey } = concordance;
-  const client = new ConcordanceClient({ addresses, apiKey, timeoutMs: STORE_MS });
+  const { addresses } = concordance;
+  const client = new ConcordanceClient({ ...concordance, timeoutMs: STORE_MS });
   try {
     await client.status({ consistency: "linearizable" });
     return { check: "store", status: "ok", message: `The configuration store at ${addresses.join(", ")} answers.` };
   } catch (error) {
     const message = `The configuration store at ${addresses.join(", ")} cannot be used: ${(error as Error).message}`;
-    return { check: "store", status: "warning", message, remedy: "Start it, or correct CONCORDANCE_URL and CONCORDANCE_API_KEY." };
+    return {
+      check: "store",
+      status: "warning",
+      message,
+      remedy: "Start it, or correct CONCORDANCE_URL, CONCORDANCE_API_KEY or CONCORDANCE_TLS_CA.",
+    };
   } finally {
     client.close();
   }

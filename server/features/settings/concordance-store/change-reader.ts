@@ -2,15 +2,9 @@ import { setTimeout as delay } from "node:timers/promises";
 import { CompactedError, ConnectionError } from "#concordance-client";
 import { LIMITS as STORE } from "../../../../generated/concordance/limits.ts";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { directFetch } from "../../../../packages/network/fetch.ts";
 import { unavailable } from "../config-errors.ts";
 import type { Changes, StoreHistory } from "../store-connection.ts";
-
-export interface ChangeReaderOptions {
-  /** Nodes of the cluster as `host:port`. They are tried in turn. */
-  readonly addresses: readonly string[];
-  readonly apiKey: string;
-}
+import { type RestReader, restReader, type StoreNodes } from "./store-nodes.ts";
 
 /** Maximum number of concurrent reads for all tenants, as each can return several MiB. */
 const AT_A_TIME = 4;
@@ -21,7 +15,8 @@ const PAUSE_MS = 50;
 
 /** Reads pages of the store's change log over REST. */
 export class ChangeReader implements StoreHistory {
-  readonly #options: ChangeReaderOptions;
+  readonly #options: StoreNodes;
+  readonly #get: RestReader;
   readonly #closing = new AbortController();
   /** Queue of waiting reads. */
   readonly #waiting: (() => void)[] = [];
@@ -29,8 +24,9 @@ export class ChangeReader implements StoreHistory {
   /** Index of the address that is tried first: the one that answered last. */
   #first = 0;
 
-  constructor(options: ChangeReaderOptions) {
+  constructor(options: StoreNodes) {
     this.#options = options;
+    this.#get = restReader(options);
   }
 
   get isClosed(): boolean {
@@ -89,10 +85,7 @@ export class ChangeReader implements StoreHistory {
   /** Returns null if the node has not reached a revision after `since`. */
   async #readFrom(address: string, namespace: string, since: number): Promise<Changes | null> {
     const query = new URLSearchParams({ namespace, since: `${since}`, limit: `${STORE.changesLimit}` });
-    const response = await directFetch(`http://${address}/api/v1/changes?${query}`, {
-      headers: { authorization: `Bearer ${this.#options.apiKey}` },
-      signal: AbortSignal.any([this.#closing.signal, AbortSignal.timeout(NODE_MS)]),
-    });
+    const response = await this.#get(address, `changes?${query}`, AbortSignal.any([this.#closing.signal, AbortSignal.timeout(NODE_MS)]));
     if (response.ok) {
       const found = (await response.json()) as Changes;
       return found.revision > since ? found : null;

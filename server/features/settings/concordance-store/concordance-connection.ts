@@ -1,16 +1,16 @@
 import { ConcordanceClient, ConcordanceError } from "#concordance-client";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ConnectStore } from "../store-connection.ts";
-import { ChangeReader, type ChangeReaderOptions } from "./change-reader.ts";
+import { ChangeReader } from "./change-reader.ts";
+import type { StoreNodes } from "./store-nodes.ts";
 
 /** Connects to Concordance with the first call. */
-export function concordanceAt({ addresses, apiKey }: ChangeReaderOptions): ConnectStore {
+export function concordanceAt(nodes: StoreNodes): ConnectStore {
   return (onState) => {
     let before: readonly string[] = [];
-    const history = new ChangeReader({ addresses, apiKey });
+    const history = new ChangeReader(nodes);
     const client = new ConcordanceClient({
-      addresses,
-      apiKey,
+      ...nodes,
       timeoutMs: LIMITS.configTimeout,
       onState: ({ connected, leader, problem }) => {
         const hasLost = before.some((address) => !connected.includes(address));
@@ -25,7 +25,7 @@ export function concordanceAt({ addresses, apiKey }: ChangeReaderOptions): Conne
       namespaces: (root) => listNamespaces(client, root),
       async deleteTree(root, temporary) {
         const { deleteTree } = await import("./delete-tree.ts");
-        await deleteTree({ addresses, apiKey, client, temporary }, root, await listNamespaces(client, root));
+        await deleteTree({ ...nodes, client, temporary }, root, await listNamespaces(client, root));
       },
       close() {
         history.close();

@@ -4,14 +4,11 @@ import { pipeline } from "node:stream/promises";
 import Database from "better-sqlite3";
 import type { ConcordanceClient, Operation } from "#concordance-client";
 import { LIMITS } from "../../../../generated/concordance/limits.ts";
-import { directFetch } from "../../../../packages/network/fetch.ts";
 import { unavailable } from "../config-errors.ts";
+import { restReader, type StoreNodes } from "./store-nodes.ts";
 
-export interface DeleteTreeOptions {
+export interface DeleteTreeOptions extends StoreNodes {
   readonly client: ConcordanceClient;
-  /** Nodes of the cluster as `host:port`. */
-  readonly addresses: readonly string[];
-  readonly apiKey: string;
   /** Path for a temporary file. */
   readonly temporary: string;
 }
@@ -51,10 +48,11 @@ async function namespacesInBackup(options: DeleteTreeOptions, root: string): Pro
 }
 
 /** Stores the backup of the first node that responds, and whose state includes all committed changes. */
-async function download({ addresses, apiKey, temporary }: DeleteTreeOptions): Promise<void> {
-  const request = { headers: { authorization: `Bearer ${apiKey}` }, signal: AbortSignal.timeout(DOWNLOAD_MS) };
-  for (const address of addresses) {
-    const ask = (path: string) => directFetch(`http://${address}/api/v1/${path}`, request).catch(() => null);
+async function download({ temporary, ...nodes }: DeleteTreeOptions): Promise<void> {
+  const get = restReader(nodes);
+  const signal = AbortSignal.timeout(DOWNLOAD_MS);
+  for (const address of nodes.addresses) {
+    const ask = (path: string) => get(address, path, signal).catch(() => null);
     // A node answers a linearizable read once it has caught up.
     const status = await ask("cluster/status?consistency=linearizable");
     await status?.body?.cancel();

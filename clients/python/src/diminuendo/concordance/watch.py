@@ -2,6 +2,7 @@
 
 import asyncio
 import random
+import ssl
 import time
 from collections.abc import Awaitable, Callable, Mapping
 from contextlib import suppress
@@ -20,7 +21,7 @@ from .._resume_cursor import ResumeCursor
 from .._rpc_message import call_text, read_rpc_message
 from .attempts import pause
 from .change_buffer import ChangeBuffer
-from .errors import CompactedError, ConcordanceConnectionError, ConcordanceError, error_of_body, error_of_rpc
+from .errors import CompactedError, ConcordanceConnectionError, ConcordanceError, error_of_body, error_of_rpc, unreachable
 from .nodes import Nodes
 
 OnChange: TypeAlias = Callable[[Change], Awaitable[None] | None]
@@ -152,6 +153,8 @@ class Watch:
                 if not error.retryable:
                     self._finish(error)
                     return
+            except ssl.SSLError as error:
+                nodes.failed(address, unreachable(address, str(error)))
             except (OSError, TimeoutError, EOFError, WebSocketException) as error:
                 nodes.failed(address, ConcordanceConnectionError(f"The connection to {address} was lost: {error}"))
             except Exception as error:
