@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { MethodName } from "../../generated/concordance/methods.ts";
+import type { ErrorCode } from "../../generated/concordance/types.ts";
 import { ConcordanceError, noLeader, notLeader } from "../errors.ts";
 import type { LeaderLink } from "./leader-link.ts";
 
@@ -11,16 +12,18 @@ export interface Leadership {
   readonly failure: ConcordanceError | null;
 }
 
-/** Number of attempts, and the pause between them in ms, while leadership moves. */
-const ATTEMPTS = 5;
+/** Errors while leadership moves, after which a call has had no effect. */
+const MOVING: readonly ErrorCode[] = ["NOT_LEADER", "NO_LEADER", "SHUTTING_DOWN"];
+/** Time for which such a call is repeated, so that a restart of the leader fails none, and the pause between attempts, in ms. */
+const HANDOVER_MS = 500;
 const PAUSE_MS = 30;
 
 /** Executes calls that only the leader can process: on this node if it leads, otherwise on the leader. */
 export class LeaderForwarder {
   readonly #leadership: Leadership;
-  readonly #link: LeaderLink;
+  readonly #link: Pick<LeaderLink, "call">;
 
-  constructor(leadership: Leadership, link: LeaderLink) {
+  constructor(leadership: Leadership, link: Pick<LeaderLink, "call">) {
     this.#leadership = leadership;
     this.#link = link;
   }
@@ -36,7 +39,8 @@ export class LeaderForwarder {
     runHere: () => Promise<Result>,
     convert: (result: unknown) => Result,
   ): Promise<Result> {
-    for (let attempt = 1; ; attempt += 1) {
+    const deadline = performance.now() + HANDOVER_MS;
+    for (;;) {
       const { isLeader, leaderAddress, failure } = this.#leadership;
       if (failure !== null) throw failure;
       try {
@@ -45,10 +49,8 @@ export class LeaderForwarder {
         if (!params.forward) throw notLeader(leaderAddress);
         return convert(await this.#link.call(leaderAddress, method, { ...params, forward: false }));
       } catch (error) {
-        // The call had no effect: leadership moved before it arrived.
-        const moved = error instanceof ConcordanceError && error.code === "NOT_LEADER";
-        if (!moved || !params.forward) throw error;
-        if (attempt === ATTEMPTS) throw noLeader();
+        if (!params.forward || !(error instanceof ConcordanceError) || !MOVING.includes(error.code)) throw error;
+        if (performance.now() > deadline) throw error.code === "NOT_LEADER" ? noLeader() : error;
         await delay(PAUSE_MS);
       }
     }

@@ -1,7 +1,9 @@
 """The client of Concordance, with real nodes."""
 
 import asyncio
+import shutil
 import signal
+import ssl
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack
 from pathlib import Path
@@ -10,6 +12,7 @@ from typing import Any, Literal
 import pytest
 
 from diminuendo import (
+    ClusterState,
     CompactedError,
     ConcordanceClient,
     ConcordanceConnectionError,
@@ -17,7 +20,7 @@ from diminuendo import (
     OutcomeUnknownError,
 )
 
-from .testing.processes import ConcordanceProcess
+from .testing.processes import ROOT, ConcordanceProcess
 
 KEY = "dev"
 
@@ -221,3 +224,34 @@ async def test_a_node_that_hangs_is_left_for_another_one(cluster: Cluster) -> No
                     assert (await anext(watch))["value"] == 2
             finally:
                 leader.send(signal.SIGCONT)
+
+
+async def test_tls_applies_to_the_leader_to_streams_and_to_watches(tmp_path: Path, concordance: ConcordanceProcess) -> None:
+    script = await asyncio.create_subprocess_exec("sh", shutil.copy(ROOT / "deploy/concordance/create-secrets.sh", tmp_path), "node")
+    assert await script.wait() == 0
+    files = tmp_path / "secrets/tls"
+    flags = (f"--tls-cert={files}/tls.crt", f"--tls-key={files}/tls.key", f"--tls-ca={files}/ca.crt")
+    tls = ssl.create_default_context(cafile=files / "ca.crt")
+    with (
+        ConcordanceProcess(arguments=(*flags, "--bootstrap")) as leader,
+        ConcordanceProcess(arguments=(*flags, "--join", leader.address, "--learner")) as follower,
+    ):
+        async with ConcordanceClient([f"https://{follower.address}"], KEY, tls=tls) as client:
+            await client.set("t", "k", 1)
+            assert (await client.mget([{"namespace": "t", "key": "k"}], consistency="linearizable"))["revision"] == 1
+            async with client.watch("t", since=0) as changes:
+                assert (await anext(aiter(changes)))["key"] == "k"
+        for address, reason in (
+            (leader.address, "requires TLS"),
+            (f"https://{leader.address}", "certificate verify failed"),
+            (f"https://{concordance.address}", "does not use TLS"),
+        ):
+            problems: asyncio.Queue[ClusterState] = asyncio.Queue()
+            async with ConcordanceClient([address], KEY, on_state=problems.put_nowait) as client:
+                status, state = asyncio.ensure_future(client.status()), asyncio.ensure_future(problems.get())
+                await asyncio.wait([status, state], return_when=asyncio.FIRST_COMPLETED)
+                assert reason in str(status.exception() if status.done() else state.result().problem)
+                status.cancel()
+                state.cancel()
+    with pytest.raises(ValueError, match="cannot be combined with TLS"):
+        ConcordanceClient([leader.url], KEY, tls=tls)

@@ -77,7 +77,7 @@ class ServerProcess:
             assert process.stdout is not None
             for line in process.stdout:
                 self._output.append(line)
-                if "listens on http://" in line:
+                if "listens on http" in line:
                     listening.set()
             listening.set()
 

@@ -38,7 +38,9 @@ class Destination:
 class Nodes:
     """The nodes of a cluster. Tracks the leader and unavailable nodes."""
 
-    def __init__(self, addresses: Sequence[str], on_state: Callable[[ClusterState], None] | None, tls: ssl.SSLContext | None = None) -> None:
+    def __init__(
+        self, addresses: Sequence[str], on_state: Callable[[ClusterState], None] | None, tls: ssl.SSLContext | None = None
+    ) -> None:
         """Raises ValueError if an address is invalid or missing."""
         if not addresses:
             raise ValueError("addresses must contain at least one node.")
