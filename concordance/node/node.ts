@@ -43,6 +43,12 @@ const STORE_ACTOR = "concordance";
 /** Total length of values from which changes are passed on. After a start, the complete log is applied at once. */
 const CHANGES_LENGTH = 4 * 1024 * 1024;
 
+/**
+ * Time for which a leader that shuts down still directs callers to its successor, in ms. A write that crosses the closing of its
+ * connection would have an unknown outcome.
+ */
+const REDIRECT_MS = 250;
+
 export interface NodeParts {
   readonly raft: RaftState;
   readonly machine: KvMachine;
@@ -329,8 +335,9 @@ export class ConcordanceNode {
   /** Transfers leadership if possible, and stops taking part in the cluster. */
   async stop(): Promise<void> {
     if (this.isLeader && this.status.members.filter(({ role }) => role === "voter").length > 1) {
-      await this.transferLeadership(null).catch((error: Error) =>
-        this.#parts.logger.info({ reason: error.message }, "leadership transfer failed"),
+      await this.transferLeadership(null).then(
+        () => delay(REDIRECT_MS),
+        (error: Error) => this.#parts.logger.info({ reason: error.message }, "leadership transfer failed"),
       );
     }
     this.#end(shuttingDown);
