@@ -1,8 +1,8 @@
 /** Certificates of authorities as PEM, or a function that returns the current ones. */
-export type Authorities = string | Buffer | (() => string | Buffer);
+export type Authorities = string | Uint8Array | (() => string | Uint8Array);
 
 /** Returns the authorities for a new connection with TLS; undefined for those of Node.js. Never throws. */
-export type Trust = () => string | Buffer | undefined;
+export type Trust = () => string | undefined;
 
 /**
  * Decides once for all nodes whether to use TLS, so that no address learned from the cluster leads to plain text.
@@ -26,14 +26,15 @@ export function readTrust(addresses: readonly string[], ca: Authorities | undefi
   };
 }
 
-function certificatesOf(ca: Authorities): string | Buffer {
-  const pem = typeof ca === "function" ? ca() : ca;
+function certificatesOf(ca: Authorities): string {
+  const pem = Buffer.from(typeof ca === "function" ? ca() : ca).toString();
   if (!pem.includes("CERTIFICATE-----")) throw new TypeError("ca must contain certificates in PEM format, not the path of a file.");
-  return pem;
+  // OpenSSL skips the certificates of files that were joined without a line break.
+  return pem.replaceAll("----------", "-----\n-----");
 }
 
 /** Describes why a connection failed, in place of the messages of OpenSSL. */
-export function connectionProblem({ code = "", message }: NodeJS.ErrnoException): string {
+export function connectionProblem({ code = "", message }: Error & { code?: string | undefined }): string {
   if (/wrong version number|packet length too long/.test(message)) return "it does not use TLS";
   if (/SELF_SIGNED|^UNABLE_TO_|CERT_SIGNATURE/.test(code)) return `its certificate is not signed by a trusted authority (${code})`;
   return message || code || "the connection failed";
