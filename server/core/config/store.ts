@@ -36,6 +36,7 @@ export function readStore(env: Variables, devMode: boolean, problems: string[]):
 function concordance(env: Variables, problems: string[]): StoreConfig["concordance"] {
   const text = env["CONCORDANCE_URL"];
   const apiKey = valueOrDefault(env, "CONCORDANCE_API_KEY");
+  const caFile = env["CONCORDANCE_TLS_CA"];
   if (!text) return null;
   const addresses = text.split(",").map((url) =>
     url
@@ -51,7 +52,7 @@ function concordance(env: Variables, problems: string[]): StoreConfig["concordan
     );
   }
   if (!/^[!-~]+$/.test(apiKey)) problems.push("CONCORDANCE_API_KEY: must contain only printable ASCII characters without spaces.");
-  const ca = authorities(env["CONCORDANCE_TLS_CA"], problems);
+  const ca = authorities(caFile, problems);
   const isSecure = ca !== null || /https:\/\//i.test(text);
   if (isSecure && /http:\/\//i.test(text)) {
     problems.push("CONCORDANCE_URL: http:// cannot be combined with https:// or CONCORDANCE_TLS_CA. Use https:// for all nodes.");
