@@ -34,11 +34,7 @@ test("a room is created, shown, written to, watched and deleted", async () => {
   ]);
   expect(listed.output).toMatch(/^help +0 of 3 +public +Help desk$/m);
   expect([invited.code, piped.errors]).toEqual([0, "Sent event 1.\n"]);
-<<<<<<< HEAD
-  expect(hidden).toMatchObject({ code: 0, errors: "Created the room secret.\n" });
-=======
   expect(hidden).toMatchObject({ code: 1, errors: expect.stringContaining("must not be a droppable event") });
->>>>>>> 85f74b16d (rooms: give the droppable events of visitors the clients' rate)
   expect(broken).toMatchObject({ code: 2, errors: expect.stringContaining("DATA is not valid JSON.") });
   expect(unknown).toMatchObject({ code: 1, errors: expect.stringContaining("does not accept events named 'jump'") });
 
