@@ -80,7 +80,7 @@ test("a client of Socket.IO needs room:read or room:write to connect", async () 
 async function answer(owner: Member | null, lastUserId = "bob") {
   const sessions: unknown[] = [];
   const { signal } = new AbortController();
-  const turn = { jobId: "job", events: NO_EVENTS };
+  const turn = { jobId: "job", events: { ...NO_EVENTS, lines: ['{"from":"carol"}'] } };
   const job = answerJob(
     stub({
       store: { change: async () => undefined, read: async () => ({ turn, session: { id: "last", userId: lastUserId } }) },
