@@ -7973,7 +7973,7 @@ type RoomGrant struct {
 
 // RoomToken: A token that admits a visitor to certain rooms, and to nothing else.
 type RoomToken struct {
-	// The token. Clients send it like an access token.
+	// The token, which begins with `dimrt.`. Clients send it like an access token.
 	Token string `json:"token"`
 	// ID of the visitor in rooms: `visitor:` and the `visitorId`.
 	UserID string `json:"userId"`

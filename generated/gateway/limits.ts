@@ -268,6 +268,8 @@ export const LIMITS = {
   triggersPerWindow: 600,
   /** Maximum number of events that a visitor can send to rooms within `messageWindow`, on all connections and over REST together. Droppable ones count towards `triggersPerWindow` instead. In events. */
   visitorEventsPerWindow: 300,
+  /** Maximum number of connections and streams with which a visitor can be in a room. Further joins fail with `RATE_LIMITED`. In connections. */
+  visitorConnections: 20,
   /** Maximum number of REST requests of a visitor in a minute. In requests. */
   visitorRequestsPerMinute: 120,
   /** Maximum size of a room token. Its rooms can take about 5,000 bytes as JSON. In bytes. */

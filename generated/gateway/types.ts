@@ -8704,7 +8704,7 @@ export interface RoomSynced {
 
 /** A token that admits a visitor to certain rooms, and to nothing else. */
 export interface RoomToken {
-  /** The token. Clients send it like an access token. */
+  /** The token, which begins with `dimrt.`. Clients send it like an access token. */
   token: string;
   /** ID of the visitor in rooms: `visitor:` and the `visitorId`. */
   userId: UserId;

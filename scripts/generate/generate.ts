@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import type { ProtocolDocument, ProtocolModel, RequirementModel, SocketModel } from "@diminuendo/typespec-protocol/model";
 import * as declaredPages from "../../clients/console/src/pages.ts";
 import { asyncApi } from "../../spec/protocol/src/emit/asyncapi.ts";
@@ -27,6 +27,14 @@ import { withSdkSamples } from "./sdk-samples.ts";
 import { emitSocketIoTypes, socketIoDocument } from "./socket-io.ts";
 import { withTaskOrder } from "./tasks.ts";
 
+/** Files that the SDK and `@diminuendo/rooms` both need. Each is a package of its own. */
+const SHARED_WITH_ROOMS = [
+  "scripts/generate/client-runtime/event-json.ts",
+  "scripts/generate/client-runtime/drop-gate.ts",
+  "clients/typescript/src/shared/time-limit.ts",
+  "clients/typescript/src/shared/token.ts",
+];
+
 /**
  * Programs of the spec, with the folders for their schemas and examples. They are separate because both use some of the same type
  * names.
@@ -48,8 +56,7 @@ export async function generate(runStep: StepRunner): Promise<Map<string, string>
   const introductions = new Map([["gateway", await readFile(join(ROOT, "spec/rest/introduction.md"), "utf8")]]);
   const socketIo = await compileProtocol("spec/socket-io/main.tsp", runStep);
   generated.set("packages/rooms/src/generated/types.ts", emitSocketIoTypes(socketIo));
-  generated.set("packages/rooms/src/generated/event-json.ts", copiedFile("scripts/generate/client-runtime/event-json.ts"));
-  generated.set("packages/rooms/src/generated/drop-gate.ts", copiedFile("scripts/generate/client-runtime/drop-gate.ts"));
+  for (const source of SHARED_WITH_ROOMS) generated.set(`packages/rooms/src/generated/${basename(source)}`, copiedFile(source));
   for (const { main, folder, rpcSocket, errorData, messageSocket } of PROGRAMS) {
     const spec = await compileSpec(main, runStep);
     for (const { requirements } of spec.document.protocols) placeBelow(dirname(main), requirements);

@@ -392,6 +392,9 @@ enum Limit {
   /** Maximum number of events that a visitor can send to rooms within `messageWindow`, on all connections and over REST together. Droppable ones count towards `triggersPerWindow` instead. */
   @unit("events") visitorEventsPerWindow: 300,
 
+  /** Maximum number of connections and streams with which a visitor can be in a room. Further joins fail with `RATE_LIMITED`. */
+  @unit("connections") visitorConnections: 20,
+
   /** Maximum number of REST requests of a visitor in a minute. */
   @unit("requests") visitorRequestsPerMinute: 120,
 

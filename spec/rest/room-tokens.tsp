@@ -42,7 +42,7 @@ model NewRoomToken {
 
 /** A token that admits a visitor to certain rooms, and to nothing else. */
 model RoomToken {
-  /** The token. Clients send it like an access token. */
+  /** The token, which begins with `dimrt.`. Clients send it like an access token. */
   token: string;
 
   /** ID of the visitor in rooms: `visitor:` and the `visitorId`. */

@@ -6,8 +6,6 @@ import type { Actor } from "../../core/storage/journal-entry.ts";
 import type { AccessEnd, Authenticated, OpenAccess } from "../../identity/people/access/open-access.ts";
 import { restrictionOf } from "./visitor-view.ts";
 
-export { isVisitor } from "../../core/request/visitor.ts";
-
 /** Begins the IDs of people who name themselves in dev mode. */
 export const GUEST = "guest-";
 

@@ -101,8 +101,7 @@ export class RoomsOperations implements rest.RoomsOperations<Call> {
       // The ID is in the log with the event, so the event is not sent again if the gateway is killed before it stores the response.
       const clientEventId = body.clientEventId ?? (idempotencyKey === undefined ? undefined : await call.resourceId());
       const room = rooms.find(roomId, userOf(call.membership));
-      rooms.admitRestricted(userOf(call.membership), room, event);
-      rooms.assertNotReserved(userOf(call.membership), room, event);
+      rooms.admitEvent(userOf(call.membership), room, event);
       if (room.isInbox) await rooms.assertUserOf(room);
       const sent = await rooms.trigger(roomId, { event, data, ...omitUndefined({ meta, clientEventId }) }, call.membership.userId);
       return { status: 200, body: sent } as const;

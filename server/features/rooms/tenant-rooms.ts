@@ -7,6 +7,7 @@ import { isInbox, type Room as LiveRoom, userOf as ownerOf } from "../../../pack
 import { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
 import type { Transport } from "../../../packages/rooms/src/core/wire.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
+import { isVisitor } from "../../core/request/visitor.ts";
 import type { Quota } from "../../files/uploads/quota.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
@@ -14,7 +15,7 @@ import { HistoryQuota } from "./history-quota.ts";
 import { RoomLogs, type RoomLogsOptions } from "./room-logs.ts";
 import { settingsOf, toDefinition } from "./room-record.ts";
 import { definitionOf, toResource } from "./room-resource.ts";
-import { GUEST, isVisitor, type MemberUser, permits } from "./room-user.ts";
+import { GUEST, type MemberUser, permits } from "./room-user.ts";
 import { StoredRooms } from "./stored-rooms.ts";
 import { withoutQuotaDetails } from "./visitor-view.ts";
 
@@ -53,6 +54,7 @@ export class TenantRooms {
       permits,
       roomsPerHour: options.config.roomsPerHour,
       creatorsChangeRooms: true,
+      restrictedConnections: LIMITS.visitorConnections,
       restrictedRate: { count: LIMITS.visitorEventsPerWindow, windowMs: LIMITS.messageWindow },
       admitStored: (room, bytes, event, from) => {
         const check = () => this.quota.admit(room, bytes, event);

@@ -198,6 +198,14 @@ test("the events of a visitor count together on all transports", async () => {
   expect((await send("message", 1)).status).toBe(200);
 });
 
+test("a visitor is in a room with a limited number of connections", async () => {
+  const { gateway } = await start();
+  const token = await issue(gateway);
+  const clients = await Promise.all(Array.from({ length: LIMITS.visitorConnections + 1 }, () => gateway.connect(token)));
+  const replies = await Promise.all(clients.map((client) => client.ask({ type: "join_room", roomId: "chat" })));
+  expect(replies.filter(({ type }) => type === "error")).toMatchObject([{ code: "RATE_LIMITED" }]);
+});
+
 test("a token grants no more than its issuer has, and no member can pose as a visitor", async () => {
   const gateway = await startRoomsGateway();
   const ask = (token: string, rooms: object[]) => codeOf(gateway, token, "POST", "/api/v1/room-tokens", { visitorId: "eve", rooms });

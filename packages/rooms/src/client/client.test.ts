@@ -9,7 +9,6 @@ import { JoinedRoom } from "./joined-room.ts";
 import { Requests } from "./requests.ts";
 import { retryDelay } from "./retries.ts";
 import { RoomHandlers } from "./room-handlers.ts";
-import { TokenRenewal } from "./token-renewal.ts";
 
 const open = { name: "Open", events: [defineEvent("*", { history: { enabled: true, limit: 10 } })] };
 const rooms = { open, synced: { ...open, syncHistoryOnJoin: true } };
@@ -167,22 +166,10 @@ test("droppable events are dropped in a burst and without a connection, and mess
   expect([await send("cursor"), await send("cursor")]).toEqual([[0], [0]]);
   up();
   expect([await send("message"), await send("cursor")]).toEqual([[4], [5]]);
-  expect(() => testClient({ url: network.url, reconect: false } as never)).toThrow("'reconect' is not an option");
 });
 
-test("a token is renewed before it expires, also if the first attempts fail or hang", async () => {
-  vi.useFakeTimers();
-  const fetch = vi
-    .fn(async () => "fresh")
-    .mockRejectedValueOnce(new Error("offline"))
-    .mockReturnValueOnce(new Promise(() => {}));
-  const send = vi.fn(async (_token: unknown) => ({ expiresInMs: 600_000 }));
-  const renewal = new TokenRenewal(fetch, send);
-  renewal.start(600_000);
-  await vi.advanceTimersByTimeAsync(599_000);
-  expect(send.mock.calls).toEqual([["fresh"]]);
-  await vi.advanceTimersByTimeAsync(570_000);
-  renewal.stop();
-  await vi.runAllTimersAsync();
-  expect(send).toHaveBeenCalledTimes(2);
+test("an unknown option is reported", () => {
+  using warn = vi.spyOn(console, "warn").mockReturnValue();
+  testClient({ url: "http://127.0.0.1", autoConnect: false, reconect: false } as never);
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining("'reconect' is not an option"));
 });

@@ -1,6 +1,7 @@
 import { io, type Socket } from "socket.io-client";
 import type { RoomConfigs, RoomId, RoomOf } from "../event-types.ts";
-import type { Connected, Left } from "../generated/types.ts";
+import { TokenRenewal } from "../generated/token.ts";
+import type { Connected, Left, TokenLifetime } from "../generated/types.ts";
 import {
   type EventMessage,
   EXTENSIONS,
@@ -16,7 +17,6 @@ import { Memberships } from "./memberships.ts";
 import { disconnected, Requests } from "./requests.ts";
 import { isTemporary, retryDelay } from "./retries.ts";
 import type { RoomContext } from "./room-context.ts";
-import { TokenRenewal } from "./token-renewal.ts";
 
 /** Time limit of `connect`, in ms. */
 const CONNECT_MS = 10_000;
@@ -84,8 +84,8 @@ export class DialogueClient<Configs extends RoomConfigs = RoomConfigs> {
   constructor({ url, auth = {}, autoConnect = true, transports = ["websocket", "polling"], ...options }: ClientConfig) {
     const { origin, pathname } = new URL(url.replace(/^ws/, "http"), globalThis.location?.href);
     const { reconnection = true, reconnectionAttempts = Number.POSITIVE_INFINITY, reconnectionDelay = 1000, ...others } = options;
-    const [unknown] = Object.keys(others);
-    if (unknown !== undefined) throw new TypeError(`'${unknown}' is not an option of createDialogueClient.`);
+    // biome-ignore lint/suspicious/noConsole: an error would stop the pages that pass such an option
+    for (const name of Object.keys(others)) console.warn(`'${name}' is not an option of createDialogueClient, and has no effect.`);
     this.socket = io(origin, {
       path: `${pathname.replace(/\/$/, "")}/socket.io`,
       query: { [EXTENSIONS]: "1" },
@@ -104,7 +104,10 @@ export class DialogueClient<Configs extends RoomConfigs = RoomConfigs> {
     if (typeof auth === "function") {
       this.#renewal = new TokenRenewal(
         async () => (await auth()).token,
-        (token) => this.#requests.send("authenticate", { token }, { isRepeatable: false }),
+        async (token) => {
+          const { expiresInMs } = await this.#requests.send<TokenLifetime>("authenticate", { token }, { isRepeatable: false });
+          this.#renewal?.authenticated(expiresInMs);
+        },
       );
     }
     this.#followConnection();
@@ -247,7 +250,9 @@ export class DialogueClient<Configs extends RoomConfigs = RoomConfigs> {
       this.#cancelRetry();
       this.#retries = 0;
       this.#hasTokenFailed = false;
-      this.#renewal?.start(expiresInMs);
+      this.#renewal?.authenticated(expiresInMs);
+      // Without the token, so that only one is renewed whose lifetime the server reports.
+      this.#renewal?.start("");
       this.#userId = userId;
       this.#state = "connected";
       this.#rooms.rejoin();

@@ -147,7 +147,7 @@ export class Client implements RoomClient {
     const room = this.#find(roomId);
     this.#rooms.assertPermitted(this.user, "write");
     if (!room.isInbox) this.#membership(roomId);
-    this.#rooms.admitRestricted(this.user, room, event.event);
+    this.#rooms.admitEvent(this.user, room, event.event);
     const isDroppable = this.isDroppable(roomId, event.event);
     if (isDroppable) {
       this.#droppableTriggers ??= new RateWindow(TRIGGER_RATE);
@@ -156,7 +156,6 @@ export class Client implements RoomClient {
       this.#triggers ??= new RateWindow(TRIGGER_RATE);
       admit(this.#triggers, "events");
     }
-    this.#rooms.assertNotReserved(this.user, room, event.event);
     if (room.isInbox) await this.#rooms.assertUserOf(room);
     return room.intake.send({ ...event, from: this.user.id }, !isDroppable);
   }
@@ -291,6 +290,7 @@ export class Client implements RoomClient {
     if (this.#isClosed) throw new RoomError("JOIN_DENIED", "The connection is closed.");
     // The user may have lost the invitation while the application decided.
     if (asksHook || this.user.restriction !== undefined) this.#find(id);
+    this.#rooms.admitConnection(this, room);
     const known = this.#joined.get(id);
     const wanted =
       events === undefined ? (known?.wanted ?? new Set(definition.defaultSubscriptions ?? [ANY_EVENT])) : subscriptions([], events);

@@ -10,7 +10,7 @@ import { EventIntake, type IntakeParts } from "./event-intake.ts";
 import type { DraftEvent, RoomEvent } from "./events.ts";
 import { History, type HistoryQuery } from "./history.ts";
 import { HookRunner, type RoomHooks } from "./hooks.ts";
-import { CREATION_RATE, TRIGGER_RATE } from "./limits.ts";
+import { ABSENCE_MS, CREATION_RATE, TRIGGER_RATE } from "./limits.ts";
 import type { RoomUser } from "./participant.ts";
 import { covers, rightsIn } from "./restriction.ts";
 import { Retention } from "./retention.ts";
@@ -49,6 +49,8 @@ export interface RoomsOptions extends Pick<IntakeParts, "admitStored"> {
   readonly creatorsChangeRooms?: boolean;
   /** Events that a restricted user may send, on all connections together. */
   readonly restrictedRate?: RateLimit;
+  /** Connections with which a restricted user may be in a room. Each receives its own copy of all events. */
+  readonly restrictedConnections?: number;
   /** Whether there is a user, who has an inbox. Default: any. */
   readonly hasUser?: (userId: string) => boolean | Promise<boolean>;
   /** Number of rooms that a user may create within an hour. */
@@ -276,7 +278,7 @@ export class Rooms {
   }
 
   /** @throws RoomError PERMISSION_DENIED if an event is reserved for the backend, and the user may not manage the room */
-  assertNotReserved(user: RoomUser, { definition }: Room, event: string): void {
+  #assertNotReserved(user: RoomUser, { definition }: Room, event: string): void {
     if (!definitionOf(definition, event)?.backendOnly || this.#permits(user, "manage")) return;
     if (this.#options.creatorsChangeRooms && definition.createdBy === user.id && this.#permits(user, "create")) return;
     checkEventName(event);
@@ -291,8 +293,17 @@ export class Rooms {
     client.leave(room.id);
   }
 
-  /** Checks and counts an event if its sender is restricted. @throws RoomError PERMISSION_DENIED, RATE_LIMITED */
-  admitRestricted(user: RoomUser, room: Room, event: string): void {
+  /** @throws RoomError RATE_LIMITED if a restricted user has too many other connections in a room. For the core. */
+  admitConnection(client: RoomClient, room: Room): void {
+    const { restrictedConnections: limit } = this.#options;
+    if (client.user.restriction === undefined || limit === undefined) return;
+    if (this.clientsOf(client.user.id).filter((other) => other !== client && other.isIn(room.id)).length < limit) return;
+    throw new RoomError("RATE_LIMITED", `You have ${limit} connections in room '${room.id}'. Close one.`, ABSENCE_MS);
+  }
+
+  /** Checks that a user may send an event, and counts it if they are restricted. @throws RoomError PERMISSION_DENIED, RATE_LIMITED */
+  admitEvent(user: RoomUser, room: Room, event: string): void {
+    this.#assertNotReserved(user, room, event);
     if (user.restriction === undefined) return;
     checkEventName(event);
     if (!covers(rightsIn(user, room.id).send, event)) {

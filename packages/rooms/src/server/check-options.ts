@@ -31,15 +31,20 @@ export const ROOM_OPTIONS: OptionChecks<RoomConfig> = {
  * Rejects options that would be ignored.
  *
  * @param subject owner of the options, for the message
+ * @param isOpen whether an unknown option is only a warning, because the types let an application keep its own fields there
  * @throws TypeError if an option is unknown or has another type
  */
-export function checkOptions(options: unknown, checks: Readonly<Record<string, OptionCheck>>, subject: string): void {
+export function checkOptions(options: unknown, checks: Readonly<Record<string, OptionCheck>>, subject: string, isOpen = false): void {
   if (typeof options !== "object" || options === null) throw new TypeError(`The options of ${subject} must be an object.`);
   for (const [name, value] of Object.entries(options)) {
     const check = Object.hasOwn(checks, name) ? checks[name] : undefined;
-    if (check === undefined) throw new TypeError(`'${name}' is not an option of ${subject}. Use ${Object.keys(checks).join(", ")}.`);
-    if (value === undefined || check === "any") continue;
-    if (typeof check === "object") checkOptions(value, check, `${name} of ${subject}`);
+    if (check === undefined) {
+      const message = `'${name}' is not an option of ${subject}. Use ${Object.keys(checks).join(", ")}.`;
+      if (!isOpen) throw new TypeError(message);
+      process.emitWarning(message);
+    }
+    if (check === undefined || value == null || check === "any") continue;
+    if (typeof check === "object") checkOptions(value, check, `${name} of ${subject}`, isOpen);
     else if (typeof value !== check) throw new TypeError(`${name} of ${subject} must be a ${check}.`);
   }
 }

@@ -26,7 +26,7 @@ export function defineEvent(name: string, options: EventOptions<unknown, unknown
 export function checkEvent(definition: EventDefinition): void {
   if (typeof definition?.name !== "string") throw new TypeError("An event needs a name. Create it with defineEvent.");
   const { name, schema, history } = definition;
-  checkOptions(definition, EVENT_OPTIONS, `event '${name}'`);
+  checkOptions(definition, EVENT_OPTIONS, `event '${name}'`, true);
   checkEvents([definition]);
   if (schema !== undefined && typeof schema["~standard"]?.validate !== "function") {
     throw new TypeError(`The schema of event '${name}' does not implement Standard Schema. Use zod 3.24 or newer, Valibot or ArkType.`);

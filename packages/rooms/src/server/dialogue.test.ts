@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { z } from "zod";
 import type { RoomContext } from "../client/index.ts";
 import { createDialogue, defineEvent, Err, type EventMessage, Ok } from "../index.ts";
@@ -340,7 +340,6 @@ test.each([
   [() => createDialogue({ rooms: [chat] as never }), "A room needs an id"],
   [() => createDialogue({ rooms: [chat, open].map((room) => ({ ...room, id: "a" })) }), "Room 'a' is defined twice."],
   [() => createDialogue({ rooms: { a: { ...chat, id: "b" } } }), "cannot have the id 'b'"],
-  [() => createDialogue({ rooms: { a: { ...chat, maxsize: 1 } } }), "'maxsize' is not an option of room 'a'."],
   [() => createDialogue({ rooms: [], persistence: {} } as never), "'persistence' is not an option of createDialogue."],
   [() => createDialogue({ rooms: [], hooks: { authenticate: Ok } as never }), "'authenticate' is not an option of hooks"],
   [() => defineEvent("status", { backendOnly: "yes" as never }), "backendOnly of event 'status' must be a boolean."],
@@ -352,4 +351,10 @@ test.each([
   [() => defineEvent("message", { history: { enabled: true, limit: 0 } }), "must be a positive integer"],
 ])("a wrong configuration fails at once: %#", (create, text) => {
   expect(create).toThrow(text);
+});
+
+test("a room can have fields of the application, with a warning", () => {
+  using warn = vi.spyOn(process, "emitWarning").mockReturnValue();
+  expect(createDialogue({ rooms: { a: { ...chat, colour: "red" } } }).definitions.a.colour).toBe("red");
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining("'colour' is not an option of room 'a'."));
 });

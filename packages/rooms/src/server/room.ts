@@ -141,7 +141,7 @@ export function rejected(error: string): TriggerResult {
   return Object.assign(Promise.resolve(Err(error)), Err(error));
 }
 
-/** Returns predefined rooms by their ID. @throws TypeError if one has no unique ID, or an unknown option */
+/** Returns predefined rooms by their ID. @throws TypeError if one has no unique ID, or an invalid option */
 export function roomsById(rooms: PredefinedRooms): RoomConfigs {
   if (typeof rooms !== "object" || rooms === null)
     throw new TypeError("rooms must be an array of rooms, or an object of rooms by their ID.");
@@ -155,10 +155,10 @@ export function roomsById(rooms: PredefinedRooms): RoomConfigs {
   return Object.fromEntries(entries);
 }
 
-/** @throws TypeError if a room has no ID, two different ones, or an unknown option */
+/** @throws TypeError if a room has no ID, two different ones, or an invalid option */
 export function checkRoomOptions(id: string, options: Partial<RoomConfig>): void {
   if (typeof id !== "string" || id === "") throw new TypeError("A room needs an id, which must be a string that is not empty.");
-  checkOptions(options, { id: "string", ...ROOM_OPTIONS }, `room '${id}'`);
+  checkOptions(options, { id: "string", ...ROOM_OPTIONS }, `room '${id}'`, true);
   if ("id" in options && options.id !== id) throw new TypeError(`Room '${id}' cannot have the id '${options.id}'.`);
   if (![undefined, "public", "private"].includes(options.visibility))
     throw new TypeError(`visibility of room '${id}' must be "public" or "private".`);

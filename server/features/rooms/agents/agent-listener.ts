@@ -3,8 +3,8 @@ import { ANY_EVENT, isDroppable } from "../../../../packages/rooms/src/core/defi
 import type { Room } from "../../../../packages/rooms/src/core/room.ts";
 import type { Rooms } from "../../../../packages/rooms/src/core/rooms.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
+import { isVisitor } from "../../../core/request/visitor.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import { isVisitor } from "../room-user.ts";
 import { readLog } from "./agent-events.ts";
 import { AGENT_SENDER_PREFIX } from "./agent-names.ts";
 import { type AgentKey, type AgentProgress, type AgentStore, storeBacklog } from "./agent-store.ts";

@@ -2,8 +2,8 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { Room, RoomAgent } from "../../../../generated/gateway/types.ts";
 import type { RoomEvent } from "../../../../packages/rooms/src/core/events.ts";
+import { isVisitor } from "../../../core/request/visitor.ts";
 import { NOTHING } from "../../automations/answer.ts";
-import { isVisitor } from "../room-user.ts";
 
 /** Events that an agent receives in one turn. */
 export interface Backlog {

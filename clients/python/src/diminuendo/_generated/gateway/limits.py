@@ -382,6 +382,9 @@ TRIGGERS_PER_WINDOW: Final = 600
 VISITOR_EVENTS_PER_WINDOW: Final = 300
 """Maximum number of events that a visitor can send to rooms within `messageWindow`, on all connections and over REST together. Droppable ones count towards `triggersPerWindow` instead. In events."""
 
+VISITOR_CONNECTIONS: Final = 20
+"""Maximum number of connections and streams with which a visitor can be in a room. Further joins fail with `RATE_LIMITED`. In connections."""
+
 VISITOR_REQUESTS_PER_MINUTE: Final = 120
 """Maximum number of REST requests of a visitor in a minute. In requests."""
 

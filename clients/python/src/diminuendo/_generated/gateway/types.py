@@ -8993,7 +8993,7 @@ class RoomToken(TypedDict):
     """A token that admits a visitor to certain rooms, and to nothing else."""
 
     token: str
-    """The token. Clients send it like an access token."""
+    """The token, which begins with `dimrt.`. Clients send it like an access token."""
     userId: UserId
     """ID of the visitor in rooms: `visitor:` and the `visitorId`."""
     expiresAt: Instant
