@@ -73,7 +73,7 @@ test("a node with a new key waits for one that has only the old key, joins it, f
   reader.close();
   await expect.poll(metrics, PATIENT).toContain('old_key_connections{key="agent"} 0');
 
-  await expect(askAsNewNode(seed, { key: "a", oldKey: "b" })).rejects.toThrow("it has another key");
+  await expect(askAsNewNode(seed, { key: "a", oldKey: "b" })).rejects.toThrow("it has another API key");
   await expect(askAsNewNode(seed, await trusting(await createAuthority()))).rejects.toThrow("it does not use TLS");
   expect(await problemOf(`https://${seed}`)).toContain("it does not use TLS");
 });

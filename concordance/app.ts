@@ -137,7 +137,7 @@ export async function startApp(options: NodeOptions, logger: Logger, cancelled: 
   const keys = new Keys(options);
   const forwarder = new LeaderForwarder(started, link);
   const entries = new Entries(started, forwarder);
-  const membership = new Membership(started, forwarder, link);
+  const membership = new Membership(started, forwarder, link, tls);
   const watches = new Watches(started, hub);
   const unavailableError = (call: string) => {
     // The status shows why a node does not serve. Clients on `/stream` also use it to find the other nodes.

@@ -9,6 +9,7 @@ import type { ClusterStatus } from "../../generated/concordance/types.ts";
 import { addressInUse, ConcordanceError, wrongAddress } from "../errors.ts";
 import type { ConcordanceNode } from "../node/node.ts";
 import type { MemberStatus } from "../raft/status.ts";
+import type { TlsFiles } from "../tls/tls-files.ts";
 import { isMemberAddress } from "../wire/address.ts";
 import type { LeaderForwarder } from "./leader-forwarder.ts";
 import type { LeaderLink } from "./leader-link.ts";
@@ -21,14 +22,15 @@ const RUNNING_MS = 3_000;
 export class Membership implements ClusterMethods<unknown> {
   readonly #node: ConcordanceNode;
   readonly #forwarder: LeaderForwarder;
-
   readonly #link: Pick<LeaderLink, "call">;
+  readonly #tls: TlsFiles | null;
 
   /** @param link calls other nodes */
-  constructor(node: ConcordanceNode, forwarder: LeaderForwarder, link: Pick<LeaderLink, "call">) {
+  constructor(node: ConcordanceNode, forwarder: LeaderForwarder, link: Pick<LeaderLink, "call">, tls: TlsFiles | null) {
     this.#node = node;
     this.#forwarder = forwarder;
     this.#link = link;
+    this.#tls = tls;
   }
 
   readonly status = async (params: ClusterStatusReceived): Promise<ClusterStatus> => {
@@ -101,6 +103,7 @@ export class Membership implements ClusterMethods<unknown> {
       clusterId: this.#node.cluster,
       revision: this.#node.machine.revision,
       clockDifferenceMs: this.#node.clockDifference,
+      ...(this.#tls?.problem ? { tlsProblem: this.#tls.problem } : {}),
       members: members.map(({ id, address, role, matchIndex, lastContactMs }) => ({
         nodeId: id,
         address,

@@ -122,3 +122,13 @@ test("among voters of version 0.1.0, the leader's clock counts", () => {
   lead(a, []);
   expect([a.error(), a.clock.offsets]).toEqual([0, KNOWN]);
 });
+
+test("a machine that starts with its clock behind does not keep the time of a delayed vote", () => {
+  const { a, b, c, pass, lead } = cluster([-HOUR, 0, 0], null);
+  lead(b, [c], 100);
+  const delayed = b.send(VOTE);
+  pass(800);
+  a.clock.receive(delayed);
+  lead(a, [c]);
+  expect(a.error()).toBe(0);
+});

@@ -117,8 +117,8 @@ export class StoreClock {
       let { clock } = message;
       if (message.kind === "vote_response" && message.time !== undefined) {
         if (message.isTimeGuessed) clock ??= message.time;
-        // One voter alone does not advance a known time.
-        else this.#learn(this.#isGuessed ? message.time : Math.min(message.time, this.#clocks.wall()));
+        // One voter alone does not advance the time beyond a clock that has earned its trust.
+        else this.#learn(this.#isGuessed || this.#trusted === null ? message.time : Math.min(message.time, this.#clocks.wall()));
       }
       if (clock === undefined) this.#readings.delete(message.from);
       else this.#readings.set(message.from, clock - this.#clocks.elapsed());

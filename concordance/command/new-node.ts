@@ -59,5 +59,6 @@ export async function printNewCluster(
   { revision, records }: Restored,
 ): Promise<void> {
   await terminal.print(`Created node ${nodeId} of a new cluster in ${folder}: revision ${revision}, ${records} records.`);
+  await terminal.print("It has no change log, so it can have fewer records than its source.");
   await terminal.print(`Start it with: diminuendo concordance --data-dir ${folder} --listen ${address}`);
 }

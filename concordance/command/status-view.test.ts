@@ -57,7 +57,14 @@ test("without a leader, the remedy is shown, but no lag or revision", () => {
     [null, null, null],
     ["candidate", null, null],
   ]);
-  expect(statusTable(view, plain)).toMatch(/no leader in term 4, revision unknown\n.*Start the other nodes.*`recover`/s);
+  expect(statusTable(view, plain)).toMatch(/no leader in term 4, revision unknown\n.*an election may be under way/s);
+  const alone = clusterView(status("n1", nobody), [status("n1", nobody), null, null]);
+  expect(statusTable(alone, plain)).toMatch(/Start the other nodes.*`recover`/);
+});
+
+test("rejected TLS files are reported", () => {
+  const view = clusterView(LEADER, [status("n1", { tlsProblem: "The file is empty." }), LEADER, null]);
+  expect(statusTable(view, plain)).toContain("n1 would not start again. The file is empty.");
 });
 
 test("if two nodes claim to be the leader, the higher term counts", () => {

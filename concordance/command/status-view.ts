@@ -19,6 +19,8 @@ export interface NodeView {
   readonly clockDifferenceMs: number | null;
   /** Reason why the node serves no entries, with the remedy. */
   readonly problem: string | null;
+  /** Reason why it rejects its TLS files. */
+  readonly tlsProblem: string | null;
 }
 
 export interface ClusterView {
@@ -78,11 +80,13 @@ function nodeOf(member: ClusterMember, own: ClusterStatus | null, leading: Clust
     lastContactMs: isLeader ? null : member.lastContactMs,
     clockDifferenceMs: own?.clockDifferenceMs ?? null,
     problem: own?.problem ?? null,
+    tlsProblem: own?.tlsProblem ?? null,
   };
 }
 
 const NO_LEADER =
   'A leader needs a majority of the voters. Start the other nodes. If they are lost, use `recover`: see "Lost majority" in concordance/operations.md.';
+const ELECTING = "A majority of the voters responds, so an election may be under way. If this lasts, check that they reach each other.";
 
 const HEADINGS = ["", "NODE", "ADDRESS", "ROLE", "VOTER", "TERM", "MATCH", "LAG", "LAST CONTACT"];
 /** Columns with numbers, which are right-aligned. */
@@ -110,13 +114,18 @@ export function statusTable(view: ClusterView, styled: Styled): string {
       .map((cell, column) => (NUMBERS.has(column) ? cell.padStart(widths[column] ?? 0) : cell.padEnd(widths[column] ?? 0)))
       .join("  ")
       .trimEnd();
+  const voters = nodes.filter(({ membership }) => membership === "voter");
+  const hasMajority = voters.filter(({ isReachable, problem }) => isReachable && problem === null).length > voters.length / 2;
   return [
     `Cluster ${clusterId}: ${leader === null ? styled("red", "no leader") : `${leader} leads`} in term ${term}, revision ${leader === null ? "unknown" : revision}`,
     "",
     styled("dim", lineOf(HEADINGS)),
     ...rows.map((row) => (row[0] === "!" ? styled("red", lineOf(row)) : row[0] === "*" ? styled("bold", lineOf(row)) : lineOf(row))),
-    ...(leader === null ? [styled("red", NO_LEADER)] : []),
+    ...(leader === null ? [styled("red", hasMajority ? ELECTING : NO_LEADER)] : []),
     ...nodes.flatMap(({ problem }) => (problem === null ? [] : [styled("red", problem)])),
+    ...nodes.flatMap(({ nodeId, tlsProblem }) =>
+      tlsProblem === null ? [] : [styled("red", `${nodeId} would not start again. ${tlsProblem}`)],
+    ),
     ...nodes.flatMap((node) => clockWarningOf(node).map((warning) => styled("red", warning))),
   ].join("\n");
 }

@@ -5,7 +5,7 @@ import type { Usage } from "./usage.ts";
 /** State of a node's TLS files. */
 interface ObservedTls {
   readonly current: { readonly expiresAt: Readonly<Record<string, number>> };
-  readonly isRejected: boolean;
+  readonly problem: string | null;
 }
 
 /** State of a node that is exported as gauges. */
@@ -89,7 +89,7 @@ export class NodeMetrics {
     this.#add("gauge", "tls_expiry_timestamp_seconds", "Unix time at which a certificate in use expires.", ["certificate"], () =>
       Object.entries(files.current.expiresAt).map(([certificate, ms]) => [{ certificate }, ms / 1000]),
     );
-    this.#add("gauge", "tls_files_rejected", "1 if the TLS files are not valid.", [], () => [[{}, Number(files.isRejected)]]);
+    this.#add("gauge", "tls_files_rejected", "1 if the TLS files are not valid.", [], () => [[{}, Number(files.problem !== null)]]);
     this.#add("counter", "plain_accepted_total", "Connections that were accepted without TLS.", [], () => [[{}, plain.total]]);
     this.#add("gauge", "plain_connections", "Open connections that were accepted without TLS.", [], () => [[{}, plain.open]]);
   }

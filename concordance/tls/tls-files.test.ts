@@ -34,7 +34,7 @@ async function mounted() {
   const logger = createLogger("warn", null, { write: (line) => warnings.push(line) });
   const reload = async () => {
     await files.reload(logger);
-    return [files.current.expiresAt.node, files.isRejected];
+    return [files.current.expiresAt.node, files.problem !== null];
   };
   return { files, paths, swap, open, reload, warnings };
 }

@@ -13,8 +13,8 @@ const READ_MS = 1_000;
 /** The credentials in a node's TLS files. Changed files are adopted together, once they are valid together. */
 export class TlsFiles {
   current: Credentials;
-  /** Whether the files are not valid, so that earlier ones are in use. */
-  isRejected = false;
+  /** Reason why the files are not valid, so that earlier ones are in use; null if they are. */
+  problem: string | null = null;
   #contents: Contents;
   readonly #options: TlsOptions;
   readonly #host: string;
@@ -47,10 +47,10 @@ export class TlsFiles {
         this.#contents = contents;
         logger.info({ expiresAt: new Date(this.current.expiresAt.node) }, "TLS files reloaded");
       }
-      this.isRejected = false;
+      this.problem = null;
     } catch (error) {
       const { message: reason } = error as Error;
-      this.isRejected = true;
+      this.problem = reason;
       if (this.#repeats.isDue(reason)) logger.warn({ reason }, "TLS files rejected, the previous ones stay in use");
     }
   }

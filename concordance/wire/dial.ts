@@ -115,14 +115,18 @@ function attempt(target: string, key: string, { caller, onOpen, onFailure, ...li
 }
 
 function rejection({ statusCode: status = 0 }: IncomingMessage, body: string): DialFailure {
-  if (status === 401) return { status, reason: "it has another key", isFinal: true };
+  if (status === 401) return { status, reason: "it has another API key or peer key", isFinal: true };
   if (body.includes(tlsRequired().message)) return { status, reason: "it requires TLS, see --tls-cert and --tls-mode", isFinal: true };
   if (status >= 500 || status === 408 || status === 429) return { status, reason: `it does not serve (status ${status})`, isFinal: false };
   return { status, reason: `unexpected response with status ${status}`, isFinal: true };
 }
 
 function connectionFailure({ code = "", message }: NodeJS.ErrnoException, isUntrusted: boolean): DialFailure {
-  if (isUntrusted) return { reason: `its certificate was rejected (${message})`, isFinal: code !== "CERT_NOT_YET_VALID" };
+  if (isUntrusted)
+    return {
+      reason: `its certificate was rejected (${code}): check --tls-ca, and the names and dates of the certificate`,
+      isFinal: code !== "CERT_NOT_YET_VALID",
+    };
   if (NOT_TLS.test(message)) return { reason: "it does not use TLS", isFinal: true };
   if (code === "ENOTFOUND" || code === "EAI_AGAIN") return { reason: `its name cannot be resolved (${code})`, isFinal: false };
   return { reason: message || code, isFinal: false };

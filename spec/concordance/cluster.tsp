@@ -86,6 +86,9 @@ model ClusterStatus {
    * warns in its log from one second on. Omitted by version 0.1.0.
    */
   clockDifferenceMs?: safeint;
+
+  /** Reason why the node rejects its current TLS files. It uses the previous ones, and would not start again. Absent if they are valid. */
+  tlsProblem?: ErrorMessage;
 }
 
 /** Request for adding a node to the cluster, or for changing the address of a member. */
