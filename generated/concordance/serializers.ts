@@ -82,6 +82,7 @@ export function serializeClusterStatus(value: ClusterStatus): string {
   let json = "{\"clusterId\":" + JSON.stringify(value.clusterId) + ",\"nodeId\":" + JSON.stringify(value.nodeId) + ",\"role\":\"" + value.role + "\",\"term\":" + jsonNumber(value.term) + ",\"leader\":" + (value.leader === null ? "null" : JSON.stringify(value.leader)) + ",\"commitIndex\":" + jsonNumber(value.commitIndex) + ",\"appliedIndex\":" + jsonNumber(value.appliedIndex) + ",\"revision\":" + jsonNumber(value.revision) + ",\"members\":" + `[${value.members.map(serializeClusterMember).join(",")}]`;
   if (value.problem !== undefined) json += ",\"problem\":" + JSON.stringify(value.problem);
   if (value.clockDifferenceMs !== undefined) json += ",\"clockDifferenceMs\":" + jsonNumber(value.clockDifferenceMs);
+  if (value.tlsProblem !== undefined) json += ",\"tlsProblem\":" + JSON.stringify(value.tlsProblem);
   return json + "}";
 }
 

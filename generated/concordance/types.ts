@@ -119,6 +119,8 @@ export interface ClusterStatus {
    * warns in its log from one second on. Omitted by version 0.1.0.
    */
   clockDifferenceMs?: number;
+  /** Reason why the node rejects its current TLS files. It uses the previous ones, and would not start again. Absent if they are valid. */
+  tlsProblem?: ErrorMessage;
 }
 
 /** Returns the status of the node and its cluster. With `consistency: "linearizable"`, the leader responds. */

@@ -60,6 +60,11 @@ model RoomTokenRevocation {
   visitorId: VisitorId;
 }
 
+/** The tokens were revoked. */
+model VisitorRevoked {
+  @statusCode _: 204;
+}
+
 /** Entries about the visitors of rooms. Their subject is `visitors/{visitorId}`. */
 @journalEntries
 model VisitorEntries {
@@ -86,5 +91,5 @@ interface RoomTokens {
   @route("/revoke")
   @permission(Permission.roomManage)
   @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE)
-  revoke(@body body: RoomTokenRevocation): Deleted | Problem;
+  revoke(@body body: RoomTokenRevocation): VisitorRevoked | Problem;
 }

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { ROUTES } from "../../../generated/gateway/routes.ts";
 import type { NewRoom, Permission } from "../../../generated/gateway/types.ts";
@@ -161,7 +162,8 @@ test.each(["revocation", "deleted key", "weaker key", "removed issuer", "demoted
     "removed issuer": () => manage("remove"),
     "demoted issuer": () => manage("set_role", "member"),
   }[cause]();
-  await ended;
+  // Only a visitor who is revoked stops reconnecting.
+  expect((await ended)[0].code).toBe(cause === "revocation" ? CLOSE_CODES.NOT_AUTHENTICATED : CLOSE_CODES.PERMISSIONS_CHANGED);
   expect(await codeOf(gateway, token)).toBe("AUTH_FAILED");
   expect(await codeOf(gateway, await issue(gateway))).toBe("ok");
   await joinRoom(other, "chat");

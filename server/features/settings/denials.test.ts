@@ -114,10 +114,10 @@ test("the audience of sessions is checked only among the settings of the tenant"
   expect(check("user:ada/preferences", "other")).not.toThrow();
 });
 
-test("erasing a user clears their devices, then the index of these, and their preferences", async () => {
+test("without a list of namespaces, erasing a user clears their devices, then the index of these, and their preferences", async () => {
   const cleared: string[] = [];
   const tenant = { contents: async () => ({ entries: [{ key: "a" }, { key: "b" }] }), clear: async (name: string) => cleared.push(name) };
-  await eraseUser(stub({ mayHaveEntries: async () => true, tenant: async () => tenant }), "acme", "ada");
+  await eraseUser(stub({ mayHaveEntries: async () => true, namespaces: async () => null, tenant: async () => tenant }), "acme", "ada");
   expect(cleared).toEqual(["devices/a", "devices/b", "devices", "preferences"].map((place) => `tenant:acme/user:ada/${place}`));
 });
 

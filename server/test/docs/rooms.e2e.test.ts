@@ -24,7 +24,7 @@ test("the first room is created and joined as written, and misses nothing when t
   const network = await FaultyNetwork.to(() => gateway.url);
   const lines: string[] = [];
   await run(PAGE.block("ts", "dialogue:join"), network.url, {
-    console: { log: (...parts: string[]) => lines.push(parts.join(" ").replace(/^.*: /, "")) },
+    console: { error: () => undefined, log: (...parts: string[]) => lines.push(parts.join(" ").replace(/^.*: /, "")) },
     io(url: string, options: object) {
       const socket = io(url, { ...options, reconnectionDelay: 1 });
       onTestFinished(() => void socket.disconnect());

@@ -1,8 +1,8 @@
 import { type Signal, signal } from "@preact/signals";
 import { client, identity, may } from "./client.ts";
 
-/** IDs of the gateway and of the agents of rooms. */
-const NO_PERSON = /^(system$|agent:|$)/;
+/** IDs of the gateway and of the agents and visitors of rooms. */
+const NO_PERSON = /^(system$|agent:|visitor:|$)/;
 /** Delay before a failed request is repeated, in ms. */
 const RETRY_MS = 10_000;
 

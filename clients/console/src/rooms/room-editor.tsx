@@ -152,7 +152,7 @@ function Invitations({ draft: { members: invited }, onChange }: FieldsProps): JS
       {[...names]
         .sort(([, left], [, right]) => left.localeCompare(right))
         .map(([userId, name]) => (
-          <label key={userId}>
+          <label key={userId} class="check">
             <input type="checkbox" checked={invited.includes(userId)} onChange={() => toggle(userId)} /> {name}
           </label>
         ))}

@@ -9,7 +9,7 @@ import { Link } from "../ui/link.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { all, PAGE, useListed } from "../ui/use-lists.ts";
 
-/** All rooms that the person may see. */
+/** All rooms that the person may see, first those with people in them. */
 export function RoomListPage(): JSX.Element {
   const create = may("room:create") && (
     <Link to={{ page: "newRoom" }} class="button primary">
@@ -24,7 +24,7 @@ export function RoomListPage(): JSX.Element {
 }
 
 function RoomList(): JSX.Element {
-  const rooms = useListed(() => all(rest.rooms.list({ limit: PAGE })));
+  const rooms = useListed(async () => (await all(rest.rooms.list({ limit: PAGE }))).sort((a, b) => Math.sign(b.size) - Math.sign(a.size)));
   return (
     <ListSection
       title="All rooms"

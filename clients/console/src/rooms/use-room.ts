@@ -53,7 +53,11 @@ async function follow(roomId: string, show: (changes: Partial<LiveRoom>) => void
   draw();
   for await (const item of room.events()) {
     if (item.type === "reset") events = [];
-    else events.push(item);
+    else {
+      // A droppable event replaces the last one of its sender, so that cursors do not push messages out.
+      if (room.joined.droppable?.[item.event]) events = events.filter(({ event, from }) => event !== item.event || from !== item.from);
+      events.push(item);
+    }
     if (!isPlanned) setTimeout(draw, DRAW_MS);
     isPlanned = true;
   }

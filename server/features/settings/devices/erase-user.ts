@@ -7,10 +7,9 @@ import type { TenantConfiguration } from "../tenant-configuration.ts";
 export async function eraseUser(store: ConfigStore, tenantId: string, userId: string): Promise<void> {
   if (!(await store.mayHaveEntries())) return;
   const tenant = await store.tenant(tenantId);
-  for (const root of userRoots(tenantId, userId)) {
-    const namespaces = (await store.namespaces(root)) ?? (await indexedNamespaces(tenant, tenantId, userId));
-    for (const namespace of namespaces) await tenant.clear(namespace, GATEWAY_ACTOR);
-  }
+  const listed = await Promise.all(userRoots(tenantId, userId).map((root) => store.namespaces(root)));
+  const namespaces = listed.every((names) => names !== null) ? listed.flat() : await indexedNamespaces(tenant, tenantId, userId);
+  for (const namespace of namespaces) await tenant.clear(namespace, GATEWAY_ACTOR);
 }
 
 /** Returns the namespaces of a user in a store that cannot list them. They lack those of devices that were never registered. */

@@ -217,8 +217,8 @@ function concerns(which: (membership: Membership) => boolean, membership: Member
   return which(membership) || (membership instanceof VisitorAccess && which(membership.issuer));
 }
 
-/** Returns the reason that a caller receives. A visitor learns nothing about the issuer of their token. */
+/** Returns the reason that a caller receives. A visitor learns nothing about the issuer of their token, and asks for a new one. */
 function endFor(membership: Membership, end: AccessEnd): AccessEnd {
   const isOfIssuer = membership instanceof VisitorAccess && (end === ACCESS_ENDS.keyRevoked || end === ACCESS_ENDS.removed);
-  return isOfIssuer ? ACCESS_ENDS.visitRevoked : end;
+  return isOfIssuer ? ACCESS_ENDS.changed : end;
 }
