@@ -24,7 +24,9 @@ export function RoomListPage(): JSX.Element {
 }
 
 function RoomList(): JSX.Element {
-  const rooms = useListed(async () => (await all(rest.rooms.list({ limit: PAGE }))).sort((a, b) => Math.sign(b.size) - Math.sign(a.size)));
+  const rooms = useListed(async () =>
+    (await all(rest.rooms.list({ limit: PAGE }))).toSorted((a, b) => Math.sign(b.size) - Math.sign(a.size)),
+  );
   return (
     <ListSection
       title="All rooms"
