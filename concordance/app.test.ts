@@ -91,7 +91,7 @@ test("nodes and clients use TLS, verify it, and follow a new authority without a
   await expect(clientOf(leader).status()).rejects.toThrow("This node requires TLS");
   await expect(askAsNewNode(leader, {})).rejects.toThrow("it requires TLS");
   await expect(askAsNewNode(leader, await trusting(after))).rejects.toThrow("its certificate was rejected");
-  await expect(askAsNewNode(byName, await trusting(before))).rejects.toThrow("does not match");
+  await expect(askAsNewNode(byName, await trusting(before))).rejects.toThrow("ALTNAME_INVALID");
   expect(await problemOf(`https://${leader}`)).toContain("not signed by a trusted authority");
   expect(await problemOf(byName, { ca: before.cert })).toContain("does not match");
   expect(() => clientOf(`http://${leader}`, { ca: before.cert })).toThrow("cannot be combined with TLS");
