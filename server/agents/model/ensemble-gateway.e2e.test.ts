@@ -6,13 +6,9 @@ import { checkLog } from "../testing/session-log.ts";
 import type { Reply } from "./testing/model-endpoint.ts";
 import { startEndpoint } from "./testing/start-endpoint.ts";
 
-const HOSTED = { outlivesGateway: true };
-
-/** Starts a gateway with a session of a model agent, and a client that has joined it. The agent has no host unless it is `HOSTED`. */
+/** Starts a gateway with a session of a model agent, and a client that has joined it. */
 async function stage(url: string, fields: Partial<EnsembleAgent> = {}, options: TestGatewayOptions = {}) {
-  const catalogue = new AgentCatalogue({
-    assistant: { runtime: "ensemble", api: "openai", url, model: "m", outlivesGateway: false, ...fields },
-  });
+  const catalogue = new AgentCatalogue({ assistant: { runtime: "ensemble", api: "openai", url, model: "m", ...fields } });
   const gateway = await startTestGateway({ catalogue, ...options });
   const client = await gateway.connect();
   const sessionId = await client.createSession("assistant", { name: "Named" });
@@ -29,7 +25,7 @@ test("a model agent answers, and its next request holds the conversation, also a
     steps: [{ thought: "They greet me." }, { text: "Hello" }, { text: ` number ${index}` }],
     usage: { input: 100, cached: 60, output: 7 },
   }));
-  const { gateway, client, sessionId } = await stage(endpoint.url, HOSTED);
+  const { gateway, client, sessionId } = await stage(endpoint.url);
   const attachments = [image];
   const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "Hi", attachments }, "ack");
   expect(await client.turnEnd(turnId)).toMatchObject({ type: "turn_complete", finalText: "Hello number 0", stopReason: "end_turn" });
@@ -97,7 +93,7 @@ test("80 turns that fail or are stopped leave no unhandled rejection, and no tra
   const endpoint = await startEndpoint("openai", () => replies[turn % replies.length] ?? {});
   const lines: string[] = [];
   const logging: TestGatewayOptions = { logLevel: "trace", logTo: (line) => lines.push(line) };
-  const staged = await stage(endpoint.url, { ...HOSTED, apiKey: "TEST_MODEL_KEY" }, logging);
+  const staged = await stage(endpoint.url, { apiKey: "TEST_MODEL_KEY" }, logging);
   const { gateway, sessionId } = staged;
   let { client } = staged;
   for (; turn < 80; turn++) {
@@ -254,7 +250,7 @@ test("overload does not open the circuit breaker, and a wait that cannot help fa
 
 test("/ready names a model whose endpoint has failed several times, and the gateway stays ready", async () => {
   const endpoint = await startEndpoint("openai", () => ({ status: 500, headers: { "retry-after": "0" } }));
-  const { gateway, client, sessionId } = await stage(endpoint.url, HOSTED);
+  const { gateway, client, sessionId } = await stage(endpoint.url);
   const stateOf = async () => {
     const response = await gateway.request("GET", "/ready");
     const { checks } = (await response.json()) as { checks: { name: string; status: string }[] };

@@ -9,7 +9,7 @@ const showing = (value: string, tools = [OPEN]) => ({ tools, context: [{ descrip
 const opens = (id: string) => callStep(id, "openOrder", { id });
 
 test("a model receives the results of a page's tools: at once, with the next prompt, and after a restart", async () => {
-  const model = await modelSession("anthropic", { tools: [], outlivesGateway: true });
+  const model = await modelSession("anthropic", { tools: [] });
   const page = new TestPage(httpAgent(() => model.gateway, "/api/v1/ag-ui?agentType=assistant"));
   const request = () => model.requests.findLast(({ body }) => body.tools !== undefined)?.body;
   const received = () => JSON.stringify(request().messages.at(-1));

@@ -7,7 +7,7 @@ import { COUNT, run } from "./testing/run-turn.ts";
 
 test("a built-in agent, a model and an ACP agent return validated JSON; the last two get the instructions", async () => {
   const instructions = "Count in whole numbers.";
-  const { gateway, answers, requests } = await modelSession("anthropic", { outlivesGateway: true });
+  const { gateway, answers, requests } = await modelSession("anthropic");
   const echoed = await run(gateway, { agentType: "echo", text: 'Here: {"count": 3}', outputSchema: COUNT });
   expect(echoed).toMatchObject({ output: { count: 3 }, corrections: 0 });
 

@@ -24,7 +24,7 @@ async function fork({ gateway, client, sessionId }: Session, body: object = {}):
 }
 
 test("signed messages return unchanged after a restart, a rewind and a fork, and another model receives none of them", async () => {
-  const session = await modelSession("anthropic", { outlivesGateway: true });
+  const session = await modelSession("anthropic");
   const { sessionId } = session;
   session.answers.push(
     [

@@ -8,7 +8,7 @@ import { startEndpoint } from "./start-endpoint.ts";
 /** Returns the step of an answer that calls a tool. */
 export const callStep = (id: string, name: string, input: object): Step => ({ call: id, name, input: JSON.stringify(input) });
 
-/** Starts a gateway with a session of a model agent, by default without a host. The model answers with `answers`, then with `Done.` */
+/** Starts a gateway with a session of a model agent. The model answers with `answers`, then with `Done.` */
 export async function modelSession(api: Api, fields: Partial<EnsembleAgent> = {}) {
   const answers: Step[][] = [];
   let accepted = 0;
@@ -17,7 +17,7 @@ export async function modelSession(api: Api, fields: Partial<EnsembleAgent> = {}
     return { steps: body.tools === undefined ? [{ text: "A summary." }] : (answers.shift() ?? [{ text: "Done." }]) };
   });
   const open = async (changed: Partial<EnsembleAgent>, dataDir?: string) => {
-    const entry = { runtime: "ensemble", api, url: endpoint.url, model: "m", outlivesGateway: false, ...fields, ...changed } as const;
+    const entry = { runtime: "ensemble", api, url: endpoint.url, model: "m", ...fields, ...changed } as const;
     const gateway = await startTestGateway({
       catalogue: new AgentCatalogue({ assistant: entry }),
       ...(dataDir === undefined ? {} : { dataDir }),
