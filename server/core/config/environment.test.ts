@@ -253,9 +253,9 @@ test.each<[Env, string]>([
     { OTEL_EXPORTER_OTLP_ENDPOINT: url },
     BAD_COLLECTOR,
   ]),
-  ...["Member", "two words", "a".repeat(65)].map((role): [Env, string] => [
+  ...["Member", "two words", "x", "a".repeat(65)].map((role): [Env, string] => [
     { AUTO_JOIN_ROLE: role },
-    `AUTO_JOIN_ROLE: must be ${ROLES.join(", ")}, the name of a custom role, or none.`,
+    `AUTO_JOIN_ROLE: must be ${ROLES.join(", ")}, a custom role with at least two characters, or none.`,
   ]),
   ...["INFO", "verbose", "constructor"].map((level): [Env, string] => [
     { LOG_LEVEL: level },

@@ -32,8 +32,8 @@ function autoJoinRole(env: Variables, problems: string[]): string | null {
   const text = valueOrDefault(env, "AUTO_JOIN_ROLE");
   if (text === "none") return null;
   const { pattern, maxLength } = SCALARS.RoleName;
-  if (!new RegExp(pattern).test(text) || text.length > maxLength) {
-    problems.push(`AUTO_JOIN_ROLE: must be ${ROLES.join(", ")}, the name of a custom role, or none.`);
+  if (!new RegExp(pattern).test(text) || text.length < 2 || text.length > maxLength) {
+    problems.push(`AUTO_JOIN_ROLE: must be ${ROLES.join(", ")}, a custom role with at least two characters, or none.`);
   }
   return text;
 }

@@ -39,22 +39,28 @@ class JoinedRoom:
                 fields["epoch"] = cursor.epoch
         if events is not None:
             fields["events"] = _names(events)
+        rooms: list[Self] = []
+
+        def on_reply(joined: RoomJoined) -> RoomReader:
+            rooms.append(cls(client, joined, cursor))
+            return rooms[0]._reader
+
         retries = 0
         while True:
             try:
-                membership = RoomMembership.of(client, room_id)
-                return cls(client, membership, await membership.add(fields))
+                await RoomMembership.of(client, room_id).request(fields, on_reply)
+                return rooms[0]
             except GatewayError as error:
                 if not error.retryable or error.code == "ROOM_FULL" or retries == _JOIN_RETRIES:
                     raise
                 await asyncio.sleep(max(error.retry_after or 0.0, client.retry_delay(retries)))
                 retries += 1
 
-    def __init__(self, client: GatewayClient, membership: RoomMembership, reader: RoomReader) -> None:
-        self.id = reader.joined["roomId"]
+    def __init__(self, client: GatewayClient, joined: RoomJoined, cursor: Cursor | None) -> None:
+        self.id = joined["roomId"]
         self._client = client
-        self._membership = membership
-        self._reader = reader
+        self._membership = RoomMembership.of(client, self.id)
+        self._reader: RoomReader = self._membership.add(joined, cursor)
 
     @property
     def joined(self) -> RoomJoined:

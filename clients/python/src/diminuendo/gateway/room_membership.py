@@ -74,28 +74,33 @@ class RoomMembership:
             on("error", self._on_error),
         ]
 
-    async def add(self, fields: Mapping[str, Any]) -> RoomReader:
-        """Joins the room for a further reader. Raises GatewayError."""
+    def add(self, joined: RoomJoined, cursor: Cursor | None) -> RoomReader:
+        """Adds the reader of a reply to `join_room`."""
+        received = joined["lastSeq"] if cursor is None else cursor.after_seq
+        stream = RoomStream(Cursor(received, joined["epoch"]), lambda: self._join() if reader.is_behind else None)
+        reader: RoomReader = RoomReader(stream, joined, list(joined["events"]), received)
+        if not self.readers:
+            self.size, self.participants = joined["room"]["size"], _by_id(joined["participants"])
+        self.readers.append(reader)
+        self._is_entered = True
+        if joined["resume"] == "reset":
+            reader.reset()
+        if self._is_shared:
+            self._join()
+        else:
+            self._resume()
+        return reader
+
+    async def request(self, fields: Mapping[str, Any], add: Callable[[RoomJoined], RoomReader]) -> None:
+        """Joins the room for a further reader, which `add` adds before any later event. Raises GatewayError."""
         added: list[RoomReader] = []
         self._is_shared |= self._is_entered or self._adding > 0
         self._adding += 1
         self._pause()
 
         def on_reply(joined: RoomJoined) -> None:
-            received = fields.get("afterSeq", joined["lastSeq"])
-            stream = RoomStream(Cursor(received, joined["epoch"]), lambda: self._join() if added[0].is_behind else None)
-            if not self.readers:
-                self.size, self.participants = joined["room"]["size"], _by_id(joined["participants"])
-            added.append(RoomReader(stream, joined, list(joined["events"]), received))
-            self.readers += added
-            self._is_entered = True
             self._adding -= 1
-            if joined["resume"] == "reset":
-                added[0].reset()
-            if self._is_shared:
-                self._join()
-            else:
-                self._resume()
+            added.append(add(joined))
 
         try:
             await self._client.send("join_room", fields, is_repeatable=True, on_reply=on_reply)
@@ -108,7 +113,6 @@ class RoomMembership:
                 self._join()
                 self._leave_if_unused()
             raise
-        return added[0]
 
     async def subscribe(self, reader: RoomReader, names: list[str]) -> None:
         def keep(_: object) -> None:
