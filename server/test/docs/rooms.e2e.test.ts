@@ -43,7 +43,7 @@ test("the first room is created and joined as written, and misses nothing when t
   expect(lines).toEqual(["Hello", "Hi", "Missed", "Live"]);
 });
 
-test("the backend and the page of a visitor work as written, outlast an expired token, and stop at a revocation", async () => {
+test("the backend and the page of a visitor work as written, outlast an expired token, renew, and stop at a revocation", async () => {
   const gateway = await useGateway();
   expect(await PAGE.runProgram("async function chatToken", gateway.url)).toBe("visitor:17\nvisitor:18\n");
   const roomId = "support-17";
@@ -52,21 +52,23 @@ test("the backend and the page of a visitor work as written, outlast an expired 
   const shown: unknown[] = [];
   let client!: DialogueClient;
   let hasExpired = false;
+  let renewals = 0;
   await run(PAGE.block("js", "createDialogueClient"), gateway.url, {
     createDialogueClient(config: ClientConfig) {
       client = testClient(config);
       client.onDisconnect(() => (hasExpired = true));
+      client.socket.onAnyOutgoing((name) => name === "dialogue:authenticate" && renewals++);
       return client;
     },
     async fetch() {
-      if (client.connected) return new Response(null, { status: 503 });
-      const issued = await post("room-tokens", { visitorId: "17", rooms, expiresInSeconds: hasExpired ? 600 : 2 });
+      if (client.connected && !hasExpired) return new Response(null, { status: 503 });
+      const issued = await post("room-tokens", { visitorId: "17", rooms, expiresInSeconds: renewals > 0 ? 600 : 2 });
       return Response.json({ roomId, ...((await issued.json()) as object) });
     },
     showMessage: ({ event }: { event: string }) => shown.push(event),
     clearMessages: () => shown.splice(0),
   });
-  await expect.poll(() => hasExpired).toBe(true);
+  await expect.poll(() => renewals).toBe(2);
   await post(`rooms/${roomId}/events`, { event: "status" });
   await expect.poll(() => shown).toEqual(["message", "status"]);
   await post("room-tokens/revoke", { visitorId: "17" });
