@@ -12,8 +12,8 @@ const GIVEN_BY_THE_SERVER = /\/cursor$/;
 const KNOWN_ONLY =
   /\/customRole$|\/timeZone$|\/cron$|\/automations .*(\/types\/-|\/hosts(\/-)?|\/steps|\/steps\/-.*\/after)$|\/allowedAddresses\/-$|\/(invitations|members|members\/\{userId\}) .*\/role$|\/sign-in-providers\/\{name\} \/body/;
 
-/** Events and agents of a room: their names are unique, and agents refer to the events. */
-const RELATED = /\/rooms(\/\{roomId\})? \/(events|events\/-\/name|agents|agents\/-\/(events\/-|answerEvent))$/;
+/** Events and agents of a room, and rooms of a token: their names are unique, and agents refer to the events. */
+const RELATED = /\/rooms(\/\{roomId\})? \/(events|events\/-\/name|agents|agents\/-\/(events\/-|answerEvent))$|\/room-tokens \/rooms$/;
 
 /** Endpoints that change the cluster or its leader, and must not be called on one in use. */
 const MEMBERSHIP = /cluster\/(join|transfer)$/;

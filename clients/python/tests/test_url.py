@@ -28,7 +28,7 @@ def test_what_is_no_address_of_a_gateway_is_rejected(given: str) -> None:
         GatewayClient(given)
 
 
-@pytest.mark.parametrize("given", ["", "h", "h:", "h:65536", "h:1/x", "https://h:1", "a b:1", "h:1:2"])
+@pytest.mark.parametrize("given", ["", "h", "h:", "h:65536", "h:1/x", "ftp://h:1", "a b:1", "h:1:2"])
 def test_what_is_no_address_of_a_node_is_rejected(given: str) -> None:
     with pytest.raises(ValueError, match="Invalid node address"):
         ConcordanceClient([given], "key")

@@ -39,7 +39,8 @@ export const RATE_CHECKS: readonly Check[] = [
       await delay(wait / 2);
       const early = await connection.ask({ type: "ping" }, "WS-RATE-1");
       if (performance.now() - since < wait - SLACK_MS) verifyMatch(LIMITED, early, "WS-RATE-1");
-      await delay(Math.max(0, wait - (performance.now() - since)));
+      // A timer can fire a millisecond early.
+      while (performance.now() - since < wait) await delay(Math.max(1, wait - (performance.now() - since)));
       const served = await connection.ask({ type: "create_session", agentType: "echo" }, "WS-RATE-2");
       verifyMatch({ type: "session_created" }, served, "WS-RATE-2");
     },
