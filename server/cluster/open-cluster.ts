@@ -9,6 +9,7 @@ import type { TenantGate } from "../core/platform/tenant-gate.ts";
 import { lockFolder } from "../core/storage/data-folder/folder-lock.ts";
 import { Layout } from "../core/storage/data-folder/layout.ts";
 import { removeTree } from "../core/storage/data-folder/remove-tree.ts";
+import { folderStore } from "../core/storage/file-store/file-store.ts";
 import { isDamage } from "../core/storage/sqlite/copy-watch.ts";
 import { startStorage } from "../core/storage/start-storage.ts";
 import type { StartThread } from "../core/storage/thread-client.ts";
@@ -21,7 +22,7 @@ import { explainFailure, isMistake } from "./database/explain-failure.ts";
 import { migrate } from "./database/schema.ts";
 import { watchDisk } from "./disk/watch-disk.ts";
 import { Fence } from "./fence.ts";
-import { checkFilesFolder } from "./files-folder.ts";
+import { checkFileStore } from "./files-folder.ts";
 import { askOthersWhileSilent } from "./membership/ask-others.ts";
 import { connectionName, Membership } from "./membership/membership.ts";
 import { convertSnapshots } from "./move/convert-snapshots.ts";
@@ -62,7 +63,7 @@ export async function openCluster({
   startThread,
 }: OpenClusterOptions): Promise<Cluster> {
   const id = randomUUID();
-  const { databaseUrl, listenUrl, takeoverMs, filesDir } = config;
+  const { databaseUrl, listenUrl, takeoverMs, filesDir, filesBucket } = config;
   const onAway = (error: unknown) =>
     error === null ? logger.info("PostgreSQL answers again") : logger.error({ error }, "PostgreSQL is away");
   /** Undoes the steps so far, last first. */
@@ -90,7 +91,9 @@ export async function openCluster({
       onWaiting: () => logger.info("waiting for another gateway to migrate the database"),
     };
     await database.persist(() => migrate(database, migration).catch((error: Error) => withMistake(error, databaseUrl)), START_MS);
-    await checkFilesFolder(database.query, filesDir);
+    const bucket = filesBucket && new (await import("../files/uploads/objects/s3-store.ts")).S3Store({ bucket: filesBucket, logger });
+    undo.push(() => bucket?.close());
+    await checkFileStore(database.query, filesDir, bucket);
     if (keys !== undefined) await checkKeys(database, filesDir, keys);
     const peerServer = await PeerServer.open(config);
     undo.push(() => peerServer.close());
@@ -125,13 +128,17 @@ export async function openCluster({
       },
       startThread,
     });
-    const storage = new SharedStorage(parts, { id, database, fence, notifyPeers, logger });
+    const files =
+      bucket === null
+        ? folderStore(layout)
+        : (await import("./bucket/bucket-store.ts")).bucketStore({ id, layout, database, bucket, logger });
+    const storage = new SharedStorage(parts, { id, database, fence, files, notifyPeers, logger });
     undo.push(() => storage.close());
     undo.push(() => storage.changes.close());
     await storage.changes.start();
     await storage.tables.load();
     if (fenced !== undefined) throw fenced;
-    cluster = new Cluster({ id, config, database, fence, membership, peerServer, storage, inheritance, unlock, logger });
+    cluster = new Cluster({ id, config, database, fence, membership, peerServer, storage, bucket, inheritance, unlock, logger });
     return cluster;
   } catch (error) {
     const cause = fenced ?? error;

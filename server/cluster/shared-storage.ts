@@ -4,6 +4,7 @@ import { encodeBatch, type SectionDraft } from "../../packages/event-log/wal-for
 import type { ModuleContext } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import { removeTree } from "../core/storage/data-folder/remove-tree.ts";
+import type { FileStore } from "../core/storage/file-store/file-store.ts";
 import type { SqlValue, Statement, WalScope } from "../core/storage/requests.ts";
 import type { DatabaseName } from "../core/storage/sqlite/database-pool.ts";
 import type { StorageParts } from "../core/storage/start-storage.ts";
@@ -24,6 +25,7 @@ export interface SharedStorageOptions extends Pick<ModuleContext, "logger"> {
   readonly id: string;
   readonly database: Database;
   readonly fence: Fence;
+  readonly files: FileStore;
   readonly notifyPeers: ChangeLogOptions["notifyPeers"];
 }
 
@@ -44,8 +46,8 @@ export class SharedStorage extends Storage {
   /** Tenants with new entries in their journals, and whether this gateway has added any. */
   readonly #unannounced = new Map<string, boolean>();
 
-  constructor(parts: StorageParts, { id, database, fence, notifyPeers, logger }: SharedStorageOptions) {
-    super(parts);
+  constructor(parts: StorageParts, { id, database, fence, files, notifyPeers, logger }: SharedStorageOptions) {
+    super(parts, files);
     const local: LocalCopy = {
       write: (call, request) => this.write(call, request),
       position: () => this.position,

@@ -9,7 +9,7 @@ import { applySections, countQueuedTurns, createSession } from "../../core/stora
 import { DatabasePool } from "../../core/storage/sqlite/database-pool.ts";
 import { MIGRATIONS } from "../../features/migrations.ts";
 import type { Query } from "../database/database.ts";
-import { checkFilesFolder, isUsed } from "../files-folder.ts";
+import { checkFileStore, isUsed } from "../files-folder.ts";
 import { readLog } from "../logs/log-table.ts";
 import { withConnection, withDatabase } from "../operators/with-database.ts";
 import { convertSnapshots } from "./convert-snapshots.ts";
@@ -70,7 +70,7 @@ export async function exportSnapshot(options: MoveOptions, signal: AbortSignal):
     await query("SET LOCAL idle_in_transaction_session_timeout = 0");
     await checkSameVersion(query, "Use the newest version of Diminuendo that has run in the cluster.");
     await checkIsUsed(query);
-    await checkFilesFolder(query, options.filesDir);
+    await checkFileStore(query, options.filesDir);
     await exportDatabases(query, options);
   };
   const settings = { mode: "ISOLATION LEVEL REPEATABLE READ READ ONLY", answerMs: STATEMENT_MS };

@@ -10,7 +10,7 @@ import type { DataPart } from "../database/data-part.ts";
 import { Database, type Query } from "../database/database.ts";
 import { explainFailure } from "../database/explain-failure.ts";
 import { MIGRATIONS, type MigrateOptions, migrate } from "../database/schema.ts";
-import { checkFilesFolder } from "../files-folder.ts";
+import { checkFileStore } from "../files-folder.ts";
 import { ACCOUNTS_PART } from "../identity/move-accounts.ts";
 import { ROOMS_PART } from "../rooms/rooms-part.ts";
 
@@ -39,7 +39,7 @@ export const STATEMENT_MS = 600_000;
 /** Runs a move in one transaction, during which no gateway can join. */
 export function inMove<T>(options: MoveOptions & MigrateOptions, move: (query: Query) => Promise<T>): Promise<T> {
   return whileStopped(options, async (query) => {
-    await checkFilesFolder(query, options.filesDir);
+    await checkFileStore(query, options.filesDir);
     return move(query);
   });
 }

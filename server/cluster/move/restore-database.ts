@@ -8,7 +8,7 @@ import { namesIn } from "../database/checks/facts.ts";
 import type { Query } from "../database/database.ts";
 import { MIGRATIONS } from "../database/schema.ts";
 import { PLATFORM_SCOPE } from "../database/tables/scopes.ts";
-import { CLUSTER_FILE, checkFilesFolder, isUsed } from "../files-folder.ts";
+import { CLUSTER_FILE, checkFileStore, isUsed } from "../files-folder.ts";
 import { importDatabases } from "./import-folder.ts";
 import { abortable, checkSameVersion, DATA_PARTS, type MoveOptions, whileStopped } from "./move.ts";
 
@@ -40,7 +40,7 @@ export function restoreDatabase<T>(target: RestoreTarget, dataDir: string, insta
     const query = abortable(inTransaction, target.signal);
     await checkTarget(query, target);
     if (await isUsed(query)) await emptyTables(query);
-    await checkFilesFolder(query, dataDir);
+    await checkFileStore(query, dataDir);
     const { tenantIds } = await importDatabases(query, move);
     for (const part of DATA_PARTS) await part.import({ ...move, query, tenantIds });
     await removeDatabases(dataDir);

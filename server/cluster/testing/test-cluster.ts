@@ -39,12 +39,15 @@ export interface TestClusterOptions {
   serverUrl?: string;
   /** Whether the database is migrated; true by default. */
   hasTables?: boolean;
+  /** URL of a bucket that takes the place of the shared folder. See `useBucketClusters`. */
+  objectsUrl?: string | undefined;
 }
 
 /** Creates a cluster without data or gateways. */
 export async function startTestCluster({
   serverUrl = inject("postgresUrl"),
   hasTables = true,
+  objectsUrl = process.env["TEST_OBJECTS_URL"],
 }: TestClusterOptions = {}): Promise<TestCluster> {
   const name = `test_${randomUUID().replaceAll("-", "")}`;
   await createDatabase(serverUrl, name, hasTables);
@@ -52,8 +55,11 @@ export async function startTestCluster({
   const databaseUrl = ownerUrl(serverUrl, name);
   if (serverUrl === inject("postgresUrl")) onTestFinished(async () => void (await queryOnce(serverUrl, `DROP DATABASE ${name} (FORCE)`)));
   const filesDir = await temporaryFolder();
+  const files = objectsUrl
+    ? { OBJECTS_URL: objectsUrl.replace("?", `/${name}?`), ENCRYPTION_KEYS: `test:${Buffer.alloc(32, 7).toString("base64")}` }
+    : { FILES_DIR: filesDir };
   // Long, so that a busy machine causes no takeover.
-  const env = { DATABASE_URL: databaseUrl, FILES_DIR: filesDir, PEER_KEY: "test-key-".repeat(4), TAKEOVER_TIME: "600000" };
+  const env: Record<string, string> = { DATABASE_URL: databaseUrl, ...files, PEER_KEY: "test-key-".repeat(4), TAKEOVER_TIME: "600000" };
   const query: TestCluster["query"] = (sql, params) => queryOnce(adminUrl, sql, params);
   const idOf: TestCluster["idOf"] = async ({ dataDir }) => (await readFile(join(dataDir, "gateway-id"), "utf8")).trim();
   return {

@@ -1,6 +1,7 @@
-import { resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { SCHEMA_PARAMETER, urlParameters, withDefaults, withPasswordFile } from "../util/postgres/database-url.ts";
 import { sslModeOf, tlsMistakeIn } from "../util/postgres/ssl-mode.ts";
+import { type BucketConfig, readObjects } from "./objects.ts";
 import type { VariableName } from "./variable-definitions.ts";
 import { type Variables, valueOrDefault } from "./variables.ts";
 
@@ -10,8 +11,10 @@ export interface ClusterConfig {
   readonly databaseUrl: string;
   /** Like `databaseUrl`, for notifications; null if they use that. */
   readonly listenUrl: string | null;
-  /** Folder that all gateways share. */
+  /** Folder that all gateways share. With `filesBucket`, the folder of this gateway's copies. */
   readonly filesDir: string;
+  /** Bucket with all files; null if they are in `FILES_DIR`. */
+  readonly filesBucket: BucketConfig | null;
   /** Secret with which gateways authenticate to each other. */
   readonly peerKey: string;
   readonly peerHost: string;
@@ -33,7 +36,7 @@ const TAKEOVER_MS = { min: 1000, max: 3_600_000 };
 /** Reads `DATABASE_URL` and the variables that go with it. Returns null if it is not set. */
 export function readCluster(
   env: Variables,
-  { devMode, host }: { devMode: boolean; host: string },
+  { devMode, host, bucket }: { devMode: boolean; host: string; bucket: BucketConfig | null },
   problems: string[],
 ): ClusterConfig | null {
   const ofValues: string[] = [];
@@ -42,7 +45,12 @@ export function readCluster(
   const urls = readUrls(env, ofValues);
   if (!env["DATABASE_URL"]) return null;
   problems.push(...ofValues);
-  if (!FILES_DIR) problems.push("FILES_DIR: must be set together with DATABASE_URL. Name a folder that all gateways share.");
+  if (!FILES_DIR && !env["OBJECTS_URL"]) {
+    problems.push("FILES_DIR: must be set together with DATABASE_URL, unless OBJECTS_URL names a bucket for all files.");
+  }
+  const files = FILES_DIR
+    ? { filesDir: FILES_DIR, filesBucket: null }
+    : { filesDir: join(valueOrDefault(env, "DATA_DIR"), "files"), filesBucket: bucket };
   const peerKey = PEER_KEY || DEV_KEY;
   if (!/^[!-~]+$/.test(peerKey) || (!devMode && peerKey.length < SHORTEST_KEY)) {
     problems.push(`PEER_KEY: must be at least ${SHORTEST_KEY} printable ASCII characters without spaces, the same for all gateways.`);
@@ -62,12 +70,13 @@ export function readCluster(
     problems.push(`TAKEOVER_TIME: must be a number of milliseconds from ${TAKEOVER_MS.min} to ${TAKEOVER_MS.max}.`);
   }
   const peerUrl = PEER_URL ? PEER_URL.replace(/\/$/, "") : null;
-  return { ...urls, filesDir: FILES_DIR, peerKey, peerHost, peerPort, peerUrl, takeoverMs };
+  return { ...urls, ...files, peerKey, peerHost, peerPort, peerUrl, takeoverMs };
 }
 
 /** Like `readCluster`, for a command. That opens no port to the network, and leaves the check of its key to a gateway. */
 export function readClusterOfCommand(env: Variables, problems: string[]): ClusterConfig | null {
-  return readCluster({ ...env, PEER_HOST: "", PEER_PORT: "", PEER_URL: "" }, { devMode: true, host: "127.0.0.1" }, problems);
+  const { bucket } = readObjects(env, env["DATABASE_URL"] ? problems : []);
+  return readCluster({ ...env, PEER_HOST: "", PEER_PORT: "", PEER_URL: "" }, { devMode: true, host: "127.0.0.1", bucket }, problems);
 }
 
 /** Reads the URLs of the database, and adds the variables that apply to each connection. */

@@ -7,6 +7,7 @@ import { namesIn } from "../util/files.ts";
 import type { ChangeNotification, NotificationListener, NotificationSource, NotificationType } from "./change-notifications.ts";
 import { ChangeQueue } from "./change-queue.ts";
 import { type Layout, segmentNumber } from "./data-folder/layout.ts";
+import { type FileStore, folderStore } from "./file-store/file-store.ts";
 import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./projections/room-database.ts";
 import type { HydratedSession } from "./projections/session-database.ts";
 import type { Change, EventRun, ReaderCalls, SqlValue, Statement, WalScope, WriterCalls } from "./requests.ts";
@@ -27,6 +28,7 @@ const UNANNOUNCED_BYTES = 64 * 1024 * 1024;
  */
 export class Storage {
   readonly layout: Layout;
+  readonly files: FileStore;
   /** The logs of sessions. */
   readonly sessionEvents: EventSource = {
     applyWal: ({ logId }) => this.applyWal({ sessionId: logId }),
@@ -57,7 +59,11 @@ export class Storage {
   /** Settles when the latest write to the write-ahead log has ended. */
   #writing: Promise<unknown> = Promise.resolve();
 
-  protected constructor({ layout, writer, reader, wal, openLogs, onFault, entryListeners }: StorageParts) {
+  protected constructor(
+    { layout, writer, reader, wal, openLogs, onFault, entryListeners }: StorageParts,
+    files: FileStore = folderStore(layout),
+  ) {
+    this.files = files;
     this.#entryListeners = entryListeners;
     this.layout = layout;
     this.#writer = writer;

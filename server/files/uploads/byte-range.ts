@@ -1,4 +1,4 @@
-import type { ByteRange } from "./objects/object-store.ts";
+import type { ByteRange } from "../../core/storage/file-store/object-store.ts";
 
 /**
  * Evaluates the `Range` of a request (RFC 9110, section 14.2). Pure.

@@ -2,10 +2,10 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import type { UploadedFile } from "../../../generated/gateway/types.ts";
 import { contentDisposition } from "../../core/request/file-name.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { ByteRange } from "../../core/storage/file-store/object-store.ts";
 import { SAFE_FILE_HEADERS } from "../../core/util/http-headers.ts";
 import { requestedRange } from "./byte-range.ts";
 import { isShown } from "./media-type.ts";
-import type { ByteRange } from "./objects/object-store.ts";
 
 /**
  * Returns the response with the content of a file, or the requested part.

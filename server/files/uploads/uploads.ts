@@ -7,6 +7,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { cleanFileName } from "../../core/request/file-name.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { ByteRange } from "../../core/storage/file-store/object-store.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -14,7 +15,6 @@ import { ALONE, type Gateways } from "../../core/util/gateways.ts";
 import { type ContentFacts, ContentSummary } from "./content-summary.ts";
 import { type FileReader, PRIVACY, type Privacy } from "./file-privacy.ts";
 import * as rows from "./file-rows.ts";
-import type { ByteRange } from "./objects/object-store.ts";
 import { Objects } from "./objects/objects.ts";
 import { Quota } from "./quota.ts";
 

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import type { BucketConfig } from "../../../core/config/objects.ts";
 import { createLogger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import type { ObjectStore } from "../../../files/uploads/objects/object-store.ts";
+import type { ObjectStore } from "../../../core/storage/file-store/object-store.ts";
 import { CommandFailure } from "../command-failure.ts";
 
 /** Content of uploaded files, as a registry lists it. */

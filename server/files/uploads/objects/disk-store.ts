@@ -5,8 +5,8 @@ import { dirname, join } from "node:path";
 import { addAbortSignal } from "node:stream";
 import { isHash } from "../../../core/storage/data-folder/content-hash.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
+import type { ObjectStore, ReadOptions, StoredObject } from "../../../core/storage/file-store/object-store.ts";
 import { namesIn, nullIfAbsent, syncPath, syncUpTo } from "../../../core/util/files.ts";
-import type { ObjectStore, ReadOptions, StoredObject } from "./object-store.ts";
 
 /** Size of the pieces in which objects are read, in bytes. */
 const PIECE_BYTES = 256 * 1024;

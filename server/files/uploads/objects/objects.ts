@@ -7,9 +7,9 @@ import type { BucketConfig } from "../../../core/config/objects.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
+import type { ObjectStore, ReadOptions } from "../../../core/storage/file-store/object-store.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { DiskStore } from "./disk-store.ts";
-import type { ObjectStore, ReadOptions } from "./object-store.ts";
 
 /** Content in a local file. */
 export interface LocalContent {

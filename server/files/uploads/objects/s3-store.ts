@@ -19,8 +19,8 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { isHash } from "../../../core/storage/data-folder/content-hash.ts";
+import type { ObjectStore, ReadOptions, StoredObject } from "../../../core/storage/file-store/object-store.ts";
 import { withIdleTimeout } from "../../../core/util/streams.ts";
-import type { ObjectStore, ReadOptions, StoredObject } from "./object-store.ts";
 
 /** Size of the parts of large objects, in bytes. S3 accepts 10,000 parts. */
 const PART_BYTES = 16 * 1024 * 1024;
@@ -34,40 +34,53 @@ export interface S3StoreOptions extends Pick<ModuleContext, "logger"> {
   readonly bucket: BucketConfig;
   /** Longest time for which the store may be silent, in ms. */
   readonly timeoutMs?: number;
+  /** Folder of the objects, below that of each tenant. Default: `objects`. */
+  readonly folder?: string;
 }
 
 /** Objects in a bucket. Their keys are the paths that they have below `tenants/` on the disk, so that any tool can copy between both. */
 export class S3Store implements ObjectStore {
+  readonly #options: S3StoreOptions;
   readonly #client: S3Client;
   readonly #bucket: string;
   readonly #prefix: string;
   readonly #logger: Logger;
   readonly #timeoutMs: number;
 
-  constructor({ bucket: { name, prefix, endpoint, addressing, region, credentials }, logger, timeoutMs = 20_000 }: S3StoreOptions) {
+  constructor(options: S3StoreOptions, client?: S3Client) {
+    const { bucket, logger, timeoutMs = 20_000 } = options;
+    const { name, prefix, endpoint, addressing, region, credentials } = bucket;
+    this.#options = options;
     this.#bucket = name;
     this.#prefix = prefix;
     this.#logger = logger;
     this.#timeoutMs = timeoutMs;
     // Each download holds a connection for as long as its client reads, so a limit would let slow clients block all others.
     const agent = { keepAlive: true, maxSockets: Number.POSITIVE_INFINITY };
-    this.#client = new S3Client({
-      region,
-      ...(endpoint === null ? {} : { endpoint }),
-      forcePathStyle: addressing === "path",
-      ...(credentials === null ? {} : { credentials }),
-      // Many compatible stores reject the checksums that the SDK adds by default.
-      requestChecksumCalculation: "WHEN_REQUIRED",
-      responseChecksumValidation: "WHEN_REQUIRED",
-      requestHandler: {
-        connectionTimeout: CONNECT_MS,
-        socketTimeout: timeoutMs,
-        httpAgent: outgoingAgent("http", agent),
-        httpsAgent: outgoingAgent("https", agent),
-      },
-      // Proxies often reject it, and `outgoingAgent` cannot redirect such a request.
-      ...(hasProxy(process.env) && { expectContinueHeader: false }),
-    });
+    this.#client =
+      client ??
+      new S3Client({
+        region,
+        ...(endpoint === null ? {} : { endpoint }),
+        forcePathStyle: addressing === "path",
+        ...(credentials === null ? {} : { credentials }),
+        // Many compatible stores reject the checksums that the SDK adds by default.
+        requestChecksumCalculation: "WHEN_REQUIRED",
+        responseChecksumValidation: "WHEN_REQUIRED",
+        requestHandler: {
+          connectionTimeout: CONNECT_MS,
+          socketTimeout: timeoutMs,
+          httpAgent: outgoingAgent("http", agent),
+          httpsAgent: outgoingAgent("https", agent),
+        },
+        // Proxies often reject it, and `outgoingAgent` cannot redirect such a request.
+        ...(hasProxy(process.env) && { expectContinueHeader: false }),
+      });
+  }
+
+  /** Returns the objects of another folder. They share the connections of this store. */
+  in(folder: string): S3Store {
+    return new S3Store({ ...this.#options, folder }, this.#client);
   }
 
   async put(tenantId: string, hash: string, path: string): Promise<void> {
@@ -178,7 +191,7 @@ export class S3Store implements ObjectStore {
   }
 
   #folder(tenantId: string): string {
-    return `${this.#prefix}${tenantId}/objects/`;
+    return `${this.#prefix}${tenantId}/${this.#options.folder ?? "objects"}/`;
   }
 
   #place(tenantId: string, hash: string): { Bucket: string; Key: string } {

@@ -1,0 +1,28 @@
+import type { Logger } from "../../core/observability/logger.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { type FileStore, folderStore } from "../../core/storage/file-store/file-store.ts";
+import type { S3Store } from "../../files/uploads/objects/s3-store.ts";
+import type { Database } from "../database/database.ts";
+
+export interface BucketStoreOptions {
+  /** ID of the gateway. */
+  readonly id: string;
+  readonly layout: Layout;
+  readonly database: Database;
+  readonly bucket: S3Store;
+  readonly logger: Logger;
+}
+
+/** Returns the store of a cluster without `FILES_DIR`. */
+export function bucketStore(options: BucketStoreOptions): FileStore {
+  const local = folderStore(options.layout);
+  return {
+    objectsIn: (folder) => options.bucket.in(folder),
+
+    sessions: local.sessions,
+
+    mirrors: local.mirrors,
+
+    keys: local.keys,
+  };
+}

@@ -1,0 +1,56 @@
+import type { Layout } from "../data-folder/layout.ts";
+import type { ObjectStore } from "./object-store.ts";
+
+/**
+ * Keeps the files of `Layout.files` for all gateways. Services work on that folder, and tell the store before they read and after they
+ * have written. In a bucket store the folder is a local copy. In a folder store it is the original, so there is nothing to do.
+ */
+export interface FileStore {
+  /** Returns the objects below a folder of each tenant, such as `skills`; null in a folder store. */
+  objectsIn(folder: string): ObjectStore | null;
+
+  readonly sessions: SessionFiles;
+
+  readonly mirrors: MirrorFiles;
+
+  readonly keys: KeyFileStore;
+}
+
+/** The folders of sessions. */
+export interface SessionFiles {
+  /** Brings the local folder up to date. Only for the owner. The workspace may be reduced afterwards. */
+  restore(tenantId: string, sessionId: string): Promise<void>;
+  /** Stores what has changed in the local folder. Only for the owner. */
+  store(tenantId: string, sessionId: string): Promise<void>;
+  /** Calls a function with a layout in which it can read the folder of a session that any gateway may own. */
+  read<T>(tenantId: string, sessionId: string, use: (layout: Layout) => Promise<T>): Promise<T>;
+}
+
+/** The git objects that sessions borrow from mirrors. */
+export interface MirrorFiles {
+  /** Gives the local mirror the objects that were stored. Creates it if necessary. */
+  restore(tenantId: string, name: string): Promise<void>;
+  /** Stores the objects of the local mirror that are not stored yet. */
+  store(tenantId: string, name: string): Promise<void>;
+}
+
+/** Keys, sign-ins and the other small files that every gateway reads. */
+export interface KeyFileStore {
+  /** Stores the present state of a file or folder, also its absence. The other gateways have it after their next `sync`. */
+  store(path: string): Promise<void>;
+}
+
+const done = () => Promise.resolve();
+
+/** Returns the store of a gateway that is alone, or has `FILES_DIR`. */
+export function folderStore(layout: Layout): FileStore {
+  return {
+    objectsIn: () => null,
+
+    sessions: { restore: done, store: done, read: (_tenantId, _sessionId, use) => use(layout) },
+
+    mirrors: { restore: done, store: done },
+
+    keys: { store: done },
+  };
+}
