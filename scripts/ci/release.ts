@@ -26,6 +26,7 @@ function commandsOf(seed: number): string[] {
   return [
     "conformance:all",
     "conformance:cluster",
+    "conformance:cluster -- --workers --steady",
     `simulate -- --from ${seed} --seeds 4000`,
     `simulate:cluster -- --seed ${seed} --seeds 10000`,
     `concordance:chaos -- --seconds 300 --seed ${seed}`,

@@ -7,7 +7,9 @@ import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
+import { type S3Server, startS3Server } from "../../server/files/uploads/testing/s3-server.ts";
 import { type Balancer, startBalancer } from "./balancer.ts";
+import { commandPid, onMachine, type Role } from "./machine.ts";
 import { Postgres } from "./postgres.ts";
 
 const GATEWAY = fileURLToPath(new URL("../../server/serve.js", import.meta.url));
@@ -18,7 +20,10 @@ export interface LocalGateway {
   readonly number: number;
   /** Its name in the console. */
   readonly name: string;
+  readonly role: Role;
   readonly pid: number;
+  /** Folder with all its own files. */
+  readonly disk: string;
   /** Resolves when the process has ended. */
   readonly ended: Promise<unknown>;
 }
@@ -26,13 +31,15 @@ export interface LocalGateway {
 export interface LocalClusterOptions {
   /** Port of the load balancer. Gateways take the ports after it, or any if it is 0. */
   readonly port: number;
+  /** Whether the files are in SeaweedFS, and each gateway sees only its own disk. Linux only. */
+  readonly hasBucket: boolean;
   /** Receives what happens, as sentences. */
   readonly report: (text: string) => void;
 }
 
 /** Gateways, PostgreSQL with a synchronous standby, and proxies before both, as processes on loopback with temporary data. */
 export class LocalCluster {
-  /** Folder with the shared files, and with the data folder and the log of each gateway. */
+  /** Folder with the shared files, and with the disk and the log of each gateway. */
   folder = "";
   readonly #options: LocalClusterOptions;
   readonly #gateways = new Map<number, LocalGateway>();
@@ -40,13 +47,16 @@ export class LocalCluster {
   /** The primary, then its standby. */
   readonly #servers: Postgres[] = [];
   readonly #peerKey = randomBytes(24).toString("hex");
+  /** Variables that name the shared folder or the bucket. */
+  #files: Record<string, string> = {};
+  #s3Server: S3Server | undefined;
   #balancer: Balancer | undefined;
   #databaseProxy: Balancer | undefined;
 
   constructor(options: LocalClusterOptions) {
     this.#options = options;
     process.once("exit", () => {
-      for (const child of this.#children.values()) child.kill();
+      for (const child of this.#children.values()) this.#end(child);
     });
   }
 
@@ -61,13 +71,14 @@ export class LocalCluster {
   /** The variables that all gateways have. */
   get env(): Record<string, string> {
     const { host } = new URL(this.#databaseProxy?.url ?? "");
-    return { DATABASE_URL: `postgres://diminuendo@${host}/diminuendo`, FILES_DIR: join(this.folder, "files"), PEER_KEY: this.#peerKey };
+    return { DATABASE_URL: `postgres://diminuendo@${host}/diminuendo`, ...this.#files, PEER_KEY: this.#peerKey };
   }
 
   /** Starts everything but the gateways. Call `stop` even if it fails. */
   async open(): Promise<void> {
     this.#balancer = await startBalancer({ port: this.#options.port });
     this.folder = await mkdtemp(join(tmpdir(), "diminuendo-cluster-"));
+    this.#files = this.#options.hasBucket ? await this.#startBucket() : { FILES_DIR: join(this.folder, "files") };
     const primary = await Postgres.start();
     this.#servers.push(primary);
     await primary.query("CREATE DATABASE diminuendo STRATEGY FILE_COPY");
@@ -76,17 +87,21 @@ export class LocalCluster {
   }
 
   /** Starts a gateway with the lowest free number. @throws Error if it exits before it serves */
-  async startGateway(): Promise<LocalGateway> {
-    const { port, report } = this.#options;
+  async startGateway(role: Role, variables: Readonly<Record<string, string>> = {}): Promise<LocalGateway> {
+    const { port, hasBucket, report } = this.#options;
     let number = 1;
     while (this.#children.has(number)) number++;
-    const own = { PORT: String(port === 0 ? 0 : port + number), DATA_DIR: join(this.folder, `gateway-${number}`) };
-    const env = { ...process.env, ...this.env, ...own, HOST: "127.0.0.1", PEER_HOST: "", PEER_PORT: "", PEER_URL: "" };
+    const disk = join(this.folder, "disks", String(number));
+    const launch = hasBucket
+      ? onMachine(disk, [process.execPath, GATEWAY], true)
+      : { program: process.execPath, args: [GATEWAY], env: { DATA_DIR: disk } };
+    const own = { ...launch.env, PORT: String(port === 0 ? 0 : port + number), GATEWAY_ROLE: role };
+    const env = { ...process.env, ...variables, ...this.env, ...own, HOST: "127.0.0.1", PEER_HOST: "", PEER_PORT: "", PEER_URL: "" };
     // In its own process group, so that Ctrl-C is handled here first.
-    const child = spawn(process.execPath, [GATEWAY], { env, stdio: ["ignore", "pipe", "inherit"], detached: true });
+    const child = spawn(launch.program, launch.args, { env, stdio: ["ignore", "pipe", "inherit"], detached: true });
     this.#children.set(number, child);
     const ended = once(child, "exit").finally(() => this.#children.delete(number));
-    child.stdout.pipe(createWriteStream(`${own.DATA_DIR}.log`, { flags: "a" }));
+    child.stdout.pipe(createWriteStream(join(this.folder, `gateway-${number}.log`), { flags: "a" }));
     const url = await new Promise<string>((resolve, reject) => {
       let lastLine = "";
       const lines = createInterface({ input: child.stdout });
@@ -99,15 +114,23 @@ export class LocalCluster {
         else if (!line.startsWith("{")) report(line);
       });
     });
-    const gateway = { number, name: `${hostname()}:${new URL(url).port}`, pid: child.pid ?? 0, ended };
+    const pid = hasBucket ? commandPid(child.pid ?? 0) : (child.pid ?? 0);
+    const gateway = { number, name: `${hostname()}:${new URL(url).port}`, role, pid, disk, ended };
     this.#gateways.set(number, gateway);
-    this.#balancer?.add(url);
+    if (role !== "worker") this.#balancer?.add(url);
     void ended.then(([code, signal]) => {
       this.#gateways.delete(number);
       this.#balancer?.remove(url);
       report(`Gateway ${number} ${signal === null ? `has exited with ${code}` : `was ended by ${signal}`}.`);
     });
     return gateway;
+  }
+
+  /** Kills a gateway, and deletes its disk. */
+  async lose({ pid, ended, disk }: LocalGateway): Promise<void> {
+    process.kill(pid, "SIGKILL");
+    await ended;
+    await rm(disk, { recursive: true, force: true, maxRetries: 5 });
   }
 
   /** Crashes the primary, promotes the standby, and gives it a new standby before gateways reach it. */
@@ -123,8 +146,20 @@ export class LocalCluster {
 
   /** Ends all processes, and removes the data. */
   async stop(): Promise<void> {
-    await Promise.all([...this.#children.values()].map((child) => (child.kill() ? once(child, "exit") : undefined)));
+    await Promise.all([...this.#children.values()].map((child) => (this.#end(child) ? once(child, "exit") : undefined)));
     await Promise.all([this.#balancer?.close(), this.#databaseProxy?.close(), ...this.#servers.map((server) => server.stop())]);
+    await this.#s3Server?.stop();
     if (this.folder !== "") await rm(this.folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  async #startBucket(): Promise<Record<string, string>> {
+    this.#s3Server = await startS3Server({ detached: true });
+    const keys = process.env["ENCRYPTION_KEYS"] || `first:${randomBytes(32).toString("base64")}`;
+    return { FILES_DIR: "", OBJECTS_URL: await this.#s3Server.newBucketUrl(), ENCRYPTION_KEYS: keys };
+  }
+
+  /** Ends a gateway with its agents. A container ignores SIGTERM. */
+  #end(child: ChildProcess): boolean {
+    return child.kill(this.#options.hasBucket ? "SIGKILL" : "SIGTERM");
   }
 }

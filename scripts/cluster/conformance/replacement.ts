@@ -3,6 +3,7 @@ import { appendFile } from "node:fs/promises";
 import type { Socket } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Balancer } from "../balancer.ts";
+import type { Role } from "../machine.ts";
 
 /*
  * A lasting client is a check whose connections must not be closed by a replacement. The balancer knows it by its loopback address: the
@@ -30,13 +31,19 @@ export function isLasting(address: string | undefined): boolean {
 
 export interface Gateway {
   readonly url: string;
+  readonly role: Role;
   readonly child: ChildProcess;
   readonly exited: Promise<number>;
   /** Returns its signal, if one has ended it, and the end of its log, in one line. */
   lastOutput(): string;
 }
 
-/** Three gateways that are not drained for as long as lasting clients use them. */
+/** Returns the URLs of those gateways that serve clients. */
+export function clientUrls(gateways: readonly Gateway[]): string[] {
+  return gateways.filter(({ role }) => role !== "worker").map(({ url }) => url);
+}
+
+/** Gateways that are not drained for as long as lasting clients use them. */
 interface UndrainedGateways {
   readonly gateways: readonly Gateway[];
   readonly released: PromiseWithResolvers<void>;
@@ -67,21 +74,21 @@ export class Replacement {
         spared.released.resolve();
       }, LINGER_MS);
     });
-    return spared.gateways.map(({ url }) => url);
+    return clientUrls(spared.gateways);
   };
 
   /**
    * @param start starts a gateway; returns null to end the replacement
    * @param report file that gets a line for each replaced gateway
    */
-  async run(balancer: Balancer, start: () => Promise<Gateway | null>, report: string): Promise<void> {
+  async run(balancer: Balancer, start: (role: Role) => Promise<Gateway | null>, report: string): Promise<void> {
     for (;;) {
       await delay(REPLACE_MS);
-      const next = await start();
+      const next = await start((this.#serving[0] as Gateway).role);
       if (next === null) return;
       const oldest = this.#serving.shift() as Gateway;
       this.#serving.push(next);
-      balancer.add(next.url);
+      if (next.role !== "worker") balancer.add(next.url);
       balancer.remove(oldest.url);
       void this.#drain(oldest, report);
     }

@@ -14,6 +14,8 @@ import { toLasting } from "./replacement.ts";
 export interface ClusterRun {
   readonly spec: Spec;
   readonly postgresUrl: string;
+  /** Bucket for a front and three workers. Without it, three gateways share a folder. */
+  readonly objectsUrl?: string | undefined;
   /** Patterns of `--only`; none for all checks of the gateway. */
   readonly only: readonly string[];
   /** File for the exit codes of replaced gateways. Without it, none is replaced. */
@@ -25,7 +27,7 @@ export interface ClusterRun {
   readonly onRepeat?: (outcome: Outcome) => void;
 }
 
-const LAUNCHER = fileURLToPath(new URL("three-gateways.ts", import.meta.url));
+const LAUNCHER = fileURLToPath(new URL("gateways.ts", import.meta.url));
 const EXPECTED = new URL("../../../conformance/expected-failures.json", import.meta.url);
 /** Checks that need a connection for longer than a gateway lives while they are replaced, beside those that mostly wait. */
 const OUTLASTING = ["acp-v1/http/idle"];
@@ -33,15 +35,16 @@ const OUTLASTING = ["acp-v1/http/idle"];
 const SIGNS_OF_DRAIN =
   /\b(server_shutdown|SHUTTING_DOWN|GATEWAY_RESTARTED|1001|503|inactive|connection (was )?(closed|stopped)|did not answer|hang up|ECONNRESET)\b/;
 
-/** Runs checks of the conformance suite with each connection to another of three gateways. */
+/** Runs checks of the conformance suite with each connection to another of three gateways, or to the front of three workers. */
 export async function runOnCluster(run: ClusterRun): Promise<ReportedOutcome[]> {
-  const { spec, postgresUrl, only, replacements, takeoverTime, onResult, onRepeat } = run;
+  const { spec, postgresUrl, objectsUrl, only, replacements, takeoverTime, onResult, onRepeat } = run;
   const profiles = spec.profiles.filter((profile) => !profile.startsWith("concordance"));
   const expected = JSON.parse(await readFile(EXPECTED, "utf8")) as ExpectedFailure[];
   const replace = replacements === undefined ? [] : ["--replace", replacements];
+  const bucket = objectsUrl === undefined ? [] : ["--bucket", objectsUrl];
   const takeover = takeoverTime === undefined ? [] : ["--takeover", takeoverTime];
   const lasting = new WeakSet<ServerRequirements>();
-  const target = await startTarget([process.execPath, LAUNCHER, "--postgres", postgresUrl, ...replace, ...takeover], lasting);
+  const target = await startTarget([process.execPath, LAUNCHER, "--postgres", postgresUrl, ...bucket, ...replace, ...takeover], lasting);
   const asLasting = (check: Check): Check => {
     const needs = { ...check.needs };
     lasting.add(needs);

@@ -22,8 +22,8 @@ export interface S3Server {
   stop(): Promise<void>;
 }
 
-/** Starts SeaweedFS, which checks the signature of every request. */
-export async function startS3Server(): Promise<S3Server> {
+/** Starts SeaweedFS, which checks the signature of every request. With `detached`, Ctrl-C does not reach it. */
+export async function startS3Server({ detached = false } = {}): Promise<S3Server> {
   const folder = await mkdtemp(join(tmpdir(), "s3-"));
   const identity = { name: KEY, credentials: [{ accessKey: KEY, secretKey: SECRET }], actions: ["Admin"] };
   await writeFile(join(folder, "s3.json"), JSON.stringify({ identities: [identity] }));
@@ -34,7 +34,10 @@ export async function startS3Server(): Promise<S3Server> {
     cwd: folder,
     env: { PATH: process.env["PATH"], ...env },
     stdio: "ignore",
+    detached,
   });
+  const kill = () => server.kill("SIGKILL");
+  process.once("exit", kill);
   let failure: unknown;
   server.once("error", (error) => (failure = error));
   const closed = new Promise((resolve) => server.once("close", resolve));
@@ -47,7 +50,8 @@ export async function startS3Server(): Promise<S3Server> {
   };
   const stop = async () => {
     client.destroy();
-    server.kill("SIGKILL");
+    process.off("exit", kill);
+    kill();
     await closed;
     await rm(folder, { recursive: true, force: true });
   };
@@ -61,7 +65,7 @@ export async function startS3Server(): Promise<S3Server> {
     }
   }
   await stop();
-  throw new Error("SeaweedFS cannot be started. See docs/internals/testing.md.", { cause: failure });
+  throw new Error("SeaweedFS cannot be started. Put `weed` on the PATH, or name it in SEAWEEDFS.", { cause: failure });
 }
 
 async function argumentsFor(port: number): Promise<string[]> {
