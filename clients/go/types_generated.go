@@ -5116,6 +5116,8 @@ type Repository struct {
 	TestPaths []string `json:"testPaths,omitzero"`
 	// Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes.
 	TestTimeLimitMs *int64 `json:"testTimeLimitMs,omitzero"`
+	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself.
+	WorkerLabels []string `json:"workerLabels,omitzero"`
 	// Present if finished work is reviewed automatically.
 	AutoReview *AutoReview `json:"autoReview,omitzero"`
 	// `mirroring` until the mirror is complete. Sessions can be created before. If it has `failed`, the next session tries again. Values: `mirroring`, `ready`, `failed`.
@@ -5172,6 +5174,8 @@ type NewRepository struct {
 	TestPaths []string `json:"testPaths,omitzero"`
 	// Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes.
 	TestTimeLimitMs *int64 `json:"testTimeLimitMs,omitzero"`
+	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself.
+	WorkerLabels []string `json:"workerLabels,omitzero"`
 }
 
 // RepositoryPatch: Request body for changing a repository. Omitted fields stay unchanged, and null removes a field.
@@ -5203,6 +5207,8 @@ type RepositoryPatch struct {
 	TestTimeLimitMs Nullable[int64] `json:"testTimeLimitMs,omitzero"`
 	// New settings for automatic reviews, with all fields.
 	AutoReview Nullable[AutoReview] `json:"autoReview,omitzero"`
+	// New labels, which apply when a session next gets a worker. An empty list removes them.
+	WorkerLabels []string `json:"workerLabels,omitzero"`
 	// The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too.
 	ReviewedSetup *string `json:"reviewedSetup,omitzero"`
 }
@@ -6618,6 +6624,8 @@ type Agent struct {
 	MeteredByProxy *bool `json:"meteredByProxy,omitzero"`
 	// Names of the personal credentials that the agent uses if a member stores them. Absent if there are none.
 	PersonalCredentials []string `json:"personalCredentials,omitzero"`
+	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself.
+	WorkerLabels []string `json:"workerLabels,omitzero"`
 	// Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing.
 	Problem *string `json:"problem,omitzero"`
 	// True if the tenant has added the agent, and can replace or delete it. False for built-in agents and those of the operator.
@@ -6746,6 +6754,8 @@ type AgentDefinition struct {
 	Description *string `json:"description,omitzero"`
 	// Mode, model and other options of sessions for which neither a user nor a project has chosen them.
 	DefaultSettings *SettingValues `json:"defaultSettings,omitzero"`
+	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself.
+	WorkerLabels []string `json:"workerLabels,omitzero"`
 	// Whether this is the tenant's default agent. If several are marked, the one that was written last is used.
 	Default *bool `json:"default,omitzero"`
 }
@@ -6828,6 +6838,8 @@ type NewAgent struct {
 	Description *string `json:"description,omitzero"`
 	// Mode, model and other options of sessions for which neither a user nor a project has chosen them.
 	DefaultSettings *SettingValues `json:"defaultSettings,omitzero"`
+	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself.
+	WorkerLabels []string `json:"workerLabels,omitzero"`
 	// Whether this is the tenant's default agent. If several are marked, the one that was written last is used.
 	Default *bool `json:"default,omitzero"`
 	// Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned.

@@ -55,6 +55,8 @@ const pattern_7048d6116204 = new RegExp("^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA
 
 const pattern_7fd537dcad87 = new RegExp("^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$");
 
+const pattern_8aad5ce69ab7 = new RegExp("^[a-z0-9][a-z0-9._=-]*$");
+
 const pattern_95f1ff475fbc = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$");
 
 const pattern_a9ecf3101f00 = new RegExp("^[a-z][a-z0-9_]{0,39}$");
@@ -107,8 +109,6 @@ const schema_2ce5f086ea78 = {"type":"object","properties":{"type":{"type":"strin
 
 const schema_2f1852c2d20f = {"type":"object","properties":{"permissions":{"type":"string","enum":["reject","allow","ask"]},"questions":{"type":"string","enum":["dismiss","ask"]},"git":{"type":"string","enum":["read","write"]},"hosts":{"$ref":"spec://protocol/#/$defs/PermittedHosts"}},"required":[]};
 
-const schema_2f9de437a797 = {"type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"autoReview":{"$ref":"spec://protocol/#/$defs/AutoReview"},"createdBy":{"$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","kind","location","createdBy","createdAt"]};
-
 const schema_2ff1e6ea3ccc = {"type":"string","enum":["file","executable","link"]};
 
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
@@ -118,6 +118,8 @@ const schema_374a78063643 = {"type":"object","required":["type"],"properties":{"
 const schema_3b104feb6af1 = {"type":"object","required":["type"],"properties":{"type":{"enum":["agent","approval"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/AgentStep"},{"$ref":"spec://protocol/#/$defs/ApprovalStep"}]};
 
 const schema_40217a52c100 = {"type":"object","properties":{"content":{"type":"string"},"priority":{"type":"string","enum":["high","medium","low"]},"status":{"type":"string","enum":["pending","in_progress","completed"]}},"required":["content","priority","status"]};
+
+const schema_49752fb08fdb = {"type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"autoReview":{"$ref":"spec://protocol/#/$defs/AutoReview"},"createdBy":{"$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","kind","location","createdBy","createdAt"]};
 
 const schema_50882e1c0414 = {"type":"object","properties":{"type":{"type":"string","const":"context.restored"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"how":{"type":"string","enum":["loaded","retold","lost"]},"messages":{"$ref":"spec://protocol/#/$defs/Count"},"leftOut":{"$ref":"spec://protocol/#/$defs/Count"},"reason":{"$ref":"spec://protocol/#/$defs/ErrorMessage"},"isIntended":{"type":"boolean"}},"required":["type","sessionId","seq","ts","turnId","how","messages"]};
 
@@ -2634,7 +2636,7 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",sc
 return false;
 }
 if(!(((((data1 === "folder") || (data1 === "git")) || (data1 === "github")) || (data1 === "gitlab")) || (data1 === "gitea"))){
-validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_2f9de437a797.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_49752fb08fdb.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -2862,10 +2864,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.autoReview !== undefined){
+if(data.workerLabels !== undefined){
 const _errs28 = errors;
-if(!(validate_type_AutoReview(data.autoReview, {instancePath:instancePath+"/autoReview",parentData:data,parentDataProperty:"autoReview",rootData}))){
-vErrors = vErrors === null ? validate_type_AutoReview.errors : vErrors.concat(validate_type_AutoReview.errors);
+if(!(validate_type_WorkerLabels(data.workerLabels, {instancePath:instancePath+"/workerLabels",parentData:data,parentDataProperty:"workerLabels",rootData}))){
+vErrors = vErrors === null ? validate_type_WorkerLabels.errors : vErrors.concat(validate_type_WorkerLabels.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs28 === errors;
@@ -2874,18 +2876,30 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.createdBy !== undefined){
-let data12 = data.createdBy;
+if(data.autoReview !== undefined){
 const _errs29 = errors;
+if(!(validate_type_AutoReview(data.autoReview, {instancePath:instancePath+"/autoReview",parentData:data,parentDataProperty:"autoReview",rootData}))){
+vErrors = vErrors === null ? validate_type_AutoReview.errors : vErrors.concat(validate_type_AutoReview.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs29 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.createdBy !== undefined){
+let data13 = data.createdBy;
 const _errs30 = errors;
-if(errors === _errs30){
-if(typeof data12 === "string"){
-if(data12.length > 255 && func_0044e423799d(data12) > 255){
+const _errs31 = errors;
+if(errors === _errs31){
+if(typeof data13 === "string"){
+if(data13.length > 255 && func_0044e423799d(data13) > 255){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data12.length < 1){
+if(data13.length < 1){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -2896,19 +2910,19 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdB
 return false;
 }
 }
-var valid0 = _errs29 === errors;
+var valid0 = _errs30 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdAt !== undefined){
-let data13 = data.createdAt;
-const _errs32 = errors;
+let data14 = data.createdAt;
 const _errs33 = errors;
-if(errors === _errs33){
-if(typeof data13 === "string"){
-if(!pattern_f1b6aacfe57f.test(data13)){
+const _errs34 = errors;
+if(errors === _errs34){
+if(typeof data14 === "string"){
+if(!pattern_f1b6aacfe57f.test(data14)){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -2918,10 +2932,11 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdA
 return false;
 }
 }
-var valid0 = _errs32 === errors;
+var valid0 = _errs33 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -22659,6 +22674,56 @@ validate_type_WebhookTrigger.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_WorkerLabels(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 16){
+validate_type_WorkerLabels.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 16},message:"must NOT have more than 16 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 63 && func_0044e423799d(data0) > 63){
+validate_type_WorkerLabels.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/WorkerLabel/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 63 characters"}];
+return false;
+}
+else {
+if(!pattern_8aad5ce69ab7.test(data0)){
+validate_type_WorkerLabels.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/WorkerLabel/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._=-]*$\""}];
+return false;
+}
+}
+}
+else {
+validate_type_WorkerLabels.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/WorkerLabel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate_type_WorkerLabels.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate_type_WorkerLabels.errors = vErrors;
+return errors === 0;
+}
+
 function validate_whole_Archive(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -23718,7 +23783,7 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",s
 return false;
 }
 if(!(((((data1 === "folder") || (data1 === "git")) || (data1 === "github")) || (data1 === "gitlab")) || (data1 === "gitea"))){
-validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_2f9de437a797.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_49752fb08fdb.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -23946,10 +24011,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.autoReview !== undefined){
+if(data.workerLabels !== undefined){
 const _errs28 = errors;
-if(!(validate_type_AutoReview(data.autoReview, {instancePath:instancePath+"/autoReview",parentData:data,parentDataProperty:"autoReview",rootData}))){
-vErrors = vErrors === null ? validate_type_AutoReview.errors : vErrors.concat(validate_type_AutoReview.errors);
+if(!(validate_type_WorkerLabels(data.workerLabels, {instancePath:instancePath+"/workerLabels",parentData:data,parentDataProperty:"workerLabels",rootData}))){
+vErrors = vErrors === null ? validate_type_WorkerLabels.errors : vErrors.concat(validate_type_WorkerLabels.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs28 === errors;
@@ -23958,18 +24023,30 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.createdBy !== undefined){
-let data12 = data.createdBy;
+if(data.autoReview !== undefined){
 const _errs29 = errors;
+if(!(validate_type_AutoReview(data.autoReview, {instancePath:instancePath+"/autoReview",parentData:data,parentDataProperty:"autoReview",rootData}))){
+vErrors = vErrors === null ? validate_type_AutoReview.errors : vErrors.concat(validate_type_AutoReview.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs29 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.createdBy !== undefined){
+let data13 = data.createdBy;
 const _errs30 = errors;
-if(errors === _errs30){
-if(typeof data12 === "string"){
-if(data12.length > 255 && func_0044e423799d(data12) > 255){
+const _errs31 = errors;
+if(errors === _errs31){
+if(typeof data13 === "string"){
+if(data13.length > 255 && func_0044e423799d(data13) > 255){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data12.length < 1){
+if(data13.length < 1){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -23980,19 +24057,19 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/created
 return false;
 }
 }
-var valid0 = _errs29 === errors;
+var valid0 = _errs30 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdAt !== undefined){
-let data13 = data.createdAt;
-const _errs32 = errors;
+let data14 = data.createdAt;
 const _errs33 = errors;
-if(errors === _errs33){
-if(typeof data13 === "string"){
-if(!pattern_f1b6aacfe57f.test(data13)){
+const _errs34 = errors;
+if(errors === _errs34){
+if(typeof data14 === "string"){
+if(!pattern_f1b6aacfe57f.test(data14)){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -24002,10 +24079,11 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/created
 return false;
 }
 }
-var valid0 = _errs32 === errors;
+var valid0 = _errs33 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

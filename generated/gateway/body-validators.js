@@ -121,6 +121,8 @@ const pattern_159b45b64a56 = new RegExp("^[^@\\s]+@[^@\\s]+$", "");
 
 const pattern_20e55bf89cec = new RegExp("^[0-9a-f]{12}$", "");
 
+const pattern_20f129b43095 = new RegExp("^[a-z0-9][a-z0-9._=-]*$", "");
+
 const pattern_342b4fe6871c = new RegExp("^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$", "");
 
 const pattern_40475d275a9e = new RegExp("^-?\\d{1,18}(\\.\\d{1,18})?$", "");
@@ -217,6 +219,8 @@ const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
 const schema_5156802085c9 = {"type":"string","enum":["never","always","findings"]};
 
+const schema_538ecb2105b4 = {"type":"object","properties":{"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"}},"required":["kind","location"]};
+
 const schema_5a608c9e17a2 = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"clientTurnId":{"$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["text"]};
 
 const schema_7435901a9386 = {"type":"string","enum":["skip","queue","allow"]};
@@ -239,11 +243,11 @@ const schema_c1090c707069 = {"type":"object","properties":{"text":{"$ref":"spec:
 
 const schema_ca30926f3506 = {"type":"string","enum":["inbox","email","push","webhook"]};
 
-const schema_d1d97214940e = {"type":"object","properties":{"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"}},"required":["kind","location"]};
-
 const schema_d59bf77bb137 = {"type":"object","properties":{"interruptId":{"$ref":"spec://protocol/#/$defs/RequestId"},"status":{"type":"string","enum":["resolved","cancelled"]},"payload":{"anyOf":[{"type":"object","additionalProperties":true},{"type":"null"}]}},"required":["interruptId","status"]};
 
 const schema_e27d11a01dc3 = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20},"seq":{"type":"integer","minimum":1},"attempts":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/NewAttempt"},"minItems":2,"maxItems":4},"permissions":{"type":"string","enum":["ask","allow","reject"],"default":"ask"}},"required":["text","attempts"]};
+
+const schema_e780528a2d93 = {"type":"object","properties":{"api":{"type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"$ref":"spec://protocol/#/$defs/AgentModelName"},"deployment":{"type":"string","minLength":1,"maxLength":200},"contextTokens":{"type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"$ref":"spec://protocol/#/$defs/CredentialName"},"secretHeaders":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"instructions":{"type":"string","maxLength":10000},"programId":{"type":"string","minLength":1,"maxLength":100},"command":{"type":"string","minLength":1,"maxLength":4096},"args":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/AgentValue"},"maxItems":200},"authMethod":{"type":"string","maxLength":200},"env":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentValue"}},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"},"maxItems":50},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"defaultSettings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"default":{"type":"boolean"},"key":{"type":"string","minLength":1,"maxLength":16384},"keys":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentValue"}},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"}},"required":[]};
 
 const schema_f310077e0c3e = {"type":"string","enum":["session","repository"]};
 
@@ -252,8 +256,6 @@ const schema_f46cc0ba2aae = {"type":"string","enum":["none","one","all"]};
 const schema_f4b55b3b1cea = {"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768},"text":{"$ref":"spec://protocol/#/$defs/ReviewNote"},"permissions":{"type":"string","enum":["ask","allow","reject"]},"maxCost":{"$ref":"spec://protocol/#/$defs/CreditAmount"}},"required":[]};
 
 const schema_f7d30ee76013 = {"type":"string","enum":["merge","rebase"]};
-
-const schema_fa672d306b77 = {"type":"object","properties":{"api":{"type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"$ref":"spec://protocol/#/$defs/AgentModelName"},"deployment":{"type":"string","minLength":1,"maxLength":200},"contextTokens":{"type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"$ref":"spec://protocol/#/$defs/CredentialName"},"secretHeaders":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"instructions":{"type":"string","maxLength":10000},"programId":{"type":"string","minLength":1,"maxLength":100},"command":{"type":"string","minLength":1,"maxLength":4096},"args":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/AgentValue"},"maxItems":200},"authMethod":{"type":"string","maxLength":200},"env":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentValue"}},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"},"maxItems":50},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"defaultSettings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"default":{"type":"boolean"},"key":{"type":"string","minLength":1,"maxLength":16384},"keys":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentValue"}},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"}},"required":[]};
 
 const schema_fe340a616086 = {"type":"string","enum":["tenant","private"]};
 
@@ -6095,6 +6097,56 @@ validate_type_WebhookTrigger.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_WorkerLabels(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 16){
+validate_type_WorkerLabels.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 16},message:"must NOT have more than 16 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_20f129b43095.test(data0)){
+validate_type_WorkerLabels.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/WorkerLabel/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._=-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._=-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 63 && func_0044e423799d(data0) > 63){
+validate_type_WorkerLabels.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/WorkerLabel/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 63 characters"}];
+return false;
+}
+}
+}
+else {
+validate_type_WorkerLabels.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/WorkerLabel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate_type_WorkerLabels.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate_type_WorkerLabels.errors = vErrors;
+return errors === 0;
+}
+
 function validate_whole_AgUiRun(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -10131,7 +10183,7 @@ validate_whole_NewAgent.errors = [{instancePath:instancePath+"/api",schemaPath:"
 return false;
 }
 if(!(((((((((data0 === "ensemble") || (data0 === "openai")) || (data0 === "openai-responses")) || (data0 === "anthropic")) || (data0 === "gemini")) || (data0 === "azure")) || (data0 === "openrouter")) || (data0 === "ollama")) || (data0 === "llama.cpp"))){
-validate_whole_NewAgent.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema_fa672d306b77.properties.api.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_NewAgent.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema_e780528a2d93.properties.api.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -10433,7 +10485,7 @@ validate_whole_NewAgent.errors = [{instancePath:instancePath+"/tools/" + i1,sche
 return false;
 }
 if(!(((data13 === "files") || (data13 === "run")) || (data13 === "mcp"))){
-validate_whole_NewAgent.errors = [{instancePath:instancePath+"/tools/" + i1,schemaPath:"#/properties/tools/items/enum",keyword:"enum",params:{allowedValues: schema_fa672d306b77.properties.tools.items.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_NewAgent.errors = [{instancePath:instancePath+"/tools/" + i1,schemaPath:"#/properties/tools/items/enum",keyword:"enum",params:{allowedValues: schema_e780528a2d93.properties.tools.items.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid7 = _errs31 === errors;
@@ -10753,11 +10805,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.default !== undefined){
+if(data.workerLabels !== undefined){
 const _errs63 = errors;
-if(typeof data.default !== "boolean"){
-validate_whole_NewAgent.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
+if(!(validate_type_WorkerLabels(data.workerLabels, {instancePath:instancePath+"/workerLabels",parentData:data,parentDataProperty:"workerLabels",rootData}))){
+vErrors = vErrors === null ? validate_type_WorkerLabels.errors : vErrors.concat(validate_type_WorkerLabels.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs63 === errors;
 }
@@ -10765,17 +10817,29 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.default !== undefined){
+const _errs64 = errors;
+if(typeof data.default !== "boolean"){
+validate_whole_NewAgent.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs64 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.key !== undefined){
-let data28 = data.key;
-const _errs65 = errors;
-if(errors === _errs65){
-if(typeof data28 === "string"){
-if(data28.length > 16384 && func_0044e423799d(data28) > 16384){
+let data29 = data.key;
+const _errs66 = errors;
+if(errors === _errs66){
+if(typeof data29 === "string"){
+if(data29.length > 16384 && func_0044e423799d(data29) > 16384){
 validate_whole_NewAgent.errors = [{instancePath:instancePath+"/key",schemaPath:"#/properties/key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
 }
 else {
-if(data28.length < 1){
+if(data29.length < 1){
 validate_whole_NewAgent.errors = [{instancePath:instancePath+"/key",schemaPath:"#/properties/key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -10786,24 +10850,24 @@ validate_whole_NewAgent.errors = [{instancePath:instancePath+"/key",schemaPath:"
 return false;
 }
 }
-var valid0 = _errs65 === errors;
+var valid0 = _errs66 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.keys !== undefined){
-let data29 = data.keys;
-const _errs67 = errors;
-if(errors === _errs67){
-if(data29 && typeof data29 == "object" && !Array.isArray(data29)){
-for(const key2 in data29){
-let data30 = data29[key2];
-const _errs70 = errors;
+let data30 = data.keys;
+const _errs68 = errors;
+if(errors === _errs68){
+if(data30 && typeof data30 == "object" && !Array.isArray(data30)){
+for(const key2 in data30){
+let data31 = data30[key2];
 const _errs71 = errors;
-if(errors === _errs71){
-if(typeof data30 === "string"){
-if(data30.length > 16384 && func_0044e423799d(data30) > 16384){
+const _errs72 = errors;
+if(errors === _errs72){
+if(typeof data31 === "string"){
+if(data31.length > 16384 && func_0044e423799d(data31) > 16384){
 validate_whole_NewAgent.errors = [{instancePath:instancePath+"/keys/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/AgentValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
 }
@@ -10813,7 +10877,7 @@ validate_whole_NewAgent.errors = [{instancePath:instancePath+"/keys/" + key2.rep
 return false;
 }
 }
-var valid15 = _errs70 === errors;
+var valid15 = _errs71 === errors;
 if(!valid15){
 break;
 }
@@ -10824,22 +10888,23 @@ validate_whole_NewAgent.errors = [{instancePath:instancePath+"/keys",schemaPath:
 return false;
 }
 }
-var valid0 = _errs67 === errors;
+var valid0 = _errs68 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.pricing !== undefined){
-const _errs73 = errors;
+const _errs74 = errors;
 if(!(validate_type_AgentPricing(data.pricing, {instancePath:instancePath+"/pricing",parentData:data,parentDataProperty:"pricing",rootData}))){
 vErrors = vErrors === null ? validate_type_AgentPricing.errors : vErrors.concat(validate_type_AgentPricing.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs73 === errors;
+var valid0 = _errs74 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -14128,7 +14193,7 @@ validate_whole_NewRepository.errors = [{instancePath:instancePath+"/kind",schema
 return false;
 }
 if(!(((((data0 === "folder") || (data0 === "git")) || (data0 === "github")) || (data0 === "gitlab")) || (data0 === "gitea"))){
-validate_whole_NewRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_d1d97214940e.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_538ecb2105b4.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -14388,6 +14453,19 @@ var valid0 = _errs25 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.workerLabels !== undefined){
+const _errs28 = errors;
+if(!(validate_type_WorkerLabels(data.workerLabels, {instancePath:instancePath+"/workerLabels",parentData:data,parentDataProperty:"workerLabels",rootData}))){
+vErrors = vErrors === null ? validate_type_WorkerLabels.errors : vErrors.concat(validate_type_WorkerLabels.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs28 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -17932,13 +18010,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.reviewedSetup !== undefined){
-let data12 = data.reviewedSetup;
+if(data.workerLabels !== undefined){
 const _errs62 = errors;
+if(!(validate_type_WorkerLabels(data.workerLabels, {instancePath:instancePath+"/workerLabels",parentData:data,parentDataProperty:"workerLabels",rootData}))){
+vErrors = vErrors === null ? validate_type_WorkerLabels.errors : vErrors.concat(validate_type_WorkerLabels.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs62 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.reviewedSetup !== undefined){
+let data13 = data.reviewedSetup;
 const _errs63 = errors;
-if(errors === _errs63){
-if(typeof data12 === "string"){
-if(!pattern_48c63f0ee138.test(data12)){
+const _errs64 = errors;
+if(errors === _errs64){
+if(typeof data13 === "string"){
+if(!pattern_48c63f0ee138.test(data13)){
 validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSetup",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{64}$"},message:"must match pattern \""+"^[0-9a-f]{64}$"+"\""}];
 return false;
 }
@@ -17948,10 +18038,11 @@ validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSe
 return false;
 }
 }
-var valid0 = _errs62 === errors;
+var valid0 = _errs63 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -43,6 +43,8 @@ const pattern_7048d6116204 = new RegExp("^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA
 
 const pattern_83e0a27f3ae0 = new RegExp("^[A-Za-z0-9._:@|+-]*$");
 
+const pattern_8aad5ce69ab7 = new RegExp("^[a-z0-9][a-z0-9._=-]*$");
+
 const pattern_95f1ff475fbc = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$");
 
 const pattern_a85a7a2707df = new RegExp("^https?://[^\\s/?#@]+(/[^\\s?#]*)?$");
@@ -75,21 +77,21 @@ const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
-const schema_5186f2189363 = {"type":"object","properties":{"runtime":{"type":"string","const":"demo"},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"startMs":{"type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"type":"boolean","default":false},"sandbox":{"anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"script":{"type":"string","enum":["echo","coding-agent"]}},"required":["runtime","script"]};
-
 const schema_5696378187a1 = {"type":"string","enum":["INVALID_JSON","INVALID_MESSAGE","INVALID_REQUEST","METHOD_NOT_FOUND","REQUEST_CANCELLED","MESSAGE_TOO_LARGE","UNAUTHENTICATED","AUTH_FAILED","AUTH_TIMEOUT","AUTH_RATE_LIMITED","FORBIDDEN","STEP_UP_REQUIRED","RATE_LIMITED","PROTOCOL_VERSION_MISMATCH","SESSION_NOT_FOUND","SESSION_ARCHIVED","INVALID_STATE","TURN_IN_PROGRESS","NO_ACTIVE_TURN","QUESTION_NOT_FOUND","FILE_NOT_FOUND","ITERATION_NOT_FOUND","PATH_OUTSIDE_WORKSPACE","FILE_TOO_LARGE","RANGE_NOT_SATISFIABLE","QUOTA_EXCEEDED","UNSUPPORTED_MEDIA_TYPE","OBJECTS_UNAVAILABLE","QUEUE_FULL","TURN_NOT_QUEUED","TURN_STOPPED","TURN_TIMED_OUT","OUTPUT_INVALID","AGENT_NOT_FOUND","AGENT_UNAVAILABLE","AGENT_FAILED","UPSTREAM_TIMEOUT","GATEWAY_RESTARTED","INSUFFICIENT_CREDITS","BUDGET_EXCEEDED","ROOM_NOT_FOUND","ROOM_EXISTS","ROOM_FULL","JOIN_DENIED","EVENT_NOT_ALLOWED","VALIDATION_FAILED","MEMBER_NOT_FOUND","LAST_OWNER","TENANT_SUSPENDED","TENANT_ARCHIVED","NOT_FOUND","CONFLICT","VERSION_CONFLICT","PRECONDITION_FAILED","INTEGRATION_NOT_CONNECTED","INTEGRATION_REFUSED","INTEGRATION_UNAVAILABLE","CONFIG_UNAVAILABLE","COMPACTED","SLOW_CONSUMER","SHUTTING_DOWN","OWNER_UNAVAILABLE","OUTCOME_UNKNOWN","INTERNAL"]};
-
-const schema_74e1672dc6ad = {"type":"object","properties":{"runtime":{"type":"string","const":"ensemble"},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"startMs":{"type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"type":"boolean","default":false},"outlivesGateway":{"type":"boolean","default":true},"sandbox":{"anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"api":{"type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"$ref":"spec://protocol/#/$defs/AgentModelName"},"deployment":{"type":"string","minLength":1,"maxLength":200},"contextTokens":{"type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"type":"string","maxLength":200,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"},"headers":{"type":"object","additionalProperties":{"type":"string"}},"secretHeaders":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"mcpServers":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"instructions":{"type":"string","maxLength":10000},"namesSessions":{"type":"boolean","default":false}},"required":["runtime","api","model"]};
 
 const schema_7fd352cde3b9 = {"type":"object","properties":{"findings":{"type":"array","items":{"type":"object","properties":{"path":{"type":"string","minLength":1,"maxLength":1000},"line":{"type":"integer","minimum":1,"maximum":2147483647},"severity":{"type":"string","enum":["high","medium","low"]},"claim":{"type":"string","minLength":1,"maxLength":2000},"testPath":{"type":"string","minLength":1,"maxLength":1000}},"required":["path","severity","claim"]},"maxItems":20}},"required":["findings"]};
 
 const schema_816e742f8b89 = {"type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end","permit","process_call"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"},{"$ref":"spec://protocol/#/$defs/HostPermit"},{"$ref":"spec://protocol/#/$defs/HostProcessCall"}]};
+
+const schema_848efbd271b9 = {"type":"object","properties":{"runtime":{"type":"string","const":"ensemble"},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"startMs":{"type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"default":{"type":"boolean","default":false},"outlivesGateway":{"type":"boolean","default":true},"sandbox":{"anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"api":{"type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"$ref":"spec://protocol/#/$defs/AgentModelName"},"deployment":{"type":"string","minLength":1,"maxLength":200},"contextTokens":{"type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"type":"string","maxLength":200,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"},"headers":{"type":"object","additionalProperties":{"type":"string"}},"secretHeaders":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"mcpServers":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"instructions":{"type":"string","maxLength":10000},"namesSessions":{"type":"boolean","default":false}},"required":["runtime","api","model"]};
 
 const schema_8a67a9fc4e37 = {"type":"string","enum":["tenant","sessions","session"]};
 
 const schema_8fa8a6399e2a = {"type":"object","required":["type"],"properties":{"type":{"enum":["hello","input","call","abort","result","warn","health","processes","screen","process_result"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/HostHello"},{"$ref":"spec://protocol/#/$defs/HostInput"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostAbort"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostWarning"},{"$ref":"spec://protocol/#/$defs/HostHealth"},{"$ref":"spec://protocol/#/$defs/HostedProcesses"},{"$ref":"spec://protocol/#/$defs/HostedScreen"},{"$ref":"spec://protocol/#/$defs/HostProcessResult"}]};
 
 const schema_a1c15f938a10 = {"type":"string","enum":["merge","squash","rebase","fastForward"]};
+
+const schema_b56c8e2457bd = {"type":"object","properties":{"runtime":{"type":"string","const":"demo"},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"startMs":{"type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"default":{"type":"boolean","default":false},"sandbox":{"anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"script":{"type":"string","enum":["echo","coding-agent"]}},"required":["runtime","script"]};
 
 const schema_c42707c41813 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.started":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.created":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"visitor.revoked":{"$ref":"spec://protocol/#/$defs/RoomTokenRevocation"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","mcp_connection.started","mcp_connection.created","mcp_connection.deleted","member.erased","room.changed","room.deleted","visitor.revoked","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
 
@@ -382,39 +384,51 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.workerLabels !== undefined){
 const _errs23 = errors;
+if(!(validate_type_WorkerLabels(data.workerLabels, {instancePath:instancePath+"/workerLabels",parentData:data,parentDataProperty:"workerLabels",rootData}))){
+vErrors = vErrors === null ? validate_type_WorkerLabels.errors : vErrors.concat(validate_type_WorkerLabels.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs23 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs24 = errors;
 if(typeof data.default !== "boolean"){
 validate_type_AcpAgent.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs23 === errors;
+var valid0 = _errs24 === errors;
 if(valid0){
-const _errs25 = errors;
+const _errs26 = errors;
 if(typeof data.outlivesGateway !== "boolean"){
 validate_type_AcpAgent.errors = [{instancePath:instancePath+"/outlivesGateway",schemaPath:"#/properties/outlivesGateway/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs25 === errors;
+var valid0 = _errs26 === errors;
 if(valid0){
 if(data.sandbox !== undefined){
-let data13 = data.sandbox;
-const _errs27 = errors;
+let data14 = data.sandbox;
 const _errs28 = errors;
-let valid4 = false;
 const _errs29 = errors;
+let valid4 = false;
 const _errs30 = errors;
-if(errors === _errs30){
-if(data13 && typeof data13 == "object" && !Array.isArray(data13)){
-if(data13.hosts !== undefined){
-let data14 = data13.hosts;
-const _errs32 = errors;
-if(errors === _errs32){
-if(Array.isArray(data14)){
+const _errs31 = errors;
+if(errors === _errs31){
+if(data14 && typeof data14 == "object" && !Array.isArray(data14)){
+if(data14.hosts !== undefined){
+let data15 = data14.hosts;
+const _errs33 = errors;
+if(errors === _errs33){
+if(Array.isArray(data15)){
 var valid7 = true;
-const len1 = data14.length;
+const len1 = data15.length;
 for(let i1=0; i1<len1; i1++){
-const _errs34 = errors;
-if(typeof data14[i1] !== "string"){
+const _errs35 = errors;
+if(typeof data15[i1] !== "string"){
 const err0 = {instancePath:instancePath+"/sandbox/hosts/" + i1,schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/hosts/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err0];
@@ -424,7 +438,7 @@ vErrors.push(err0);
 }
 errors++;
 }
-var valid7 = _errs34 === errors;
+var valid7 = _errs35 === errors;
 if(!valid7){
 break;
 }
@@ -441,22 +455,22 @@ vErrors.push(err1);
 errors++;
 }
 }
-var valid6 = _errs32 === errors;
+var valid6 = _errs33 === errors;
 }
 else {
 var valid6 = true;
 }
 if(valid6){
-if(data13.read !== undefined){
-let data16 = data13.read;
-const _errs36 = errors;
-if(errors === _errs36){
-if(Array.isArray(data16)){
+if(data14.read !== undefined){
+let data17 = data14.read;
+const _errs37 = errors;
+if(errors === _errs37){
+if(Array.isArray(data17)){
 var valid8 = true;
-const len2 = data16.length;
+const len2 = data17.length;
 for(let i2=0; i2<len2; i2++){
-const _errs38 = errors;
-if(typeof data16[i2] !== "string"){
+const _errs39 = errors;
+if(typeof data17[i2] !== "string"){
 const err2 = {instancePath:instancePath+"/sandbox/read/" + i2,schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/read/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err2];
@@ -466,7 +480,7 @@ vErrors.push(err2);
 }
 errors++;
 }
-var valid8 = _errs38 === errors;
+var valid8 = _errs39 === errors;
 if(!valid8){
 break;
 }
@@ -483,16 +497,16 @@ vErrors.push(err3);
 errors++;
 }
 }
-var valid6 = _errs36 === errors;
+var valid6 = _errs37 === errors;
 }
 else {
 var valid6 = true;
 }
 if(valid6){
-if(data13.processes !== undefined){
-let data18 = data13.processes;
-const _errs40 = errors;
-if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
+if(data14.processes !== undefined){
+let data19 = data14.processes;
+const _errs41 = errors;
+if(!(((typeof data19 == "number") && (!(data19 % 1) && !isNaN(data19))) && (isFinite(data19)))){
 const err4 = {instancePath:instancePath+"/sandbox/processes",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/processes/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err4];
@@ -502,15 +516,15 @@ vErrors.push(err4);
 }
 errors++;
 }
-var valid6 = _errs40 === errors;
+var valid6 = _errs41 === errors;
 }
 else {
 var valid6 = true;
 }
 if(valid6){
-if(data13.memory !== undefined){
-const _errs42 = errors;
-if(typeof data13.memory !== "string"){
+if(data14.memory !== undefined){
+const _errs43 = errors;
+if(typeof data14.memory !== "string"){
 const err5 = {instancePath:instancePath+"/sandbox/memory",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/memory/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err5];
@@ -520,15 +534,15 @@ vErrors.push(err5);
 }
 errors++;
 }
-var valid6 = _errs42 === errors;
+var valid6 = _errs43 === errors;
 }
 else {
 var valid6 = true;
 }
 if(valid6){
-if(data13.diskReserve !== undefined){
-const _errs44 = errors;
-if(typeof data13.diskReserve !== "string"){
+if(data14.diskReserve !== undefined){
+const _errs45 = errors;
+if(typeof data14.diskReserve !== "string"){
 const err6 = {instancePath:instancePath+"/sandbox/diskReserve",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/diskReserve/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err6];
@@ -538,7 +552,7 @@ vErrors.push(err6);
 }
 errors++;
 }
-var valid6 = _errs44 === errors;
+var valid6 = _errs45 === errors;
 }
 else {
 var valid6 = true;
@@ -559,11 +573,11 @@ vErrors.push(err7);
 errors++;
 }
 }
-var _valid0 = _errs29 === errors;
+var _valid0 = _errs30 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-const _errs46 = errors;
-if(typeof data13 !== "boolean"){
+const _errs47 = errors;
+if(typeof data14 !== "boolean"){
 const err8 = {instancePath:instancePath+"/sandbox",schemaPath:"#/properties/sandbox/anyOf/1/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err8];
@@ -573,7 +587,7 @@ vErrors.push(err8);
 }
 errors++;
 }
-var _valid0 = _errs46 === errors;
+var _valid0 = _errs47 === errors;
 valid4 = valid4 || _valid0;
 }
 if(!valid4){
@@ -589,28 +603,28 @@ validate_type_AcpAgent.errors = vErrors;
 return false;
 }
 else {
-errors = _errs28;
+errors = _errs29;
 if(vErrors !== null){
-if(_errs28){
-vErrors.length = _errs28;
+if(_errs29){
+vErrors.length = _errs29;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs27 === errors;
+var valid0 = _errs28 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.command !== undefined){
-let data21 = data.command;
-const _errs48 = errors;
-if(errors === _errs48){
-if(typeof data21 === "string"){
-if(data21.length < 1){
+let data22 = data.command;
+const _errs49 = errors;
+if(errors === _errs49){
+if(typeof data22 === "string"){
+if(data22.length < 1){
 validate_type_AcpAgent.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -620,26 +634,26 @@ validate_type_AcpAgent.errors = [{instancePath:instancePath+"/command",schemaPat
 return false;
 }
 }
-var valid0 = _errs48 === errors;
+var valid0 = _errs49 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.args !== undefined){
-let data22 = data.args;
-const _errs50 = errors;
-if(errors === _errs50){
-if(Array.isArray(data22)){
+let data23 = data.args;
+const _errs51 = errors;
+if(errors === _errs51){
+if(Array.isArray(data23)){
 var valid9 = true;
-const len3 = data22.length;
+const len3 = data23.length;
 for(let i3=0; i3<len3; i3++){
-const _errs52 = errors;
-if(typeof data22[i3] !== "string"){
+const _errs53 = errors;
+if(typeof data23[i3] !== "string"){
 validate_type_AcpAgent.errors = [{instancePath:instancePath+"/args/" + i3,schemaPath:"#/properties/args/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid9 = _errs52 === errors;
+var valid9 = _errs53 === errors;
 if(!valid9){
 break;
 }
@@ -650,24 +664,24 @@ validate_type_AcpAgent.errors = [{instancePath:instancePath+"/args",schemaPath:"
 return false;
 }
 }
-var valid0 = _errs50 === errors;
+var valid0 = _errs51 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.mcpServers !== undefined){
-let data24 = data.mcpServers;
-const _errs54 = errors;
-if(errors === _errs54){
-if(data24 && typeof data24 == "object" && !Array.isArray(data24)){
-for(const key0 in data24){
-const _errs57 = errors;
-if(!(validate_type_McpServerConfig(data24[key0], {instancePath:instancePath+"/mcpServers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data24,parentDataProperty:key0,rootData}))){
+let data25 = data.mcpServers;
+const _errs55 = errors;
+if(errors === _errs55){
+if(data25 && typeof data25 == "object" && !Array.isArray(data25)){
+for(const key0 in data25){
+const _errs58 = errors;
+if(!(validate_type_McpServerConfig(data25[key0], {instancePath:instancePath+"/mcpServers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data25,parentDataProperty:key0,rootData}))){
 vErrors = vErrors === null ? validate_type_McpServerConfig.errors : vErrors.concat(validate_type_McpServerConfig.errors);
 errors = vErrors.length;
 }
-var valid10 = _errs57 === errors;
+var valid10 = _errs58 === errors;
 if(!valid10){
 break;
 }
@@ -678,24 +692,24 @@ validate_type_AcpAgent.errors = [{instancePath:instancePath+"/mcpServers",schema
 return false;
 }
 }
-var valid0 = _errs54 === errors;
+var valid0 = _errs55 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.env !== undefined){
-let data26 = data.env;
-const _errs58 = errors;
-if(errors === _errs58){
-if(data26 && typeof data26 == "object" && !Array.isArray(data26)){
-for(const key1 in data26){
-const _errs61 = errors;
-if(typeof data26[key1] !== "string"){
+let data27 = data.env;
+const _errs59 = errors;
+if(errors === _errs59){
+if(data27 && typeof data27 == "object" && !Array.isArray(data27)){
+for(const key1 in data27){
+const _errs62 = errors;
+if(typeof data27[key1] !== "string"){
 validate_type_AcpAgent.errors = [{instancePath:instancePath+"/env/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/properties/env/additionalProperties/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid11 = _errs61 === errors;
+var valid11 = _errs62 === errors;
 if(!valid11){
 break;
 }
@@ -706,26 +720,26 @@ validate_type_AcpAgent.errors = [{instancePath:instancePath+"/env",schemaPath:"#
 return false;
 }
 }
-var valid0 = _errs58 === errors;
+var valid0 = _errs59 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.passEnv !== undefined){
-let data28 = data.passEnv;
-const _errs63 = errors;
-if(errors === _errs63){
-if(Array.isArray(data28)){
+let data29 = data.passEnv;
+const _errs64 = errors;
+if(errors === _errs64){
+if(Array.isArray(data29)){
 var valid12 = true;
-const len4 = data28.length;
+const len4 = data29.length;
 for(let i4=0; i4<len4; i4++){
-const _errs65 = errors;
-if(typeof data28[i4] !== "string"){
+const _errs66 = errors;
+if(typeof data29[i4] !== "string"){
 validate_type_AcpAgent.errors = [{instancePath:instancePath+"/passEnv/" + i4,schemaPath:"#/properties/passEnv/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid12 = _errs65 === errors;
+var valid12 = _errs66 === errors;
 if(!valid12){
 break;
 }
@@ -736,49 +750,50 @@ validate_type_AcpAgent.errors = [{instancePath:instancePath+"/passEnv",schemaPat
 return false;
 }
 }
-var valid0 = _errs63 === errors;
+var valid0 = _errs64 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.backgroundMs !== undefined){
-let data30 = data.backgroundMs;
-const _errs67 = errors;
-if(!(((typeof data30 == "number") && (!(data30 % 1) && !isNaN(data30))) && (isFinite(data30)))){
+let data31 = data.backgroundMs;
+const _errs68 = errors;
+if(!(((typeof data31 == "number") && (!(data31 % 1) && !isNaN(data31))) && (isFinite(data31)))){
 validate_type_AcpAgent.errors = [{instancePath:instancePath+"/backgroundMs",schemaPath:"#/properties/backgroundMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs67){
-if((typeof data30 == "number") && (isFinite(data30))){
-if(data30 > 604800000 || isNaN(data30)){
+if(errors === _errs68){
+if((typeof data31 == "number") && (isFinite(data31))){
+if(data31 > 604800000 || isNaN(data31)){
 validate_type_AcpAgent.errors = [{instancePath:instancePath+"/backgroundMs",schemaPath:"#/properties/backgroundMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 604800000},message:"must be <= 604800000"}];
 return false;
 }
 else {
-if(data30 < 0 || isNaN(data30)){
+if(data31 < 0 || isNaN(data31)){
 validate_type_AcpAgent.errors = [{instancePath:instancePath+"/backgroundMs",schemaPath:"#/properties/backgroundMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
 }
-var valid0 = _errs67 === errors;
+var valid0 = _errs68 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.authMethod !== undefined){
-const _errs69 = errors;
+const _errs70 = errors;
 if(typeof data.authMethod !== "string"){
 validate_type_AcpAgent.errors = [{instancePath:instancePath+"/authMethod",schemaPath:"#/properties/authMethod/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid0 = _errs69 === errors;
+var valid0 = _errs70 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -1735,32 +1750,44 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.workerLabels !== undefined){
 const _errs23 = errors;
+if(!(validate_type_WorkerLabels(data.workerLabels, {instancePath:instancePath+"/workerLabels",parentData:data,parentDataProperty:"workerLabels",rootData}))){
+vErrors = vErrors === null ? validate_type_WorkerLabels.errors : vErrors.concat(validate_type_WorkerLabels.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs23 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs24 = errors;
 if(typeof data.default !== "boolean"){
 validate_type_DemoAgent.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs23 === errors;
+var valid0 = _errs24 === errors;
 if(valid0){
 if(data.sandbox !== undefined){
-let data12 = data.sandbox;
-const _errs25 = errors;
+let data13 = data.sandbox;
 const _errs26 = errors;
-let valid4 = false;
 const _errs27 = errors;
+let valid4 = false;
 const _errs28 = errors;
-if(errors === _errs28){
-if(data12 && typeof data12 == "object" && !Array.isArray(data12)){
-if(data12.hosts !== undefined){
-let data13 = data12.hosts;
-const _errs30 = errors;
-if(errors === _errs30){
-if(Array.isArray(data13)){
+const _errs29 = errors;
+if(errors === _errs29){
+if(data13 && typeof data13 == "object" && !Array.isArray(data13)){
+if(data13.hosts !== undefined){
+let data14 = data13.hosts;
+const _errs31 = errors;
+if(errors === _errs31){
+if(Array.isArray(data14)){
 var valid7 = true;
-const len1 = data13.length;
+const len1 = data14.length;
 for(let i1=0; i1<len1; i1++){
-const _errs32 = errors;
-if(typeof data13[i1] !== "string"){
+const _errs33 = errors;
+if(typeof data14[i1] !== "string"){
 const err0 = {instancePath:instancePath+"/sandbox/hosts/" + i1,schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/hosts/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err0];
@@ -1770,7 +1797,7 @@ vErrors.push(err0);
 }
 errors++;
 }
-var valid7 = _errs32 === errors;
+var valid7 = _errs33 === errors;
 if(!valid7){
 break;
 }
@@ -1787,22 +1814,22 @@ vErrors.push(err1);
 errors++;
 }
 }
-var valid6 = _errs30 === errors;
+var valid6 = _errs31 === errors;
 }
 else {
 var valid6 = true;
 }
 if(valid6){
-if(data12.read !== undefined){
-let data15 = data12.read;
-const _errs34 = errors;
-if(errors === _errs34){
-if(Array.isArray(data15)){
+if(data13.read !== undefined){
+let data16 = data13.read;
+const _errs35 = errors;
+if(errors === _errs35){
+if(Array.isArray(data16)){
 var valid8 = true;
-const len2 = data15.length;
+const len2 = data16.length;
 for(let i2=0; i2<len2; i2++){
-const _errs36 = errors;
-if(typeof data15[i2] !== "string"){
+const _errs37 = errors;
+if(typeof data16[i2] !== "string"){
 const err2 = {instancePath:instancePath+"/sandbox/read/" + i2,schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/read/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err2];
@@ -1812,7 +1839,7 @@ vErrors.push(err2);
 }
 errors++;
 }
-var valid8 = _errs36 === errors;
+var valid8 = _errs37 === errors;
 if(!valid8){
 break;
 }
@@ -1829,16 +1856,16 @@ vErrors.push(err3);
 errors++;
 }
 }
-var valid6 = _errs34 === errors;
+var valid6 = _errs35 === errors;
 }
 else {
 var valid6 = true;
 }
 if(valid6){
-if(data12.processes !== undefined){
-let data17 = data12.processes;
-const _errs38 = errors;
-if(!(((typeof data17 == "number") && (!(data17 % 1) && !isNaN(data17))) && (isFinite(data17)))){
+if(data13.processes !== undefined){
+let data18 = data13.processes;
+const _errs39 = errors;
+if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
 const err4 = {instancePath:instancePath+"/sandbox/processes",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/processes/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err4];
@@ -1848,15 +1875,15 @@ vErrors.push(err4);
 }
 errors++;
 }
-var valid6 = _errs38 === errors;
+var valid6 = _errs39 === errors;
 }
 else {
 var valid6 = true;
 }
 if(valid6){
-if(data12.memory !== undefined){
-const _errs40 = errors;
-if(typeof data12.memory !== "string"){
+if(data13.memory !== undefined){
+const _errs41 = errors;
+if(typeof data13.memory !== "string"){
 const err5 = {instancePath:instancePath+"/sandbox/memory",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/memory/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err5];
@@ -1866,15 +1893,15 @@ vErrors.push(err5);
 }
 errors++;
 }
-var valid6 = _errs40 === errors;
+var valid6 = _errs41 === errors;
 }
 else {
 var valid6 = true;
 }
 if(valid6){
-if(data12.diskReserve !== undefined){
-const _errs42 = errors;
-if(typeof data12.diskReserve !== "string"){
+if(data13.diskReserve !== undefined){
+const _errs43 = errors;
+if(typeof data13.diskReserve !== "string"){
 const err6 = {instancePath:instancePath+"/sandbox/diskReserve",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/diskReserve/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err6];
@@ -1884,7 +1911,7 @@ vErrors.push(err6);
 }
 errors++;
 }
-var valid6 = _errs42 === errors;
+var valid6 = _errs43 === errors;
 }
 else {
 var valid6 = true;
@@ -1905,11 +1932,11 @@ vErrors.push(err7);
 errors++;
 }
 }
-var _valid0 = _errs27 === errors;
+var _valid0 = _errs28 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-const _errs44 = errors;
-if(typeof data12 !== "boolean"){
+const _errs45 = errors;
+if(typeof data13 !== "boolean"){
 const err8 = {instancePath:instancePath+"/sandbox",schemaPath:"#/properties/sandbox/anyOf/1/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err8];
@@ -1919,7 +1946,7 @@ vErrors.push(err8);
 }
 errors++;
 }
-var _valid0 = _errs44 === errors;
+var _valid0 = _errs45 === errors;
 valid4 = valid4 || _valid0;
 }
 if(!valid4){
@@ -1935,37 +1962,38 @@ validate_type_DemoAgent.errors = vErrors;
 return false;
 }
 else {
-errors = _errs26;
+errors = _errs27;
 if(vErrors !== null){
-if(_errs26){
-vErrors.length = _errs26;
+if(_errs27){
+vErrors.length = _errs27;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs25 === errors;
+var valid0 = _errs26 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.script !== undefined){
-let data20 = data.script;
-const _errs46 = errors;
-if(typeof data20 !== "string"){
+let data21 = data.script;
+const _errs47 = errors;
+if(typeof data21 !== "string"){
 validate_type_DemoAgent.errors = [{instancePath:instancePath+"/script",schemaPath:"#/properties/script/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data20 === "echo") || (data20 === "coding-agent"))){
-validate_type_DemoAgent.errors = [{instancePath:instancePath+"/script",schemaPath:"#/properties/script/enum",keyword:"enum",params:{allowedValues: schema_5186f2189363.properties.script.enum},message:"must be equal to one of the allowed values"}];
+if(!((data21 === "echo") || (data21 === "coding-agent"))){
+validate_type_DemoAgent.errors = [{instancePath:instancePath+"/script",schemaPath:"#/properties/script/enum",keyword:"enum",params:{allowedValues: schema_b56c8e2457bd.properties.script.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid0 = _errs46 === errors;
+var valid0 = _errs47 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -2330,39 +2358,51 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.workerLabels !== undefined){
 const _errs23 = errors;
+if(!(validate_type_WorkerLabels(data.workerLabels, {instancePath:instancePath+"/workerLabels",parentData:data,parentDataProperty:"workerLabels",rootData}))){
+vErrors = vErrors === null ? validate_type_WorkerLabels.errors : vErrors.concat(validate_type_WorkerLabels.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs23 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs24 = errors;
 if(typeof data.default !== "boolean"){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs23 === errors;
+var valid0 = _errs24 === errors;
 if(valid0){
-const _errs25 = errors;
+const _errs26 = errors;
 if(typeof data.outlivesGateway !== "boolean"){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/outlivesGateway",schemaPath:"#/properties/outlivesGateway/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs25 === errors;
+var valid0 = _errs26 === errors;
 if(valid0){
 if(data.sandbox !== undefined){
-let data13 = data.sandbox;
-const _errs27 = errors;
+let data14 = data.sandbox;
 const _errs28 = errors;
-let valid4 = false;
 const _errs29 = errors;
+let valid4 = false;
 const _errs30 = errors;
-if(errors === _errs30){
-if(data13 && typeof data13 == "object" && !Array.isArray(data13)){
-if(data13.hosts !== undefined){
-let data14 = data13.hosts;
-const _errs32 = errors;
-if(errors === _errs32){
-if(Array.isArray(data14)){
+const _errs31 = errors;
+if(errors === _errs31){
+if(data14 && typeof data14 == "object" && !Array.isArray(data14)){
+if(data14.hosts !== undefined){
+let data15 = data14.hosts;
+const _errs33 = errors;
+if(errors === _errs33){
+if(Array.isArray(data15)){
 var valid7 = true;
-const len1 = data14.length;
+const len1 = data15.length;
 for(let i1=0; i1<len1; i1++){
-const _errs34 = errors;
-if(typeof data14[i1] !== "string"){
+const _errs35 = errors;
+if(typeof data15[i1] !== "string"){
 const err0 = {instancePath:instancePath+"/sandbox/hosts/" + i1,schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/hosts/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err0];
@@ -2372,7 +2412,7 @@ vErrors.push(err0);
 }
 errors++;
 }
-var valid7 = _errs34 === errors;
+var valid7 = _errs35 === errors;
 if(!valid7){
 break;
 }
@@ -2389,22 +2429,22 @@ vErrors.push(err1);
 errors++;
 }
 }
-var valid6 = _errs32 === errors;
+var valid6 = _errs33 === errors;
 }
 else {
 var valid6 = true;
 }
 if(valid6){
-if(data13.read !== undefined){
-let data16 = data13.read;
-const _errs36 = errors;
-if(errors === _errs36){
-if(Array.isArray(data16)){
+if(data14.read !== undefined){
+let data17 = data14.read;
+const _errs37 = errors;
+if(errors === _errs37){
+if(Array.isArray(data17)){
 var valid8 = true;
-const len2 = data16.length;
+const len2 = data17.length;
 for(let i2=0; i2<len2; i2++){
-const _errs38 = errors;
-if(typeof data16[i2] !== "string"){
+const _errs39 = errors;
+if(typeof data17[i2] !== "string"){
 const err2 = {instancePath:instancePath+"/sandbox/read/" + i2,schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/read/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err2];
@@ -2414,7 +2454,7 @@ vErrors.push(err2);
 }
 errors++;
 }
-var valid8 = _errs38 === errors;
+var valid8 = _errs39 === errors;
 if(!valid8){
 break;
 }
@@ -2431,16 +2471,16 @@ vErrors.push(err3);
 errors++;
 }
 }
-var valid6 = _errs36 === errors;
+var valid6 = _errs37 === errors;
 }
 else {
 var valid6 = true;
 }
 if(valid6){
-if(data13.processes !== undefined){
-let data18 = data13.processes;
-const _errs40 = errors;
-if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
+if(data14.processes !== undefined){
+let data19 = data14.processes;
+const _errs41 = errors;
+if(!(((typeof data19 == "number") && (!(data19 % 1) && !isNaN(data19))) && (isFinite(data19)))){
 const err4 = {instancePath:instancePath+"/sandbox/processes",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/processes/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err4];
@@ -2450,15 +2490,15 @@ vErrors.push(err4);
 }
 errors++;
 }
-var valid6 = _errs40 === errors;
+var valid6 = _errs41 === errors;
 }
 else {
 var valid6 = true;
 }
 if(valid6){
-if(data13.memory !== undefined){
-const _errs42 = errors;
-if(typeof data13.memory !== "string"){
+if(data14.memory !== undefined){
+const _errs43 = errors;
+if(typeof data14.memory !== "string"){
 const err5 = {instancePath:instancePath+"/sandbox/memory",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/memory/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err5];
@@ -2468,15 +2508,15 @@ vErrors.push(err5);
 }
 errors++;
 }
-var valid6 = _errs42 === errors;
+var valid6 = _errs43 === errors;
 }
 else {
 var valid6 = true;
 }
 if(valid6){
-if(data13.diskReserve !== undefined){
-const _errs44 = errors;
-if(typeof data13.diskReserve !== "string"){
+if(data14.diskReserve !== undefined){
+const _errs45 = errors;
+if(typeof data14.diskReserve !== "string"){
 const err6 = {instancePath:instancePath+"/sandbox/diskReserve",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/diskReserve/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err6];
@@ -2486,7 +2526,7 @@ vErrors.push(err6);
 }
 errors++;
 }
-var valid6 = _errs44 === errors;
+var valid6 = _errs45 === errors;
 }
 else {
 var valid6 = true;
@@ -2507,11 +2547,11 @@ vErrors.push(err7);
 errors++;
 }
 }
-var _valid0 = _errs29 === errors;
+var _valid0 = _errs30 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-const _errs46 = errors;
-if(typeof data13 !== "boolean"){
+const _errs47 = errors;
+if(typeof data14 !== "boolean"){
 const err8 = {instancePath:instancePath+"/sandbox",schemaPath:"#/properties/sandbox/anyOf/1/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err8];
@@ -2521,7 +2561,7 @@ vErrors.push(err8);
 }
 errors++;
 }
-var _valid0 = _errs46 === errors;
+var _valid0 = _errs47 === errors;
 valid4 = valid4 || _valid0;
 }
 if(!valid4){
@@ -2537,50 +2577,50 @@ validate_type_EnsembleAgent.errors = vErrors;
 return false;
 }
 else {
-errors = _errs28;
+errors = _errs29;
 if(vErrors !== null){
-if(_errs28){
-vErrors.length = _errs28;
+if(_errs29){
+vErrors.length = _errs29;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs27 === errors;
+var valid0 = _errs28 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.api !== undefined){
-let data21 = data.api;
-const _errs48 = errors;
-if(typeof data21 !== "string"){
+let data22 = data.api;
+const _errs49 = errors;
+if(typeof data22 !== "string"){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((((((data21 === "ensemble") || (data21 === "openai")) || (data21 === "openai-responses")) || (data21 === "anthropic")) || (data21 === "gemini")) || (data21 === "azure")) || (data21 === "openrouter")) || (data21 === "ollama")) || (data21 === "llama.cpp"))){
-validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema_74e1672dc6ad.properties.api.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((data22 === "ensemble") || (data22 === "openai")) || (data22 === "openai-responses")) || (data22 === "anthropic")) || (data22 === "gemini")) || (data22 === "azure")) || (data22 === "openrouter")) || (data22 === "ollama")) || (data22 === "llama.cpp"))){
+validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema_848efbd271b9.properties.api.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid0 = _errs48 === errors;
+var valid0 = _errs49 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.url !== undefined){
-let data22 = data.url;
-const _errs50 = errors;
-if(errors === _errs50){
-if(typeof data22 === "string"){
-if(data22.length > 2000 && func_0044e423799d(data22) > 2000){
+let data23 = data.url;
+const _errs51 = errors;
+if(errors === _errs51){
+if(typeof data23 === "string"){
+if(data23.length > 2000 && func_0044e423799d(data23) > 2000){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
-if(!pattern_a85a7a2707df.test(data22)){
+if(!pattern_a85a7a2707df.test(data23)){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/pattern",keyword:"pattern",params:{},message:"must match pattern \"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$\""}];
 return false;
 }
@@ -2591,24 +2631,24 @@ validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/url",schemaPa
 return false;
 }
 }
-var valid0 = _errs50 === errors;
+var valid0 = _errs51 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.model !== undefined){
-let data23 = data.model;
-const _errs52 = errors;
+let data24 = data.model;
 const _errs53 = errors;
-if(errors === _errs53){
-if(typeof data23 === "string"){
-if(data23.length > 200 && func_0044e423799d(data23) > 200){
+const _errs54 = errors;
+if(errors === _errs54){
+if(typeof data24 === "string"){
+if(data24.length > 200 && func_0044e423799d(data24) > 200){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/model",schemaPath:"spec://protocol/#/$defs/AgentModelName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
-if(data23.length < 1){
+if(data24.length < 1){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/model",schemaPath:"spec://protocol/#/$defs/AgentModelName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -2619,23 +2659,23 @@ validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/model",schema
 return false;
 }
 }
-var valid0 = _errs52 === errors;
+var valid0 = _errs53 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.deployment !== undefined){
-let data24 = data.deployment;
-const _errs55 = errors;
-if(errors === _errs55){
-if(typeof data24 === "string"){
-if(data24.length > 200 && func_0044e423799d(data24) > 200){
+let data25 = data.deployment;
+const _errs56 = errors;
+if(errors === _errs56){
+if(typeof data25 === "string"){
+if(data25.length > 200 && func_0044e423799d(data25) > 200){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
-if(data24.length < 1){
+if(data25.length < 1){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -2646,102 +2686,102 @@ validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/deployment",s
 return false;
 }
 }
-var valid0 = _errs55 === errors;
+var valid0 = _errs56 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.contextTokens !== undefined){
-let data25 = data.contextTokens;
-const _errs57 = errors;
-if(!(((typeof data25 == "number") && (!(data25 % 1) && !isNaN(data25))) && (isFinite(data25)))){
+let data26 = data.contextTokens;
+const _errs58 = errors;
+if(!(((typeof data26 == "number") && (!(data26 % 1) && !isNaN(data26))) && (isFinite(data26)))){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs57){
-if((typeof data25 == "number") && (isFinite(data25))){
-if(data25 > 100000000 || isNaN(data25)){
+if(errors === _errs58){
+if((typeof data26 == "number") && (isFinite(data26))){
+if(data26 > 100000000 || isNaN(data26)){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100000000},message:"must be <= 100000000"}];
 return false;
 }
 else {
-if(data25 < 2000 || isNaN(data25)){
+if(data26 < 2000 || isNaN(data26)){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/minimum",keyword:"minimum",params:{comparison: ">=", limit: 2000},message:"must be >= 2000"}];
 return false;
 }
 }
 }
 }
-var valid0 = _errs57 === errors;
+var valid0 = _errs58 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.outputTokens !== undefined){
-let data26 = data.outputTokens;
-const _errs59 = errors;
-if(!(((typeof data26 == "number") && (!(data26 % 1) && !isNaN(data26))) && (isFinite(data26)))){
+let data27 = data.outputTokens;
+const _errs60 = errors;
+if(!(((typeof data27 == "number") && (!(data27 % 1) && !isNaN(data27))) && (isFinite(data27)))){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs59){
-if((typeof data26 == "number") && (isFinite(data26))){
-if(data26 > 10000000 || isNaN(data26)){
+if(errors === _errs60){
+if((typeof data27 == "number") && (isFinite(data27))){
+if(data27 > 10000000 || isNaN(data27)){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 10000000},message:"must be <= 10000000"}];
 return false;
 }
 else {
-if(data26 < 1 || isNaN(data26)){
+if(data27 < 1 || isNaN(data27)){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
 }
-var valid0 = _errs59 === errors;
+var valid0 = _errs60 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.reasoningEffort !== undefined){
-let data27 = data.reasoningEffort;
-const _errs61 = errors;
-if(typeof data27 !== "string"){
+let data28 = data.reasoningEffort;
+const _errs62 = errors;
+if(typeof data28 !== "string"){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((((data27 === "none") || (data27 === "minimal")) || (data27 === "low")) || (data27 === "medium")) || (data27 === "high")) || (data27 === "xhigh")) || (data27 === "max"))){
+if(!(((((((data28 === "none") || (data28 === "minimal")) || (data28 === "low")) || (data28 === "medium")) || (data28 === "high")) || (data28 === "xhigh")) || (data28 === "max"))){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/enum",keyword:"enum",params:{allowedValues: schema_03ec75acade2.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid0 = _errs61 === errors;
+var valid0 = _errs62 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.models !== undefined){
-let data28 = data.models;
-const _errs64 = errors;
-if(errors === _errs64){
-if(Array.isArray(data28)){
-if(data28.length > 100){
+let data29 = data.models;
+const _errs65 = errors;
+if(errors === _errs65){
+if(Array.isArray(data29)){
+if(data29.length > 100){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/models",schemaPath:"#/properties/models/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
 return false;
 }
 else {
 var valid11 = true;
-const len3 = data28.length;
+const len3 = data29.length;
 for(let i3=0; i3<len3; i3++){
-const _errs66 = errors;
-if(!(validate_type_ModelChoice(data28[i3], {instancePath:instancePath+"/models/" + i3,parentData:data28,parentDataProperty:i3,rootData}))){
+const _errs67 = errors;
+if(!(validate_type_ModelChoice(data29[i3], {instancePath:instancePath+"/models/" + i3,parentData:data29,parentDataProperty:i3,rootData}))){
 vErrors = vErrors === null ? validate_type_ModelChoice.errors : vErrors.concat(validate_type_ModelChoice.errors);
 errors = vErrors.length;
 }
-var valid11 = _errs66 === errors;
+var valid11 = _errs67 === errors;
 if(!valid11){
 break;
 }
@@ -2753,23 +2793,23 @@ validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/models",schem
 return false;
 }
 }
-var valid0 = _errs64 === errors;
+var valid0 = _errs65 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.apiKey !== undefined){
-let data30 = data.apiKey;
-const _errs67 = errors;
-if(errors === _errs67){
-if(typeof data30 === "string"){
-if(data30.length > 200 && func_0044e423799d(data30) > 200){
+let data31 = data.apiKey;
+const _errs68 = errors;
+if(errors === _errs68){
+if(typeof data31 === "string"){
+if(data31.length > 200 && func_0044e423799d(data31) > 200){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"#/properties/apiKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data30)){
+if(!pattern_f950d5ebe423.test(data31)){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"#/properties/apiKey/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -2780,24 +2820,24 @@ validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/apiKey",schem
 return false;
 }
 }
-var valid0 = _errs67 === errors;
+var valid0 = _errs68 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.headers !== undefined){
-let data31 = data.headers;
-const _errs69 = errors;
-if(errors === _errs69){
-if(data31 && typeof data31 == "object" && !Array.isArray(data31)){
-for(const key0 in data31){
-const _errs72 = errors;
-if(typeof data31[key0] !== "string"){
+let data32 = data.headers;
+const _errs70 = errors;
+if(errors === _errs70){
+if(data32 && typeof data32 == "object" && !Array.isArray(data32)){
+for(const key0 in data32){
+const _errs73 = errors;
+if(typeof data32[key0] !== "string"){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/headers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/properties/headers/additionalProperties/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid12 = _errs72 === errors;
+var valid12 = _errs73 === errors;
 if(!valid12){
 break;
 }
@@ -2808,34 +2848,34 @@ validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/headers",sche
 return false;
 }
 }
-var valid0 = _errs69 === errors;
+var valid0 = _errs70 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.secretHeaders !== undefined){
-let data33 = data.secretHeaders;
-const _errs74 = errors;
-if(errors === _errs74){
-if(data33 && typeof data33 == "object" && !Array.isArray(data33)){
-for(const key1 in data33){
-let data34 = data33[key1];
-const _errs77 = errors;
+let data34 = data.secretHeaders;
+const _errs75 = errors;
+if(errors === _errs75){
+if(data34 && typeof data34 == "object" && !Array.isArray(data34)){
+for(const key1 in data34){
+let data35 = data34[key1];
 const _errs78 = errors;
-if(errors === _errs78){
-if(typeof data34 === "string"){
-if(data34.length > 100 && func_0044e423799d(data34) > 100){
+const _errs79 = errors;
+if(errors === _errs79){
+if(typeof data35 === "string"){
+if(data35.length > 100 && func_0044e423799d(data35) > 100){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/secretHeaders/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data34.length < 1){
+if(data35.length < 1){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/secretHeaders/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data34)){
+if(!pattern_f950d5ebe423.test(data35)){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/secretHeaders/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -2847,7 +2887,7 @@ validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/secretHeaders
 return false;
 }
 }
-var valid13 = _errs77 === errors;
+var valid13 = _errs78 === errors;
 if(!valid13){
 break;
 }
@@ -2858,36 +2898,36 @@ validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/secretHeaders
 return false;
 }
 }
-var valid0 = _errs74 === errors;
+var valid0 = _errs75 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.tools !== undefined){
-let data35 = data.tools;
-const _errs80 = errors;
-if(errors === _errs80){
-if(Array.isArray(data35)){
-if(data35.length > 3){
+let data36 = data.tools;
+const _errs81 = errors;
+if(errors === _errs81){
+if(Array.isArray(data36)){
+if(data36.length > 3){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/tools",schemaPath:"#/properties/tools/maxItems",keyword:"maxItems",params:{limit: 3},message:"must NOT have more than 3 items"}];
 return false;
 }
 else {
 var valid15 = true;
-const len4 = data35.length;
+const len4 = data36.length;
 for(let i4=0; i4<len4; i4++){
-let data36 = data35[i4];
-const _errs82 = errors;
-if(typeof data36 !== "string"){
+let data37 = data36[i4];
+const _errs83 = errors;
+if(typeof data37 !== "string"){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/tools/" + i4,schemaPath:"#/properties/tools/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data36 === "files") || (data36 === "run")) || (data36 === "mcp"))){
-validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/tools/" + i4,schemaPath:"#/properties/tools/items/enum",keyword:"enum",params:{allowedValues: schema_74e1672dc6ad.properties.tools.items.enum},message:"must be equal to one of the allowed values"}];
+if(!(((data37 === "files") || (data37 === "run")) || (data37 === "mcp"))){
+validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/tools/" + i4,schemaPath:"#/properties/tools/items/enum",keyword:"enum",params:{allowedValues: schema_848efbd271b9.properties.tools.items.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid15 = _errs82 === errors;
+var valid15 = _errs83 === errors;
 if(!valid15){
 break;
 }
@@ -2899,24 +2939,24 @@ validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/tools",schema
 return false;
 }
 }
-var valid0 = _errs80 === errors;
+var valid0 = _errs81 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.mcpServers !== undefined){
-let data37 = data.mcpServers;
-const _errs84 = errors;
-if(errors === _errs84){
-if(data37 && typeof data37 == "object" && !Array.isArray(data37)){
-for(const key2 in data37){
-const _errs87 = errors;
-if(!(validate_type_McpServerConfig(data37[key2], {instancePath:instancePath+"/mcpServers/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data37,parentDataProperty:key2,rootData}))){
+let data38 = data.mcpServers;
+const _errs85 = errors;
+if(errors === _errs85){
+if(data38 && typeof data38 == "object" && !Array.isArray(data38)){
+for(const key2 in data38){
+const _errs88 = errors;
+if(!(validate_type_McpServerConfig(data38[key2], {instancePath:instancePath+"/mcpServers/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data38,parentDataProperty:key2,rootData}))){
 vErrors = vErrors === null ? validate_type_McpServerConfig.errors : vErrors.concat(validate_type_McpServerConfig.errors);
 errors = vErrors.length;
 }
-var valid16 = _errs87 === errors;
+var valid16 = _errs88 === errors;
 if(!valid16){
 break;
 }
@@ -2927,18 +2967,18 @@ validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/mcpServers",s
 return false;
 }
 }
-var valid0 = _errs84 === errors;
+var valid0 = _errs85 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.instructions !== undefined){
-let data39 = data.instructions;
-const _errs88 = errors;
-if(errors === _errs88){
-if(typeof data39 === "string"){
-if(data39.length > 10000 && func_0044e423799d(data39) > 10000){
+let data40 = data.instructions;
+const _errs89 = errors;
+if(errors === _errs89){
+if(typeof data40 === "string"){
+if(data40.length > 10000 && func_0044e423799d(data40) > 10000){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
 return false;
 }
@@ -2948,18 +2988,19 @@ validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/instructions"
 return false;
 }
 }
-var valid0 = _errs88 === errors;
+var valid0 = _errs89 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs90 = errors;
+const _errs91 = errors;
 if(typeof data.namesSessions !== "boolean"){
 validate_type_EnsembleAgent.errors = [{instancePath:instancePath+"/namesSessions",schemaPath:"#/properties/namesSessions/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs90 === errors;
+var valid0 = _errs91 === errors;
+}
 }
 }
 }
@@ -6233,31 +6274,43 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.workerLabels !== undefined){
 const _errs23 = errors;
+if(!(validate_type_WorkerLabels(data.workerLabels, {instancePath:instancePath+"/workerLabels",parentData:data,parentDataProperty:"workerLabels",rootData}))){
+vErrors = vErrors === null ? validate_type_WorkerLabels.errors : vErrors.concat(validate_type_WorkerLabels.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs23 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs24 = errors;
 if(typeof data.default !== "boolean"){
 validate_type_PodiumAgent.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs23 === errors;
+var valid0 = _errs24 === errors;
 if(valid0){
-const _errs25 = errors;
+const _errs26 = errors;
 if(typeof data.outlivesGateway !== "boolean"){
 validate_type_PodiumAgent.errors = [{instancePath:instancePath+"/outlivesGateway",schemaPath:"#/properties/outlivesGateway/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs25 === errors;
+var valid0 = _errs26 === errors;
 if(valid0){
 if(data.agent !== undefined){
-let data13 = data.agent;
-const _errs27 = errors;
-if(errors === _errs27){
-if(typeof data13 === "string"){
-if(data13.length > 300 && func_0044e423799d(data13) > 300){
+let data14 = data.agent;
+const _errs28 = errors;
+if(errors === _errs28){
+if(typeof data14 === "string"){
+if(data14.length > 300 && func_0044e423799d(data14) > 300){
 validate_type_PodiumAgent.errors = [{instancePath:instancePath+"/agent",schemaPath:"#/properties/agent/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 300 characters"}];
 return false;
 }
 else {
-if(data13.length < 1){
+if(data14.length < 1){
 validate_type_PodiumAgent.errors = [{instancePath:instancePath+"/agent",schemaPath:"#/properties/agent/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -6268,27 +6321,28 @@ validate_type_PodiumAgent.errors = [{instancePath:instancePath+"/agent",schemaPa
 return false;
 }
 }
-var valid0 = _errs27 === errors;
+var valid0 = _errs28 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.config !== undefined){
-let data14 = data.config;
-const _errs29 = errors;
-if(errors === _errs29){
-if(data14 && typeof data14 == "object" && !Array.isArray(data14)){
+let data15 = data.config;
+const _errs30 = errors;
+if(errors === _errs30){
+if(data15 && typeof data15 == "object" && !Array.isArray(data15)){
 }
 else {
 validate_type_PodiumAgent.errors = [{instancePath:instancePath+"/config",schemaPath:"#/properties/config/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs29 === errors;
+var valid0 = _errs30 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -8558,6 +8612,56 @@ return false;
 }
 }
 validate_type_VisitorBudget.errors = vErrors;
+return errors === 0;
+}
+
+function validate_type_WorkerLabels(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 16){
+validate_type_WorkerLabels.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 16},message:"must NOT have more than 16 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 63 && func_0044e423799d(data0) > 63){
+validate_type_WorkerLabels.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/WorkerLabel/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 63 characters"}];
+return false;
+}
+else {
+if(!pattern_8aad5ce69ab7.test(data0)){
+validate_type_WorkerLabels.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/WorkerLabel/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._=-]*$\""}];
+return false;
+}
+}
+}
+else {
+validate_type_WorkerLabels.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/WorkerLabel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate_type_WorkerLabels.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate_type_WorkerLabels.errors = vErrors;
 return errors === 0;
 }
 

@@ -263,6 +263,8 @@ export const SCALARS = {
   WebhookSecret: { minLength: 1, maxLength: 2000 },
   /** URL that receives POST requests, without a user name and fragment. */
   WebhookUrl: { pattern: "^https?://[^\\s/?#@]+([/?][^\\s#]*)?$", maxLength: 2000 },
+  /** Property of a worker in a cluster, for example `gpu` or `zone=eu`. */
+  WorkerLabel: { pattern: "^[a-z0-9][a-z0-9._=-]*$", maxLength: 63 },
   /**
    * Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
    * path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.

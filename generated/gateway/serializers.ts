@@ -859,6 +859,7 @@ export function serializeRepository(value: Repository): string {
   if (value.testCommand !== undefined) json += ",\"testCommand\":" + JSON.stringify(value.testCommand);
   if (value.testPaths !== undefined) json += ",\"testPaths\":" + (JSON.stringify(value.testPaths) ?? "null");
   if (value.testTimeLimitMs !== undefined) json += ",\"testTimeLimitMs\":" + jsonNumber(value.testTimeLimitMs);
+  if (value.workerLabels !== undefined) json += ",\"workerLabels\":" + (JSON.stringify(value.workerLabels) ?? "null");
   if (value.autoReview !== undefined) json += ",\"autoReview\":" + serializeAutoReview(value.autoReview);
   if (value.progress !== undefined) json += ",\"progress\":" + jsonNumber(value.progress);
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
@@ -1104,6 +1105,7 @@ export function serializeAgent(value: Agent): string {
   if (value.sandbox !== undefined) json += ",\"sandbox\":" + serializeAgentSandbox(value.sandbox);
   if (value.meteredByProxy !== undefined) json += ",\"meteredByProxy\":" + value.meteredByProxy;
   if (value.personalCredentials !== undefined) json += ",\"personalCredentials\":" + (JSON.stringify(value.personalCredentials) ?? "null");
+  if (value.workerLabels !== undefined) json += ",\"workerLabels\":" + (JSON.stringify(value.workerLabels) ?? "null");
   if (value.problem !== undefined) json += ",\"problem\":" + JSON.stringify(value.problem);
   if (value.editable !== undefined) json += ",\"editable\":" + value.editable;
   if (value.definition !== undefined) json += ",\"definition\":" + serializeAgentDefinition(value.definition);
@@ -2228,6 +2230,7 @@ export function serializeAgentDefinition(value: AgentDefinition): string {
   if (value.title !== undefined) json += ",\"title\":" + JSON.stringify(value.title);
   if (value.description !== undefined) json += ",\"description\":" + JSON.stringify(value.description);
   if (value.defaultSettings !== undefined) json += ",\"defaultSettings\":" + serializeSettingValues(value.defaultSettings);
+  if (value.workerLabels !== undefined) json += ",\"workerLabels\":" + (JSON.stringify(value.workerLabels) ?? "null");
   if (value.default !== undefined) json += ",\"default\":" + value.default;
   return `{${json.slice(1)}}`;
 }

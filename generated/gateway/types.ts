@@ -133,6 +133,7 @@ export interface AcpAgent {
    * missing.
    */
   credentials?: CredentialName[];
+  workerLabels?: WorkerLabels;
   /**
    * True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the
    * first one is used.
@@ -675,6 +676,7 @@ export interface Agent {
   meteredByProxy?: boolean;
   /** Names of the personal credentials that the agent uses if a member stores them. Absent if there are none. */
   personalCredentials?: string[];
+  workerLabels?: WorkerLabels;
   /** Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing. */
   problem?: string;
   /** True if the tenant has added the agent, and can replace or delete it. False for built-in agents and those of the operator. */
@@ -777,6 +779,7 @@ export interface AgentDefinition {
   description?: string;
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
   defaultSettings?: SettingValues;
+  workerLabels?: WorkerLabels;
   /** Whether this is the tenant's default agent. If several are marked, the one that was written last is used. */
   default?: boolean;
 }
@@ -1469,6 +1472,7 @@ export interface ArchivedRepository {
   testPaths?: TestPaths;
   /** Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes. */
   testTimeLimitMs?: TestTimeLimit;
+  workerLabels?: WorkerLabels;
   autoReview?: AutoReview;
   /** User who registered the repository. */
   createdBy: UserId;
@@ -3062,6 +3066,7 @@ export interface DemoAgent {
    * missing.
    */
   credentials?: CredentialName[];
+  workerLabels?: WorkerLabels;
   /**
    * True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the
    * first one is used.
@@ -3325,6 +3330,7 @@ export interface EnsembleAgent {
    * missing.
    */
   credentials?: CredentialName[];
+  workerLabels?: WorkerLabels;
   /**
    * True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the
    * first one is used.
@@ -6357,6 +6363,7 @@ export interface NewAgent {
   description?: string;
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
   defaultSettings?: SettingValues;
+  workerLabels?: WorkerLabels;
   /** Whether this is the tenant's default agent. If several are marked, the one that was written last is used. */
   default?: boolean;
   /** Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned. */
@@ -6754,6 +6761,7 @@ export interface NewRepository {
   testPaths?: TestPaths;
   /** Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes. */
   testTimeLimitMs?: TestTimeLimit;
+  workerLabels?: WorkerLabels;
 }
 
 /** Request body for starting a review. */
@@ -7208,6 +7216,7 @@ export interface PodiumAgent {
    * missing.
    */
   credentials?: CredentialName[];
+  workerLabels?: WorkerLabels;
   /**
    * True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the
    * first one is used.
@@ -7932,6 +7941,7 @@ export interface Repository {
   testPaths?: TestPaths;
   /** Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes. */
   testTimeLimitMs?: TestTimeLimit;
+  workerLabels?: WorkerLabels;
   /** Present if finished work is reviewed automatically. */
   autoReview?: AutoReview;
   /** `mirroring` until the mirror is complete. Sessions can be created before. If it has `failed`, the next session tries again. */
@@ -8046,6 +8056,8 @@ export interface RepositoryPatch {
   testTimeLimitMs?: TestTimeLimit | null;
   /** New settings for automatic reviews, with all fields. */
   autoReview?: AutoReview | null;
+  /** New labels, which apply when a session next gets a worker. An empty list removes them. */
+  workerLabels?: WorkerLabels;
   /** The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too. */
   reviewedSetup?: ContentHash;
 }
@@ -11445,6 +11457,12 @@ export interface WithdrawTurn {
   /** The queued turn. */
   turnId: TurnId;
 }
+
+/** Property of a worker in a cluster, for example `gpu` or `zone=eu`. */
+export type WorkerLabel = string;
+
+/** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself. */
+export type WorkerLabels = WorkerLabel[];
 
 /** Number of the workspaces in one state. */
 export interface WorkspaceCount {

@@ -97,7 +97,7 @@ export class AgentCatalogue {
 
   /** Returns the public description of one of the entries. */
   describe(agentType: string, entry: AgentConfig): Agent {
-    const { title = agentType, description = "", runtime, pricing } = entry;
+    const { title = agentType, description = "", runtime, pricing, workerLabels = [] } = entry;
     const personalCredentials = this.#tenantAgents.has(agentType) ? [] : personalCredentialNames(entry);
     return {
       agentType,
@@ -111,6 +111,7 @@ export class AgentCatalogue {
       ...(runtime === "ensemble" ? { model: entry.model, models: offeredModels(entry) } : {}),
       ...(pricing === undefined ? {} : { pricing }),
       ...(personalCredentials.length === 0 ? {} : { personalCredentials }),
+      ...(workerLabels.length === 0 ? {} : { workerLabels }),
     };
   }
 

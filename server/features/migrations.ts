@@ -22,7 +22,12 @@ import { TRANSFER_TABLES } from "./import-export/transfers-migration.ts";
 import { NOTIFICATION_TABLES } from "./notifications/notifications-migration.ts";
 import { PERMISSION_RULE_TABLE } from "./repositories/permission-rules/permission-rules-migration.ts";
 import { SESSION_PUSHES_TABLE } from "./repositories/remotes/session-pushes-migration.ts";
-import { BRANCH_PATTERN_COLUMN, REPOSITORY_SETUP_COLUMNS, REPOSITORY_TABLES } from "./repositories/repositories-migration.ts";
+import {
+  BRANCH_PATTERN_COLUMN,
+  REPOSITORY_SETUP_COLUMNS,
+  REPOSITORY_TABLES,
+  WORKER_LABELS_COLUMN,
+} from "./repositories/repositories-migration.ts";
 import { REVIEW_TABLE } from "./reviews/reviews-migration.ts";
 import { ROOM_AGENT_TABLES, VISITOR_USE_COLUMN } from "./rooms/agents/room-agents-migration.ts";
 import { TENANT_TABLES } from "./tenants/tenants-migration.ts";
@@ -65,4 +70,5 @@ export const MIGRATIONS = orderMigrations([
   VISIBILITY_TABLES,
   VISITOR_USE_COLUMN,
   WEBHOOK_TABLES,
+  WORKER_LABELS_COLUMN,
 ]);

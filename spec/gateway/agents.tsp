@@ -43,6 +43,15 @@ model AgentPricing {
   unreported?: Decimal;
 }
 
+/** Property of a worker in a cluster, for example `gpu` or `zone=eu`. */
+@maxLength(63)
+@pattern("^[a-z0-9][a-z0-9._=-]*$")
+scalar WorkerLabel extends string;
+
+/** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself. */
+@maxItems(16)
+model WorkerLabels is WorkerLabel[];
+
 /** Fields common to all entries of the agent catalogue. */
 model AgentEntry<Runtime extends string> {
   runtime: Runtime;
@@ -95,6 +104,8 @@ model AgentEntry<Runtime extends string> {
    * missing.
    */
   credentials?: CredentialName[];
+
+  workerLabels?: WorkerLabels;
 
   /**
    * True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the
@@ -434,6 +445,8 @@ model AgentDefinition {
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
   defaultSettings?: SettingValues;
 
+  workerLabels?: WorkerLabels;
+
   /** Whether this is the tenant's default agent. If several are marked, the one that was written last is used. */
   default?: boolean;
 }
@@ -480,6 +493,8 @@ model Agent {
 
   /** Names of the personal credentials that the agent uses if a member stores them. Absent if there are none. */
   personalCredentials?: string[];
+
+  workerLabels?: WorkerLabels;
 
   /** Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing. */
   problem?: string;

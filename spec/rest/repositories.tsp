@@ -66,6 +66,7 @@ model Repository {
   ownLogin?: RemoteAddress;
 
   ...RepositorySetup;
+  workerLabels?: WorkerLabels;
 
   /** Present if finished work is reviewed automatically. */
   autoReview?: AutoReview;
@@ -120,6 +121,7 @@ model NewRepository {
   credential?: CredentialName;
 
   ...RepositorySetup;
+  workerLabels?: WorkerLabels;
 }
 
 /** Request body for changing a repository. Omitted fields stay unchanged, and null removes a field. */
@@ -168,6 +170,9 @@ model RepositoryPatch {
 
   /** New settings for automatic reviews, with all fields. */
   autoReview?: AutoReview | null;
+
+  /** New labels, which apply when a session next gets a worker. An empty list removes them. */
+  workerLabels?: WorkerLabels;
 
   /** The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too. */
   reviewedSetup?: ContentHash;

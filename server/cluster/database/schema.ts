@@ -14,7 +14,7 @@ import { PLATFORM_TABLES } from "./tables/platform.ts";
 import { QUOTA_TABLES } from "./tables/quota.ts";
 import { REGISTRY_TABLES } from "./tables/registries.ts";
 import { REGISTRY_TRIGGERS } from "./tables/registry-triggers.ts";
-import { BRANCH_PATTERN_COLUMN, REPOSITORY_SETUP_COLUMNS } from "./tables/repository-setup.ts";
+import { BRANCH_PATTERN_COLUMN, REPOSITORY_SETUP_COLUMNS, WORKER_LABELS_COLUMN } from "./tables/repository-setup.ts";
 import { ROOM_TABLES, VISITOR_USE_COLUMN } from "./tables/rooms.ts";
 import { SEARCH_TABLES } from "./tables/search.ts";
 import { SQLITE_FUNCTIONS } from "./tables/sqlite-functions.ts";
@@ -44,7 +44,7 @@ export const MIGRATIONS: readonly string[] = [
   BRANCH_PATTERN_COLUMN,
   REVIEW_TABLE,
   VISITOR_USE_COLUMN,
-  [BUCKET_COLUMN].join("\n"),
+  [BUCKET_COLUMN, WORKER_LABELS_COLUMN].join("\n"),
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

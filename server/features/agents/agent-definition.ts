@@ -41,6 +41,7 @@ const FIELDS: Readonly<Record<keyof NewAgent, readonly AgentKind[]>> = {
   title: KINDS,
   description: KINDS,
   defaultSettings: KINDS,
+  workerLabels: KINDS,
   default: KINDS,
   key: MODEL,
   keys: KINDS,

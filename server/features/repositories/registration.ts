@@ -59,19 +59,20 @@ export function checkSettings(kind: NewRepository["kind"], settings: Partial<Omi
     throw invalidField("/copyFiles", "must be omitted except for a folder");
 }
 
-/** Settings for preparing and testing the clones of a repository. */
+/** Settings for placing, preparing and testing the clones of a repository. */
 type CloneSettings = Omit<RepositorySettings, "name" | "location" | "credential" | "ownLogin" | "reviewedSetups" | "autoReview">;
 
 /** Returns the settings of a request or an archive as they are stored. Pure. */
 export function storedCloneSettings(given: Partial<CloneSettings>): CloneSettings {
   const { setupCommand = null, copyFiles = null, runCommand = null, testCommand = null, testPaths, testTimeLimitMs = null } = given;
   const tests = { testCommand, testPaths: testPaths?.length ? testPaths : null, testTimeLimitMs };
-  return { setupCommand, copyFiles, runCommand, branchPattern: given.branchPattern ?? null, ...tests };
+  const workerLabels = given.workerLabels?.length ? given.workerLabels : null;
+  return { setupCommand, copyFiles, runCommand, branchPattern: given.branchPattern ?? null, workerLabels, ...tests };
 }
 
 /** Returns stored settings as responses and archives contain them. Pure. */
 export function presentCloneSettings(stored: CloneSettings): Pick<NewRepository, keyof CloneSettings> {
-  const { setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs } = stored;
+  const { setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, workerLabels } = stored;
   return {
     ...(setupCommand !== null && { setupCommand }),
     ...(copyFiles !== null && { copyFiles: [...copyFiles] }),
@@ -80,5 +81,6 @@ export function presentCloneSettings(stored: CloneSettings): Pick<NewRepository,
     ...(testCommand !== null && { testCommand }),
     ...(testPaths !== null && { testPaths: [...testPaths] }),
     ...(testTimeLimitMs !== null && { testTimeLimitMs }),
+    ...(workerLabels !== null && { workerLabels: [...workerLabels] }),
   };
 }

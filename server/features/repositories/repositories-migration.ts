@@ -44,3 +44,10 @@ export const BRANCH_PATTERN_COLUMN = {
   version: 29,
   sql: "ALTER TABLE repositories ADD COLUMN branch_pattern TEXT;",
 } as const;
+
+/** Column for the labels that the workers of a repository's sessions need, as JSON. */
+export const WORKER_LABELS_COLUMN = {
+  database: "registry",
+  version: 32,
+  sql: "ALTER TABLE repositories ADD COLUMN worker_labels TEXT;",
+} as const;

@@ -410,6 +410,7 @@ export interface Agent {
   meteredByProxy?: boolean;
   /** Names of the personal credentials that the agent uses if a member stores them. Absent if there are none. */
   personalCredentials?: string[];
+  workerLabels?: WorkerLabels;
   /** Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing. */
   problem?: string;
   /** True if the tenant has added the agent, and can replace or delete it. False for built-in agents and those of the operator. */
@@ -509,6 +510,7 @@ export interface AgentDefinition {
   description?: string;
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
   defaultSettings?: SettingValues;
+  workerLabels?: WorkerLabels;
   /** Whether this is the tenant's default agent. If several are marked, the one that was written last is used. */
   default?: boolean;
 }
@@ -5219,6 +5221,7 @@ export interface NewAgent {
   description?: string;
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
   defaultSettings?: SettingValues;
+  workerLabels?: WorkerLabels;
   /** Whether this is the tenant's default agent. If several are marked, the one that was written last is used. */
   default?: boolean;
   /** Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned. */
@@ -5616,6 +5619,7 @@ export interface NewRepository {
   testPaths?: TestPaths;
   /** Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes. */
   testTimeLimitMs?: TestTimeLimit;
+  workerLabels?: WorkerLabels;
 }
 
 /** Request body for starting a review. */
@@ -6706,6 +6710,7 @@ export interface Repository {
   testPaths?: TestPaths;
   /** Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes. */
   testTimeLimitMs?: TestTimeLimit;
+  workerLabels?: WorkerLabels;
   /** Present if finished work is reviewed automatically. */
   autoReview?: AutoReview;
   /** `mirroring` until the mirror is complete. Sessions can be created before. If it has `failed`, the next session tries again. */
@@ -6800,6 +6805,8 @@ export interface RepositoryPatch {
   testTimeLimitMs?: TestTimeLimit | null;
   /** New settings for automatic reviews, with all fields. */
   autoReview?: AutoReview | null;
+  /** New labels, which apply when a session next gets a worker. An empty list removes them. */
+  workerLabels?: WorkerLabels;
   /** The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too. */
   reviewedSetup?: ContentHash;
 }
@@ -10078,6 +10085,12 @@ export interface WithdrawTurn {
   /** The queued turn. */
   turnId: TurnId;
 }
+
+/** Property of a worker in a cluster, for example `gpu` or `zone=eu`. */
+export type WorkerLabel = string;
+
+/** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself. */
+export type WorkerLabels = WorkerLabel[];
 
 /** Number of the workspaces in one state. */
 export interface WorkspaceCount {

@@ -9,3 +9,8 @@ export const REPOSITORY_SETUP_COLUMNS = inByteOrder(`
 export const BRANCH_PATTERN_COLUMN = inByteOrder(`
   ALTER TABLE registry_repositories ADD branch_pattern text;
   ${tenantView("repositories")}`);
+
+/** Column for the labels that the workers of a repository's sessions need. */
+export const WORKER_LABELS_COLUMN = inByteOrder(`
+  ALTER TABLE registry_repositories ADD worker_labels text;
+  ${tenantView("repositories")}`);

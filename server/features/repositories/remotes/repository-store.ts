@@ -22,6 +22,8 @@ export interface RepositorySettings {
   readonly testPaths: readonly string[] | null;
   readonly testTimeLimitMs: number | null;
   readonly autoReview: AutoReview | null;
+  /** Never empty. */
+  readonly workerLabels: readonly string[] | null;
   /** Hashes of the set-up files that people have accepted or dismissed, newest first; null before the first review. */
   readonly reviewedSetups: readonly string[] | null;
 }
@@ -52,6 +54,7 @@ const SETTINGS: Columns<RepositorySettings> = {
   testPaths: json("test_paths"),
   testTimeLimitMs: "test_time_limit_ms",
   autoReview: json("auto_review"),
+  workerLabels: json("worker_labels"),
   reviewedSetups: json("reviewed_setups"),
 };
 
@@ -160,6 +163,7 @@ function auditedState(repository: RepositoryFields) {
     reviewedSetup,
     ...ownLogin,
     ...(repository.autoReview && { autoReview: repository.autoReview }),
+    ...(repository.workerLabels && { workerLabels: repository.workerLabels }),
     ...(repository.branchPattern !== null && { branchPattern: repository.branchPattern }),
   };
 }

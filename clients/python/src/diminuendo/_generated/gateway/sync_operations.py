@@ -403,6 +403,7 @@ from .types import (
     WebhookSecret,
     WebhookUrl,
     WebhookWithSecret,
+    WorkerLabels,
     WorkspacePath,
 )
 
@@ -3115,6 +3116,7 @@ class SyncRepositoriesOperations:
         test_command: Optional[SetupCommand] = None,
         test_paths: Optional[TestPaths] = None,
         test_time_limit_ms: Optional[TestTimeLimit] = None,
+        worker_labels: Optional[WorkerLabels] = None,
     ) -> Versioned[Repository]:
         """Registers a repository, and begins to mirror it. A folder requires development mode, or a real path below a root that
         `REPOSITORY_ROOTS` gives to the tenant; otherwise the request fails with `FORBIDDEN`. Fails with `CONFLICT` if the location is
@@ -3167,6 +3169,7 @@ class SyncRepositoriesOperations:
                     "testCommand": test_command,
                     "testPaths": test_paths,
                     "testTimeLimitMs": test_time_limit_ms,
+                    "workerLabels": worker_labels,
                 },
             ),
         )
@@ -3210,6 +3213,7 @@ class SyncRepositoriesOperations:
         test_paths: Optional[TestPaths] = None,
         test_time_limit_ms: Union[Optional[TestTimeLimit], Unset] = UNSET,
         auto_review: Union[Optional[AutoReview], Unset] = UNSET,
+        worker_labels: Optional[WorkerLabels] = None,
         reviewed_setup: Optional[ContentHash] = None,
     ) -> Versioned[Repository]:
         """Updates a repository. Omitted fields stay unchanged. Fails with `CONFLICT` if another repository has the new location, and with
@@ -3236,6 +3240,7 @@ class SyncRepositoriesOperations:
         - test_paths: New patterns of test files. An empty list restores the default.
         - test_time_limit_ms: New time limit of a test run, in milliseconds.
         - auto_review: New settings for automatic reviews, with all fields.
+        - worker_labels: New labels, which apply when a session next gets a worker. An empty list removes them.
         - reviewed_setup: The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too.
         """
         request = Request(
@@ -3258,6 +3263,7 @@ class SyncRepositoriesOperations:
                     "location": location,
                     "copyFiles": copy_files,
                     "testPaths": test_paths,
+                    "workerLabels": worker_labels,
                     "reviewedSetup": reviewed_setup,
                 },
                 {
@@ -6134,6 +6140,7 @@ class SyncAgentsOperations:
         title: Optional[AgentTitle] = None,
         description: Optional[str] = None,
         default_settings: Optional[SettingValues] = None,
+        worker_labels: Optional[WorkerLabels] = None,
         default: Optional[bool] = None,
         key: Optional[str] = None,
         keys: Optional[Mapping[str, AgentValue]] = None,
@@ -6213,6 +6220,7 @@ class SyncAgentsOperations:
                     "title": title,
                     "description": description,
                     "defaultSettings": default_settings,
+                    "workerLabels": worker_labels,
                     "default": default,
                     "key": key,
                     "keys": keys,

@@ -2820,6 +2820,12 @@ class AgentSandbox(TypedDict):
     """Exceptions of the sandboxes. Empty unless `state` is `active`."""
 
 
+WorkerLabel: TypeAlias = str
+"""Property of a worker in a cluster, for example `gpu` or `zone=eu`."""
+
+WorkerLabels: TypeAlias = list[WorkerLabel]
+"""Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself."""
+
 AgentModelName: TypeAlias = str
 """Name of a language model, as its endpoint knows it."""
 
@@ -2915,6 +2921,7 @@ class AgentDefinition(TypedDict):
     """Description shown to users."""
     defaultSettings: NotRequired[SettingValues]
     """Mode, model and other options of sessions for which neither a user nor a project has chosen them."""
+    workerLabels: NotRequired[WorkerLabels]
     default: NotRequired[bool]
     """Whether this is the tenant's default agent. If several are marked, the one that was written last is used."""
 
@@ -2962,6 +2969,7 @@ class Agent(TypedDict):
     """
     personalCredentials: NotRequired[list[str]]
     """Names of the personal credentials that the agent uses if a member stores them. Absent if there are none."""
+    workerLabels: NotRequired[WorkerLabels]
     problem: NotRequired[str]
     """Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing."""
     editable: NotRequired[bool]
@@ -7046,6 +7054,7 @@ class NewAgent(TypedDict):
     """Description shown to users."""
     defaultSettings: NotRequired[SettingValues]
     """Mode, model and other options of sessions for which neither a user nor a project has chosen them."""
+    workerLabels: NotRequired[WorkerLabels]
     default: NotRequired[bool]
     """Whether this is the tenant's default agent. If several are marked, the one that was written last is used."""
     key: NotRequired[str]
@@ -7457,6 +7466,7 @@ class NewRepository(TypedDict):
     """Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`."""
     testTimeLimitMs: NotRequired[TestTimeLimit]
     """Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes."""
+    workerLabels: NotRequired[WorkerLabels]
 
 
 class NewReview(TypedDict):
@@ -8428,6 +8438,7 @@ class Repository(TypedDict):
     """Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`."""
     testTimeLimitMs: NotRequired[TestTimeLimit]
     """Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes."""
+    workerLabels: NotRequired[WorkerLabels]
     autoReview: NotRequired[AutoReview]
     """Present if finished work is reviewed automatically."""
     state: Literal["mirroring", "ready", "failed"]
@@ -8506,6 +8517,8 @@ class RepositoryPatch(TypedDict):
     """New time limit of a test run, in milliseconds."""
     autoReview: NotRequired[Optional[AutoReview]]
     """New settings for automatic reviews, with all fields."""
+    workerLabels: NotRequired[WorkerLabels]
+    """New labels, which apply when a session next gets a worker. An empty list removes them."""
     reviewedSetup: NotRequired[ContentHash]
     """The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too."""
 

@@ -30,6 +30,7 @@ import java.util.Map;
  * @param title Display name. Defaults to the name of a listed program, else to the agent type. Optional.
  * @param description Description shown to users. Optional.
  * @param defaultSettings Mode, model and other options of sessions for which neither a user nor a project has chosen them. Optional.
+ * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself. Optional.
  * @param default_ Whether this is the tenant's default agent. If several are marked, the one that was written last is used. Optional.
  * @param key Key of the model's endpoint. It is stored as the credential that {@code apiKey} names, by default <code>AGENT_{TYPE}_KEY</code>, and never returned. Optional.
  * @param keys Secrets by {@code CredentialName}. They are stored as credentials, added to {@code credentials}, and never returned. Optional.
@@ -57,6 +58,7 @@ public record NewAgent(
     String title,
     String description,
     SettingValues defaultSettings,
+    List<String> workerLabels,
     @JsonProperty("default") Boolean default_,
     String key,
     Map<String, String> keys,
@@ -85,6 +87,7 @@ public record NewAgent(
     private String title;
     private String description;
     private SettingValues defaultSettings;
+    private List<String> workerLabels;
     private Boolean default_;
     private String key;
     private Map<String, String> keys;
@@ -137,6 +140,8 @@ public record NewAgent(
     public Builder description(String value) { this.description = value; return this; }
     /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. Optional. */
     public Builder defaultSettings(SettingValues value) { this.defaultSettings = value; return this; }
+    /** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself. Optional. */
+    public Builder workerLabels(List<String> value) { this.workerLabels = value; return this; }
     /** Whether this is the tenant's default agent. If several are marked, the one that was written last is used. Optional. */
     public Builder default_(boolean value) { this.default_ = value; return this; }
     /** Key of the model's endpoint. It is stored as the credential that {@code apiKey} names, by default <code>AGENT_{TYPE}_KEY</code>, and never returned. Optional. */
@@ -146,6 +151,6 @@ public record NewAgent(
     /** Price of the agent's turns, which is stored in {@code prices} of the budget. Requires {@code billing:write}. Without it, a stored price stays. Optional. */
     public Builder pricing(AgentPricing value) { this.pricing = value; return this; }
 
-    public NewAgent build() { return new NewAgent(api, url, model, deployment, contextTokens, outputTokens, reasoningEffort, models, apiKey, secretHeaders, tools, instructions, programId, command, args, authMethod, env, credentials, title, description, defaultSettings, default_, key, keys, pricing); }
+    public NewAgent build() { return new NewAgent(api, url, model, deployment, contextTokens, outputTokens, reasoningEffort, models, apiKey, secretHeaders, tools, instructions, programId, command, args, authMethod, env, credentials, title, description, defaultSettings, workerLabels, default_, key, keys, pricing); }
   }
 }

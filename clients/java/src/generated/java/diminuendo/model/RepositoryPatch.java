@@ -22,6 +22,7 @@ import java.util.List;
  * @param testPaths New patterns of test files. An empty list restores the default. Optional.
  * @param testTimeLimitMs New time limit of a test run, in milliseconds. Optional.
  * @param autoReview New settings for automatic reviews, with all fields. Optional.
+ * @param workerLabels New labels, which apply when a session next gets a worker. An empty list removes them. Optional.
  * @param reviewedSetup The {@code hash} of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too. Optional.
  */
 public record RepositoryPatch(
@@ -37,6 +38,7 @@ public record RepositoryPatch(
     List<String> testPaths,
     OrNull<Long> testTimeLimitMs,
     OrNull<AutoReview> autoReview,
+    List<String> workerLabels,
     String reviewedSetup) {
   public static Builder builder() { return new Builder(); }
 
@@ -53,6 +55,7 @@ public record RepositoryPatch(
     private List<String> testPaths;
     private OrNull<Long> testTimeLimitMs;
     private OrNull<AutoReview> autoReview;
+    private List<String> workerLabels;
     private String reviewedSetup;
 
     private Builder() {}
@@ -104,9 +107,11 @@ public record RepositoryPatch(
     public Builder autoReview(AutoReview value) { this.autoReview = OrNull.unlessAbsent(value); return this; }
     /** Sends null as {@code autoReview}. */
     public Builder autoReviewAsNull() { this.autoReview = new OrNull<>(null); return this; }
+    /** New labels, which apply when a session next gets a worker. An empty list removes them. Optional. */
+    public Builder workerLabels(List<String> value) { this.workerLabels = value; return this; }
     /** The {@code hash} of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too. Optional. */
     public Builder reviewedSetup(String value) { this.reviewedSetup = value; return this; }
 
-    public RepositoryPatch build() { return new RepositoryPatch(name, location, credential, ownLogin, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, autoReview, reviewedSetup); }
+    public RepositoryPatch build() { return new RepositoryPatch(name, location, credential, ownLogin, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, autoReview, workerLabels, reviewedSetup); }
   }
 }
