@@ -108,13 +108,14 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     denials,
     layout: storage.layout,
   });
+  const previews = new PreviewServer({ ...modules.previews, logger });
   let relay: Relay | undefined;
   let acpRelay: AcpRelay | undefined;
   if (cluster !== null && modules.clusterSessions !== null) {
     const [{ Relay }, { AcpRelay }] = await Promise.all([import("../cluster/relay/relay.ts"), import("../cluster/acp/acp-relay.ts")]);
     const served = { admission, heartbeat, members, streams, sessions: modules.clusterSessions };
     const loadGateway = (ofPeerPort: Lifecycle) => loadAcp({ lifecycle: ofPeerPort });
-    relay = new Relay({ cluster, messages, operations: pipeline, ...served });
+    relay = new Relay({ cluster, messages, operations: pipeline, previews: { local: previews, hosts: modules.previews.hosts }, ...served });
     acpRelay = new AcpRelay({
       cluster,
       peers: relay.peers,
@@ -158,7 +159,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     logger,
     webSockets: [sockets, acpSockets],
     socketIo,
-    previews: new PreviewServer({ ...modules.previews, logger }),
+    previews: relay?.previews ?? previews,
     metrics,
   });
   const closePublic = () => [sockets.closeAll(), acp.closeAll(), acpRequests.closeAll(), socketIo.closeAll()];

@@ -13,6 +13,7 @@ import { LinkServer } from "./link-server.ts";
 import { MessageRelay } from "./message-relay.ts";
 import type { PeerAccess } from "./owner-search.ts";
 import { OwnerSearch } from "./owner-search.ts";
+import { PreviewRelay, type PreviewRelayOptions } from "./preview-relay.ts";
 import type { Members } from "./relayed-caller.ts";
 import { REQUEST_PATH } from "./request-protocol.ts";
 import { RequestRelay } from "./request-relay.ts";
@@ -28,12 +29,14 @@ export interface RelayOptions {
   readonly members: Members;
   readonly streams: EventStreams;
   readonly sessions: ClusterSessions;
+  readonly previews: Pick<PreviewRelayOptions, "hosts" | "local">;
 }
 
 /** Both ends of the relay on one gateway: it passes on what its clients send, and serves the clients of other gateways. */
 export class Relay {
   readonly messages: MessageRelay;
   readonly requests: RequestRelay;
+  readonly previews: PreviewRelay;
   readonly peers: PeerAccess;
   /** The lifecycle of the peer port. */
   readonly lifecycle = new Lifecycle();
@@ -47,6 +50,7 @@ export class Relay {
     this.peers = peers;
     this.messages = new MessageRelay(peers);
     this.requests = new RequestRelay({ peers, pipeline: operations, streams });
+    this.previews = new PreviewRelay({ ...options.previews, peers, peerServer: cluster.peerServer, logger: messages.logger });
     this.#links = new LinkServer({ peers, messages: { ...messages, lifecycle: this.lifecycle }, admission, heartbeat, members });
   }
 

@@ -12,6 +12,8 @@ import type { RelayedCaller } from "./relayed-caller.ts";
  */
 
 export const REQUEST_PATH = "/relay/rest";
+/** Name of the call by which an owner asks the sender of a request whether its client has closed the stream. */
+export const HAS_CLIENT_LEFT = "relay.hasClientLeft";
 /** Interval of `102 Processing`, in ms. */
 export const PROGRESS_MS = 2500;
 /** Time without `102 Processing` after which an owner that has taken a request counts as lost, in ms. */
@@ -22,7 +24,9 @@ export interface RequestHead {
   /** Name of the endpoint. */
   readonly operation: string;
   readonly caller: RelayedCaller | null;
-  readonly request: Omit<HttpRequest, "form" | "closed" | "end">;
+  readonly request: Omit<HttpRequest, "form" | "closed" | "end" | "hasClientLeft">;
+  /** The gateway of the client, and its number for the request. Gateways of 0.2.0 omit it. */
+  readonly sender?: { readonly gatewayId: string; readonly serial: number };
 }
 
 /** First line of the response. */

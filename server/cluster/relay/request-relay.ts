@@ -3,6 +3,7 @@ import type { RouteRow } from "../../../generated/gateway/routes.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
+import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { type Peer, Unreachable } from "../../core/util/gateways.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import { type EventStreams, SSE_TYPE } from "../../sessions/api/event-streams.ts";
@@ -14,8 +15,11 @@ import type { PeerAccess } from "./owner-search.ts";
 import { outcomeUnknown } from "./owner-search.ts";
 import { RelayFailures } from "./relay-failures.ts";
 import { describeCaller } from "./relayed-caller.ts";
-import type { RequestHead } from "./request-protocol.ts";
+import { HAS_CLIENT_LEFT, type RequestHead } from "./request-protocol.ts";
 import { wholeEvents } from "./whole-events.ts";
+
+/** Number of closed streams about which an owner can ask. */
+const MAX_CLOSED = 10_000;
 
 export interface RequestRelayOptions {
   readonly peers: PeerAccess;
@@ -30,10 +34,14 @@ export interface RequestRelayOptions {
 export class RequestRelay {
   readonly #options: RequestRelayOptions;
   readonly #failures: RelayFailures;
+  /** Whether the client has closed a stream, by the number of its request. */
+  readonly #closedByClient = new BoundedMap<number, Promise<boolean> | undefined>(MAX_CLOSED);
+  #serial = 0;
 
   constructor(options: RequestRelayOptions) {
     this.#options = options;
     this.#failures = new RelayFailures(options.peers.gateways, options.peers.search.timeoutMs);
+    options.peers.gateways.serve<number>(HAS_CLIENT_LEFT, (serial) => this.#closedByClient.get(serial) ?? false);
   }
 
   async authenticate(row: RouteRow, headers: IncomingHttpHeaders, address: string): Promise<Authenticated | null> {
@@ -61,7 +69,8 @@ export class RequestRelay {
     if (upload !== null && "readableDidRead" in upload && upload.readableDidRead) {
       throw new GatewayError("OWNER_UNAVAILABLE", "Another gateway became responsible during the upload. Send it again.");
     }
-    const relayed = new OwnerRequest(owner, this.#options.peers, sent, upload, timeoutMs);
+    const sender = { gatewayId: this.#options.peers.gateways.id, serial: ++this.#serial };
+    const relayed = new OwnerRequest(owner, this.#options.peers, { ...sent, sender } satisfies RequestHead, upload, timeoutMs);
     const { head, rest } = await relayed.response().catch((error: unknown) => {
       relayed.abort();
       this.#failures.report(owner.id, error, logger());
@@ -69,8 +78,12 @@ export class RequestRelay {
       throw new Unreachable(`The gateway ${owner.id} does not answer.`, { cause: error });
     });
     if (head.type === "reply" && head.body === undefined) {
-      if (closed.aborted) relayed.abort();
-      else closed.addEventListener("abort", () => relayed.abort(), { once: true });
+      const close = () => {
+        this.#closedByClient.set(sender.serial, request.hasClientLeft?.());
+        relayed.abort();
+      };
+      if (closed.aborted) close();
+      else closed.addEventListener("abort", close, { once: true });
       const { status, headers } = head;
       const chunks = whileAnswering(relayed, rest);
       return { status, headers, stream: headers["content-type"]?.startsWith(SSE_TYPE) ? this.#events(chunks, request, logger) : chunks };
@@ -108,7 +121,7 @@ interface Attempt {
 
 function toRequestHead(
   { operation }: RouteRow,
-  { form: _form, closed: _closed, end: _end, ...request }: HttpRequest,
+  { form: _form, closed: _closed, end: _end, hasClientLeft: _left, ...request }: HttpRequest,
   caller: Membership | null,
 ): RequestHead {
   const { authorization: _token, cookie: _cookie, ...headers } = request.headers;

@@ -5,13 +5,13 @@ import type { ByteStream } from "../../../generated/runtime/operation-types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
-import { OwnedElsewhereError } from "../../core/util/gateways.ts";
+import { OwnedElsewhereError, Unreachable } from "../../core/util/gateways.ts";
 import type { Lifecycle } from "../../transports/pipeline/lifecycle.ts";
 import type { HttpReply } from "../../transports/rest/http-reply.ts";
 import { OpenResponse } from "../../transports/rest/open-response.ts";
 import type { OperationPipeline } from "../../transports/rest/operation-pipeline.ts";
 import { type Members, restoreCaller } from "./relayed-caller.ts";
-import { encodeHead, PROGRESS_MS, type RequestHead, type ResponseHead, readHead } from "./request-protocol.ts";
+import { encodeHead, HAS_CLIENT_LEFT, PROGRESS_MS, type RequestHead, type ResponseHead, readHead } from "./request-protocol.ts";
 
 export interface RequestServerOptions extends Pick<ModuleContext, "gateways" | "logger"> {
   readonly pipeline: Pick<OperationPipeline, "handle">;
@@ -36,7 +36,7 @@ export class RequestServer {
     return serveRequest<RequestHead>(request, response, this.#options.logger, (head, body, open) => this.#answer(head, body, open));
   }
 
-  async #answer({ operation, caller, request }: RequestHead, body: AsyncGenerator<Buffer>, open: OpenResponse): Promise<Answer> {
+  async #answer({ operation, caller, request, sender }: RequestHead, body: AsyncGenerator<Buffer>, open: OpenResponse): Promise<Answer> {
     const { gateways, pipeline, lifecycle, members } = this.#options;
     const { requestId, address, method } = request;
     const logger = () => this.#options.logger.child({ requestId, operation, address, tenantId: caller?.tenantId, userId: caller?.userId });
@@ -48,7 +48,8 @@ export class RequestServer {
     if (lifecycle.isEnding) return DECLINED;
     try {
       const membership = caller === null ? null : await restoreCaller(caller, members);
-      const input = { ...request, form: body, closed: open.closed, end: () => open.end(), isRelayed: true };
+      const hasClientLeft = async () => open.hasClientLeft && this.#confirmLeft(sender);
+      const input = { ...request, form: body, closed: open.closed, end: () => open.end(), isRelayed: true, hasClientLeft };
       const { reply, replied } = await pipeline.handle(row, input, membership, logger);
       replied();
       return await toAnswer(reply, method);
@@ -58,6 +59,18 @@ export class RequestServer {
       const { code, message, data } = toGatewayError(error, logger);
       return { head: { type: "error", code, message, data } };
     }
+  }
+
+  /** Asks the sender of a request whether its client has left. The connection also closes when the sender is drained or killed. */
+  async #confirmLeft(sender: RequestHead["sender"]): Promise<boolean> {
+    if (sender === undefined) return true;
+    const { gateways } = this.#options;
+    const peer = gateways.others.find(({ id }) => id === sender.gatewayId);
+    if (peer === undefined) return false;
+    return gateways.call<boolean>(peer, HAS_CLIENT_LEFT, sender.serial).catch((error: unknown) => {
+      if (error instanceof Unreachable) return false;
+      throw error;
+    });
   }
 }
 

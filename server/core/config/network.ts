@@ -88,7 +88,6 @@ function readPreviewDomain(env: Variables, ownUrls: readonly string[], problems:
   const isRelated = (host: string) => `.${host}`.endsWith(`.${domain}`) || domain.endsWith(`.${host}`);
   if (!DOMAIN_NAME.test(domain))
     problems.push("PREVIEW_DOMAIN: must be a domain name without a scheme or a port, like example-previews.net.");
-  else if (env["DATABASE_URL"]) problems.push("PREVIEW_DOMAIN: a cluster has no previews. Remove this variable or DATABASE_URL.");
   else if (domain !== "localhost" && ownUrls.some((url) => URL.canParse(url) && isRelated(new URL(url).hostname))) {
     problems.push("PREVIEW_DOMAIN: must be a separate domain, neither above nor below the hosts of PUBLIC_URL and ALLOWED_ORIGINS.");
   }

@@ -37,6 +37,8 @@ export interface HttpContext {
   logger: () => Logger;
   /** Whether the client is connected to another gateway. */
   isRelayed?: boolean;
+  /** After `closed` of a stream: whether the client has closed it, rather than a gateway or its failure. Absent without a client. */
+  hasClientLeft?: (() => Promise<boolean>) | undefined;
 }
 
 /** A request with an `Idempotency-Key`. */

@@ -35,7 +35,7 @@ export async function openRun(
   sent: SentTurn | null,
   call: SessionCall,
 ): Promise<AsyncIterable<string>> {
-  const { session, membership } = call;
+  const { session, membership, http } = call;
   const sessionId = session.record.id;
   const { lastSeq, epoch, activeTurn, queuedTurns, pendingRequests } = session.snapshot();
   await session.log.whenCommitted(lastSeq);
@@ -58,28 +58,21 @@ export async function openRun(
   const stop = async () => {
     if (!run.isOver && turnId !== null && isOwn(turnId)) await stopTurn(session, turnId, membership.userId);
   };
-  const http = forwardedProps?.whenDisconnected === "stop" ? watchClient(call, stop) : call.http;
+  if (forwardedProps?.whenDisconnected === "stop") watchClient(call, stop);
   return follow(run, run.begin(snapshots), streams.open({ session, membership, http }, { afterSeq: lastSeq, epoch }), http.closed);
 }
 
-/** Returns the response of a call, which runs `stop` if the client closes it. The gateway also closes it, for example for a restart. */
-function watchClient(call: SessionCall, stop: () => Promise<void>): SessionCall["http"] {
-  const { closed, end, logger } = call.http;
-  let isEnded = false;
+/** Runs `stop` if the client closes the response. Gateways also close it, for example for a restart. */
+function watchClient(call: SessionCall, stop: () => Promise<void>): void {
+  const { closed, hasClientLeft, logger } = call.http;
   const onClosed = () => {
-    if (isEnded || closed.reason instanceof GatewayError) return;
-    stop().catch((error: unknown) => logger().warn({ error }, "stopping the turn of a closed run failed"));
+    hasClientLeft?.()
+      .then((hasLeft) => (hasLeft ? stop() : undefined))
+      .catch((error: unknown) => logger().warn({ error }, "stopping the turn of a closed run failed"));
   };
   // The turn begins after the reply.
   if (closed.aborted) call.afterReply(onClosed);
   else closed.addEventListener("abort", onClosed, { once: true });
-  return {
-    ...call.http,
-    end: () => {
-      isEnded = true;
-      return end();
-    },
-  };
 }
 
 /** Converts the stream of a session, whose chunks are whole server-sent events, to that of a run. */

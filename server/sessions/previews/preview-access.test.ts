@@ -18,7 +18,7 @@ function grantOf(userId = "bob", tenantId = "acme", sessionId = "s"): PreviewGra
 }
 
 function hostsWith(options: Partial<PreviewHostsOptions> = {}): PreviewHosts {
-  return new PreviewHosts({ devMode: false, previewDomain: "previews.example", allowedOrigins: [], isCluster: false, ...options });
+  return new PreviewHosts({ devMode: false, previewDomain: "previews.example", allowedOrigins: [], ...options });
 }
 
 function granted() {
@@ -96,7 +96,6 @@ test("each session, port and start of the gateway has its own origin", () => {
   expect(hosts.originOf("s", 1, url)).toBe(origins[0]);
   expect(hostsWith({ devMode: true }).originOf("s", 1, url)).toMatch(/^https:\/\/[\da-f]{32}\.previews\.example$/);
   expect(hostsWith(DEV).originOf("s", 1, url)).toMatch(/^http:\/\/[\da-f]{32}\.localhost:8080$/);
-  expect(() => hostsWith({ isCluster: true }).originOf("s", 1, url)).toThrow("cluster");
   expect(() => hostsWith({ previewDomain: null }).originOf("s", 1, url)).toThrow("PREVIEW_DOMAIN");
 });
 
@@ -106,7 +105,6 @@ test.each<[Partial<PreviewHostsOptions>, string | undefined, string | null]>([
   [{}, "mypreviews.example", null],
   [{}, `${HOST}.other.example`, null],
   [{}, undefined, null],
-  [{ isCluster: true }, HOST, null],
   [{ previewDomain: null }, `${LABEL}.localhost`, null],
   [DEV, `${LABEL}.localhost:8080`, `${LABEL}.localhost`],
   [DEV, "gateway.localhost", null],
@@ -117,9 +115,9 @@ test.each<[Partial<PreviewHostsOptions>, string | undefined, string | null]>([
 });
 
 test("the gateway and the allowed origins may frame a preview, and local pages only in development mode", () => {
-  const all = [hostsWith(), hostsWith(DEV), hostsWith({ previewDomain: null }), hostsWith({ isCluster: true })];
+  const all = [hostsWith(), hostsWith(DEV), hostsWith({ previewDomain: null })];
   const sources = all.map(({ frameSource }) => frameSource);
-  expect(sources).toEqual(["https://*.previews.example", "http://*.localhost:*", null, null]);
+  expect(sources).toEqual(["https://*.previews.example", "http://*.localhost:*", null]);
   const ancestors = hostsWith({ allowedOrigins: ["https://app.example"] }).ancestorsFor("https://gateway.example/base");
   expect(ancestors).toEqual(["'self'", "https://gateway.example", "https://app.example"]);
   expect(hostsWith(DEV).ancestorsFor("")).toEqual(["'self'", "http://localhost:*", "http://127.0.0.1:*"]);

@@ -4,11 +4,14 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 
 const LOCALHOST = "localhost";
 const LABEL_LENGTH = 32;
+/** Number of characters of a label that name the gateway of a cluster. */
+const PREFIX_LENGTH = 12;
 const BELOW_LOCALHOST = new RegExp(`^[\\da-f]{${LABEL_LENGTH}}\\.${LOCALHOST}$`);
 const LOOPBACK_PAGES = ["http://localhost:*", "http://127.0.0.1:*"];
 
 export interface PreviewHostsOptions extends Pick<Config, "devMode" | "previewDomain" | "allowedOrigins"> {
-  readonly isCluster: boolean;
+  /** In a cluster, the ID of this gateway, which its host names reveal to the others. */
+  readonly gatewayId?: string;
   readonly ownerOnly?: boolean;
 }
 
@@ -21,7 +24,7 @@ export class PreviewHosts {
 
   constructor(options: PreviewHostsOptions) {
     this.#options = options;
-    this.#domain = options.isCluster ? null : (options.previewDomain ?? (options.devMode ? LOCALHOST : null));
+    this.#domain = options.previewDomain ?? (options.devMode ? LOCALHOST : null);
   }
 
   /** Source of a content security policy that matches all previews; null if there are none. */
@@ -43,9 +46,9 @@ export class PreviewHosts {
    * @throws GatewayError INVALID_STATE if the gateway has no previews
    */
   originOf(sessionId: string, port: number | null, gatewayUrl: string): string {
-    if (this.#options.isCluster) throw new GatewayError("INVALID_STATE", "Previews are not available in a cluster of gateways.");
     if (this.#domain === null) throw new GatewayError("INVALID_STATE", "Previews are not set up. Ask the operator to set PREVIEW_DOMAIN.");
-    const label = createHmac("sha256", this.#key).update(`${sessionId} ${port}`).digest("hex").slice(0, LABEL_LENGTH);
+    const hash = createHmac("sha256", this.#key).update(`${sessionId} ${port}`).digest("hex");
+    const label = (prefixOf(this.#options.gatewayId ?? "") + hash).slice(0, LABEL_LENGTH);
     if (this.#domain !== LOCALHOST) return `https://${label}.${this.#domain}`;
     return new URL(`http://${label}.${LOCALHOST}:${URL.parse(gatewayUrl)?.port ?? ""}`).origin;
   }
@@ -57,4 +60,13 @@ export class PreviewHosts {
     // The gateway itself may have a name below `localhost`.
     return (this.#domain === LOCALHOST ? BELOW_LOCALHOST.test(name) : name.endsWith(`.${this.#domain}`)) ? name : null;
   }
+}
+
+/** Whether a gateway of a cluster has named a host. Pure. */
+export function isHostOf(gatewayId: string, hostName: string): boolean {
+  return hostName.startsWith(prefixOf(gatewayId));
+}
+
+function prefixOf(gatewayId: string): string {
+  return gatewayId.slice(-PREFIX_LENGTH);
 }

@@ -13,7 +13,7 @@ interface Needs {
 
 /** Serves the ports of sessions, and the links to their previews. */
 export function previewsModule({ storage: { layout }, config, gateways, now }: ModuleContext, { parts, people }: Needs) {
-  const hosts = new PreviewHosts({ ...config, isCluster: gateways.isCluster });
+  const hosts = new PreviewHosts({ ...config, ...(gateways.isCluster && { gatewayId: gateways.id }) });
   const grants = new PreviewGrants(people.access, now);
   parts.broadcaster.onRestriction((restriction) => grants.restrict(restriction));
   const ports = new PortWatcher(parts.hosts, parts.broadcaster);

@@ -31,7 +31,7 @@ async function prepared() {
     restoreWorkspace: async () => {},
   };
   const [layout, now, ignore] = [stub({ workspace: () => folder }), () => state.now, () => undefined];
-  const hosts = new PreviewHosts({ devMode: false, previewDomain: "previews.example", allowedOrigins: [], isCluster: false });
+  const hosts = new PreviewHosts({ devMode: false, previewDomain: "previews.example", allowedOrigins: [] });
   const grants = new PreviewGrants({ hold: ignore, release: ignore }, now);
   const permissionsOf = async () => state.member.identity.permissions;
   const targets = new PreviewTargets(stub({ layout, now, apiKeys: { permissionsOf }, directory: { findFor: async () => state } }));

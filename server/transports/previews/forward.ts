@@ -1,10 +1,18 @@
-import { type ClientRequest, type IncomingMessage, type OutgoingHttpHeaders, type ServerResponse, request as send } from "node:http";
+import {
+  type ClientRequest,
+  type IncomingMessage,
+  type OutgoingHttpHeaders,
+  ServerResponse,
+  STATUS_CODES,
+  request as send,
+} from "node:http";
 import { type Duplex, pipeline } from "node:stream";
 import { joinStreams } from "../../core/util/streams.ts";
 import type { PreviewGrant } from "../../sessions/previews/preview-grants.ts";
 import { requestHeaders, responseHeaders } from "./preview-headers.ts";
+import type { PreviewPage } from "./preview-pages.ts";
 
-const UPGRADE = { connection: "Upgrade", upgrade: "websocket" };
+export const UPGRADE = { connection: "Upgrade", upgrade: "websocket" };
 
 /** Passes a request to a server, and streams the response back. Resolves with false if the server has sent no valid response. */
 export function forwardRequest(request: IncomingMessage, response: ServerResponse, grant: PreviewGrant, server: Duplex): Promise<boolean> {
@@ -45,6 +53,26 @@ export function forwardUpgrade(request: IncomingMessage, socket: Duplex, grant: 
 export function responseHead(status: string, headers: OutgoingHttpHeaders): string {
   const lines = Object.entries(headers).flatMap(([name, values]) => [values].flat().map((value) => `${name}: ${value}\r\n`));
   return `HTTP/1.1 ${status}\r\n${lines.join("")}\r\n`;
+}
+
+/** Answers a request or an upgrade with a page. */
+export function sendPage(client: ServerResponse | Duplex, { status, headers, body }: PreviewPage): void {
+  if (!(client instanceof ServerResponse)) {
+    client.end(responseHead(`${status} ${STATUS_CODES[status]}`, { ...headers, connection: "close" }) + body, () => client.destroy());
+  } else if (client.headersSent) client.destroy();
+  else client.writeHead(status, headers).end(body);
+}
+
+/** Returns a signal that is aborted at the end of a response, or of the connection of an upgrade. */
+export function closeSignal(request: IncomingMessage, client: ServerResponse | Duplex): AbortSignal {
+  const closing = new AbortController();
+  const close = () => closing.abort();
+  // A response that waits behind another one on its connection does not report the end of that connection.
+  for (const emitter of new Set([client, request.socket])) {
+    emitter.once("close", close);
+    closing.signal.addEventListener("abort", () => emitter.off("close", close));
+  }
+  return closing.signal;
 }
 
 function begin({ method, url: path }: IncomingMessage, server: Duplex, headers: OutgoingHttpHeaders, onEnd: () => void): ClientRequest {

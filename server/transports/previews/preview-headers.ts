@@ -58,6 +58,11 @@ export function responseHeaders(headers: IncomingHttpHeaders, { origin, port, an
   };
 }
 
+/** Returns headers without those about one connection. */
+export function endToEndHeaders(headers: IncomingHttpHeaders): IncomingHttpHeaders {
+  return Object.fromEntries(Object.entries(headers).filter(([name]) => !OF_CONNECTION.test(name)));
+}
+
 function isOwnCookie(pair: string): boolean {
   return pair.split("=")[0]?.trim() === COOKIE;
 }

@@ -25,7 +25,21 @@ export function foreignPage(): PreviewPage {
 /** Returns the page for a port without a server. */
 export function waitingPage(port: number): PreviewPage {
   const text = "Start the server in a terminal of the session, or ask the agent to. This page then shows it.";
-  const page = noticePage(502, `Nothing answers on port ${port}`, text);
+  return reloading(noticePage(502, `Nothing answers on port ${port}`, text));
+}
+
+/** Returns the page for a preview whose gateway has left the cluster, or no longer has the session. */
+export function movedPage(): PreviewPage {
+  const text =
+    "Its worker was lost or replaced, or its session has moved. Open it again from its session, and restart its server if needed.";
+  return noticePage(410, "This preview has ended", text);
+}
+
+export function unreachablePage(): PreviewPage {
+  return reloading(noticePage(503, "The worker of this preview does not answer", "This page keeps trying."));
+}
+
+function reloading(page: PreviewPage): PreviewPage {
   return { ...page, headers: { ...page.headers, refresh: String(RETRY_S) } };
 }
 

@@ -48,7 +48,7 @@ async function served() {
     return target;
   };
   const warnings: string[] = [];
-  const hosts = new PreviewHosts({ devMode: false, previewDomain: "previews.example", allowedOrigins: [], isCluster: false });
+  const hosts = new PreviewHosts({ devMode: false, previewDomain: "previews.example", allowedOrigins: [] });
   const grants = new PreviewGrants({ hold: () => undefined, release: () => undefined }, Date.now);
   const logger = stub({ warn: (_fields: object, message: string) => warnings.push(message) });
   const previews = new PreviewServer({ hosts, grants, targets: stub({ admit }), logger });

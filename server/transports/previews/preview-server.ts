@@ -1,15 +1,16 @@
-import { type IncomingMessage, type ServerResponse, STATUS_CODES } from "node:http";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import type { PreviewGrant, PreviewGrants } from "../../sessions/previews/preview-grants.ts";
 import type { PreviewHosts } from "../../sessions/previews/preview-hosts.ts";
 import type { PreviewTarget, PreviewTargets } from "../../sessions/previews/preview-targets.ts";
 import { LINK_PATH } from "../../sessions/previews/previews-operations.ts";
 import { toProblem } from "../http/problem.ts";
-import { forwardRequest, forwardUpgrade, responseHead } from "./forward.ts";
+import { closeSignal, forwardRequest, forwardUpgrade, sendPage } from "./forward.ts";
 import { cookieHeader, cookieSecrets, isForeign } from "./preview-headers.ts";
-import { foreignPage, noticePage, notOpenPage, type PreviewPage, waitingPage } from "./preview-pages.ts";
+import { foreignPage, movedPage, noticePage, notOpenPage, type PreviewPage, waitingPage } from "./preview-pages.ts";
 import { sendFile } from "./send-file.ts";
 
 export interface PreviewServerOptions {
@@ -24,11 +25,13 @@ interface Exchange {
   readonly request: IncomingMessage;
   /** The response, or the connection of an upgrade. */
   readonly client: ServerResponse | Duplex;
-  readonly sendPage: (page: PreviewPage) => void;
   /** Undefined for an upgrade. */
   readonly sendFile?: (grant: PreviewGrant, target: PreviewTarget) => Promise<void>;
   readonly forward: (grant: PreviewGrant, server: Duplex) => Promise<boolean>;
 }
+
+/** The receiver of the requests for the hosts of previews. */
+export type Previews = Pick<PreviewServer, keyof PreviewServer>;
 
 /** Answers all requests for the hosts of previews. None of them reaches the gateway's own routes. */
 export class PreviewServer {
@@ -50,7 +53,6 @@ export class PreviewServer {
     void this.#answer(hostName, {
       request,
       client: response,
-      sendPage: ({ status, headers, body }) => (response.headersSent ? response.destroy() : response.writeHead(status, headers).end(body)),
       sendFile: (grant, target) => sendFile(request, response, grant, target),
       forward: (grant, server) => forwardRequest(request, response, grant, server),
     });
@@ -65,8 +67,6 @@ export class PreviewServer {
     void this.#answer(hostName, {
       request,
       client: socket,
-      sendPage: ({ status, headers, body }) =>
-        socket.end(responseHead(`${status} ${STATUS_CODES[status]}`, { ...headers, connection: "close" }) + body, () => socket.destroy()),
       forward: (grant, server) => forwardUpgrade(request, socket, grant, server),
     });
     return true;
@@ -77,12 +77,13 @@ export class PreviewServer {
     const isLink = method === "GET" && url.startsWith(LINK_PATH);
     try {
       const page = isLink ? this.#openLink(url.slice(LINK_PATH.length), hostName) : await this.#serve(hostName, exchange);
-      if (page !== null) exchange.sendPage(page);
+      if (page !== null) sendPage(exchange.client, page);
     } catch (error) {
+      if (error instanceof OwnedElsewhereError) return sendPage(exchange.client, movedPage());
       const isKnown = error instanceof GatewayError;
       if (!isKnown) this.#options.logger.warn({ error }, "serving a preview failed");
       const [status, text] = isKnown ? [toProblem(error, "").status, error.message] : [502, "The request failed. Try again."];
-      exchange.sendPage(noticePage(status, "This page is not available", text));
+      sendPage(exchange.client, noticePage(status, "This page is not available", text));
     }
   }
 
@@ -100,24 +101,18 @@ export class PreviewServer {
     if (grant === undefined) return notOpenPage();
     if (isForeign(request.headers, grant)) return foreignPage();
     if (!request.url?.startsWith("/")) throw new GatewayError("INVALID_MESSAGE", "The address is not valid.");
-    const closing = new AbortController();
-    const close = () => closing.abort();
-    // A response that waits behind another one on its connection does not report the end of that connection.
-    for (const emitter of new Set([client, request.socket])) {
-      emitter.once("close", close);
-      closing.signal.addEventListener("abort", () => emitter.off("close", close));
-    }
+    const closed = closeSignal(request, client);
     const forget = grants.onEnd(grant, () => request.socket.destroy());
-    closing.signal.addEventListener("abort", forget);
-    const target = await targets.admit(grant, closing.signal);
+    closed.addEventListener("abort", forget);
+    const target = await targets.admit(grant, closed);
     if (grant.port === null) {
       if (sendFile === undefined) throw new GatewayError("NOT_FOUND", "A preview of files has no WebSockets.");
       return sendFile(grant, target).then(() => null);
     }
     const server = await target.connect(grant.port);
     if (server === null) return waitingPage(grant.port);
-    if (closing.signal.aborted) server.destroy();
-    else closing.signal.addEventListener("abort", () => server.destroy());
+    if (closed.aborted) server.destroy();
+    else closed.addEventListener("abort", () => server.destroy());
     return server.destroyed || (await forward(grant, server)) ? null : waitingPage(grant.port);
   }
 }

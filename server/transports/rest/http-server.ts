@@ -30,7 +30,7 @@ import { sendProblem, unknownPathError } from "../http/send-problem.ts";
 import { rejectExpectation, rejectRequest, rejectSocket, rejectTunnel, rejectUnreadable } from "../http/unroutable.ts";
 import { WITHOUT_SCHEMAS } from "../http/without-schemas.ts";
 import { parseJsonInSlices } from "../pipeline/decode.ts";
-import type { PreviewServer } from "../previews/preview-server.ts";
+import type { Previews } from "../previews/preview-server.ts";
 import type { SocketIoEndpoint } from "../socket-io/socket-io-endpoint.ts";
 import { addWebSocketRoutes, UPGRADE_CONSTRAINT, type WebSocketEndpoint } from "../websocket/websocket-routes.ts";
 import { addAnswerRoutes } from "./answer-routes.ts";
@@ -71,7 +71,7 @@ export interface HttpServerOptions extends Pick<ModuleContext, "gateways" | "met
   /** Serves Socket.IO, whose engine answers polling requests and upgrades by itself. */
   socketIo: Pick<SocketIoEndpoint, "request" | "upgrade">;
   /** Takes all requests for the hosts of previews. */
-  previews: PreviewServer;
+  previews: Previews;
 }
 
 /** Per-request state. */
@@ -235,7 +235,7 @@ function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, op
       const end = () => response.end();
       const gatewayUrl = proxies.urlFor(request.raw) ?? baseUrl;
       const target = { method, url, params, query, headers, body, form: request.raw, baseUrl, gatewayUrl };
-      const input = { ...target, closed, end, address, requestId: request.id };
+      const input = { ...target, closed, end, hasClientLeft: async () => response.hasClientLeft, address, requestId: request.id };
       const { reply: answer, replied } = await pipeline.handle(row, input, caller?.membership ?? null, logger);
       try {
         // A stream of events would never end. A download ends by itself.

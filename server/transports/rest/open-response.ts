@@ -13,10 +13,19 @@ export class OpenResponse implements AccessHolder {
   readonly #closed = new AbortController();
   #over: Promise<void> | undefined;
   #accessEnd: AccessEnd | null = null;
+  #hasClientLeft = false;
 
   constructor(response: ServerResponse) {
     this.#response = response;
-    response.once("close", () => this.#closed.abort());
+    response.once("close", () => {
+      this.#hasClientLeft = !this.#closed.signal.aborted && !response.writableEnded;
+      this.#closed.abort();
+    });
+  }
+
+  /** Whether the connection has closed before this gateway ended the response. */
+  get hasClientLeft(): boolean {
+    return this.#hasClientLeft;
   }
 
   /** Aborted when the response is closed, or about to be. If the caller has lost access, the reason is a `GatewayError`. */

@@ -50,6 +50,8 @@ export interface HttpRequest {
   requestId: string;
   /** Whether the client is connected to another gateway. */
   isRelayed?: boolean;
+  /** See `HttpContext`. */
+  hasClientLeft?: () => Promise<boolean>;
 }
 
 /** A handled request. Call `replied` once the response is sent. */
@@ -166,9 +168,9 @@ export class OperationPipeline {
 
   /** @param work set if the handler continues without the connection */
   async #execute({ row, request, input, membership, session, logger }: AdmittedRequest, work?: SlowWork): Promise<HandledRequest> {
-    const { end, baseUrl, gatewayUrl, address, requestId, isRelayed = false } = request;
+    const { end, baseUrl, gatewayUrl, address, requestId, isRelayed = false, hasClientLeft } = request;
     const closed = work?.stopped ?? request.closed;
-    const http = { accept: request.headers.accept ?? "", baseUrl, gatewayUrl, closed, end, logger, isRelayed };
+    const http = { accept: request.headers.accept ?? "", baseUrl, gatewayUrl, closed, end, logger, isRelayed, hasClientLeft };
     const key = row.idempotent ? (input["idempotencyKey"] as string | undefined) : undefined;
     const { idempotency } = this.#options;
     const idempotent = membership === null || key === undefined ? null : idempotency.request(membership, key);

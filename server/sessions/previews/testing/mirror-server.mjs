@@ -1,5 +1,6 @@
 import { createServer } from "node:http";
 import { text } from "node:stream/consumers";
+import { WebSocketServer } from "ws";
 
 /* A server for previews. It answers with the request that it has received, and `/stream` with a response that never ends. */
 
@@ -9,4 +10,5 @@ const server = createServer(async (request, response) => {
   response.writeHead(200, { location: `http://localhost:${server.address().port}/next`, "set-cookie": cookies });
   response.end(JSON.stringify({ url: request.url, headers: request.headers, body: await text(request) }));
 });
+new WebSocketServer({ server }).on("connection", (socket, { headers }) => socket.send(JSON.stringify(headers)));
 server.listen(0, "127.0.0.1");

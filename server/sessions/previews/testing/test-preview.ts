@@ -38,6 +38,11 @@ export class TestPreview {
     return preview;
   }
 
+  /** Returns the same link and cookie at another gateway of a cluster. */
+  at(gateway: Gateway): TestPreview {
+    return Object.assign(new TestPreview(gateway, this.link.href), { cookie: this.cookie });
+  }
+
   async follow() {
     const answer = await this.get(this.link.pathname);
     this.cookie = answer.headers["set-cookie"]?.[0]?.split(";")[0] ?? this.cookie;
