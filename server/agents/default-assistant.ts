@@ -1,9 +1,9 @@
 import type { EnsembleAgent } from "../../generated/gateway/types.ts";
 import type { AssistantModel } from "../core/config/assistant.ts";
 import type { Layout } from "../core/storage/data-folder/layout.ts";
-import { replaceFile } from "../core/util/durable-files.ts";
 import { readIfExists } from "../core/util/files.ts";
 import { parsedRecord } from "../core/util/json.ts";
+import { ON_DISK, type SmallFiles } from "../core/util/small-files.ts";
 
 /** Agent type of the model agent that needs no configuration but a key. */
 export const ASSISTANT = "assistant";
@@ -28,6 +28,6 @@ export async function readOfferedAssistant(layout: Layout): Promise<OfferedAssis
   return { provider, ...(typeof model === "string" ? { model } : {}) };
 }
 
-export function recordOfferedAssistant(layout: Layout, offered: OfferedAssistant): Promise<void> {
-  return replaceFile(layout.offeredAssistant, `${JSON.stringify(offered)}\n`);
+export function recordOfferedAssistant(layout: Layout, offered: OfferedAssistant, files: SmallFiles = ON_DISK): Promise<void> {
+  return files.write(layout.offeredAssistant, `${JSON.stringify(offered)}\n`);
 }

@@ -15,7 +15,7 @@ export async function offerAssistant(core: Core, closing: AbortSignal): Promise<
     if (isDeepStrictEqual(offered, recorded)) return;
     recorded = offered;
     // A gateway also starts on a full disk. In a cluster, another one may write the same record at the same time.
-    await recordOfferedAssistant(storage.layout, offered).catch(async (error: unknown) => {
+    await recordOfferedAssistant(storage.layout, offered, storage.files.keys).catch(async (error: unknown) => {
       if (!isDeepStrictEqual(offered, await readOfferedAssistant(storage.layout))) logger.warn({ error }, "recording the assistant failed");
     });
   };

@@ -66,7 +66,7 @@ export async function openCore(options: CoreOptions): Promise<Core> {
   await loadClosedTenants(storage, gate).catch((error: unknown) => {
     logger.error({ error }, "reading the states of tenants failed, all tenants are admitted");
   });
-  const encryptionKeys = new EncryptionKeys(config.encryptionKeys, storage.layout.encryptionKeys);
+  const encryptionKeys = new EncryptionKeys(config.encryptionKeys, storage.layout.encryptionKeys, storage.files.keys);
   return {
     ...options,
     storage,

@@ -8,6 +8,7 @@ import type { Telemetry } from "../core/observability/otlp.ts";
 import { NO_TRACING } from "../core/observability/tracing.ts";
 import { ALONE, type Gateways } from "../core/util/gateways.ts";
 import { ownVersion } from "../core/util/own-version.ts";
+import type { SmallFiles } from "../core/util/small-files.ts";
 import type { BuiltinIdentity } from "../identity/builtin/builtin-identity.ts";
 import { devVerifier, type TokenVerifier } from "../identity/people/auth/authenticator.ts";
 import { type App, startApp } from "./app.ts";
@@ -59,8 +60,9 @@ export async function main({ config, listener }: Bootstrap, onBuilt?: () => Prom
   });
   if (cluster !== null) (await import("../cluster/guard/guard-agents.ts")).guardAgents(cluster, logger);
   await bundleAuthorities(config.dataDir).catch((error: unknown) => logger.warn({ error }, "writing the certificate bundle failed"));
-  const identity = await identityFor(config, cluster ?? ALONE, logger);
-  const verifier = identity ?? (await verifierFor(config, cluster ?? ALONE, logger));
+  const files = cluster?.storage.files.keys;
+  const identity = await identityFor(config, cluster ?? ALONE, files, logger);
+  const verifier = identity ?? (await verifierFor(config, cluster ?? ALONE, files, logger));
   const app = await startApp({
     config,
     listener,
@@ -98,20 +100,21 @@ async function podiumOf({ podium, dataDir, cluster }: Config): Promise<Podium | 
 async function identityFor(
   { builtinIdentity, dataDir, cluster }: Config,
   gateways: Gateways,
+  files: SmallFiles | undefined,
   logger: Logger,
 ): Promise<BuiltinIdentity | null> {
   if (builtinIdentity === null) return null;
   const { BuiltinIdentity } = await import("../identity/builtin/builtin-identity.ts");
   const { filesDir = dataDir, databaseUrl = null } = cluster ?? {};
-  return BuiltinIdentity.open({ config: builtinIdentity, filesDir, databaseUrl, gateways, logger, now: Date.now });
+  return BuiltinIdentity.open({ config: builtinIdentity, filesDir, files, databaseUrl, gateways, logger, now: Date.now });
 }
 
-async function verifierFor(config: Config, gateways: Gateways, logger: Logger): Promise<TokenVerifier> {
+async function verifierFor(config: Config, gateways: Gateways, files: SmallFiles | undefined, logger: Logger): Promise<TokenVerifier> {
   const { authUrl, devMode } = config;
   if (devMode || authUrl === null) return devVerifier;
   const { openTokenVerifier } = await import("../identity/people/auth/token-verifier.ts");
   const dataDir = config.cluster?.filesDir ?? config.dataDir;
-  return openTokenVerifier({ issuer: authUrl, config, dataDir, gateways, logger, isPrepared: true, now: Date.now });
+  return openTokenVerifier({ issuer: authUrl, config, dataDir, files, gateways, logger, isPrepared: true, now: Date.now });
 }
 
 async function telemetryFor({ otlp, serviceName }: Config, version: string, metrics: Metrics): Promise<Telemetry> {

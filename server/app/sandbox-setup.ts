@@ -74,7 +74,7 @@ export async function openSandboxPolicy(core: Core): Promise<SandboxPolicy> {
     sandboxSupport ?? checkSandboxSupport(config),
     statfs(storage.layout.files),
     // A gateway also starts on a full disk.
-    recordInstallation(storage.layout, hasTenants).catch((error: unknown) => {
+    recordInstallation(storage.layout, hasTenants, storage.files.keys).catch((error: unknown) => {
       logger.warn({ error }, "recording the sandbox defaults failed");
       return isEarlierInstallation(storage.layout, hasTenants);
     }),

@@ -265,6 +265,8 @@ export type ChangeEntry =
   /** Committed with the transaction that carries them. The tenant is empty for the platform. */
   | { kind: "notifications"; tenantId: string; notifications: readonly ChangeNotification[] }
   | { kind: "news"; topic: string; data: unknown }
+  /** A key file, or a folder of them, has changed. */
+  | { kind: "keys"; path: string }
   /** A tenant has got its registry, or has lost it by a purge. */
   | { kind: "created" | "dropped"; tenantId: string };
 

@@ -15,6 +15,8 @@ import { startStorage } from "../core/storage/start-storage.ts";
 import type { StartThread } from "../core/storage/thread-client.ts";
 import { MIGRATIONS } from "../features/migrations.ts";
 import type { SessionDirectory } from "../sessions/directory/session-directory.ts";
+import { DatabaseKeyFiles } from "./bucket/key-files/database-key-files.ts";
+import { KeyRows } from "./bucket/key-files/key-rows.ts";
 import { Cluster } from "./cluster.ts";
 import { prepareDatabase } from "./database/checks/check-database.ts";
 import { CONNECTIONS, Database } from "./database/database.ts";
@@ -94,7 +96,7 @@ export async function openCluster({
     const bucket = filesBucket && new (await import("../files/uploads/objects/s3-store.ts")).S3Store({ bucket: filesBucket, logger });
     undo.push(() => bucket?.close());
     await checkFileStore(database.query, filesDir, bucket);
-    if (keys !== undefined) await checkKeys(database, filesDir, keys);
+    if (keys !== undefined) await checkKeys(database, config, keys);
     const peerServer = await PeerServer.open(config);
     undo.push(() => peerServer.close());
     const membership = new Membership({
@@ -128,10 +130,12 @@ export async function openCluster({
       },
       startThread,
     });
+    const rows = new KeyRows(database.query, keys ?? { encryptionKeys: [], lostEncryptionKeys: [] });
+    const keyFiles = new DatabaseKeyFiles({ layout, rows, runsAgents: true, logger });
     const files =
       bucket === null
         ? folderStore(layout)
-        : (await import("./bucket/bucket-store.ts")).bucketStore({ id, layout, database, bucket, logger });
+        : (await import("./bucket/bucket-store.ts")).bucketStore({ id, layout, database, bucket, keys: keyFiles, logger });
     const storage = new SharedStorage(parts, { id, database, fence, files, notifyPeers, logger });
     undo.push(() => storage.close());
     undo.push(() => storage.changes.close());
@@ -139,6 +143,7 @@ export async function openCluster({
     await storage.tables.load();
     if (fenced !== undefined) throw fenced;
     cluster = new Cluster({ id, config, database, fence, membership, peerServer, storage, bucket, inheritance, unlock, logger });
+    if (bucket !== null && keys !== undefined) await keyFiles.join(cluster);
     return cluster;
   } catch (error) {
     const cause = fenced ?? error;

@@ -10,6 +10,7 @@ export interface BucketStoreOptions {
   readonly layout: Layout;
   readonly database: Database;
   readonly bucket: S3Store;
+  readonly keys: FileStore["keys"];
   readonly logger: Logger;
 }
 
@@ -23,6 +24,6 @@ export function bucketStore(options: BucketStoreOptions): FileStore {
 
     mirrors: local.mirrors,
 
-    keys: local.keys,
+    keys: options.keys,
   };
 }

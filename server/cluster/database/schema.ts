@@ -8,6 +8,7 @@ import { CORE_TABLES, LINEAGE_COLUMN } from "./tables/core.ts";
 import { COUNTER_TABLES } from "./tables/counters.ts";
 import { BUCKET_COLUMN } from "./tables/file-store.ts";
 import { firstStatistics } from "./tables/first-statistics.ts";
+import { KEY_FILE_TABLE } from "./tables/key-files.ts";
 import { NAME_INDEX_TABLES } from "./tables/name-index.ts";
 import { PERMISSION_RULE_TABLE } from "./tables/permission-rules.ts";
 import { PLATFORM_TABLES } from "./tables/platform.ts";
@@ -44,7 +45,7 @@ export const MIGRATIONS: readonly string[] = [
   BRANCH_PATTERN_COLUMN,
   REVIEW_TABLE,
   VISITOR_USE_COLUMN,
-  [BUCKET_COLUMN, WORKER_LABELS_COLUMN].join("\n"),
+  [BUCKET_COLUMN, KEY_FILE_TABLE, WORKER_LABELS_COLUMN].join("\n"),
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

@@ -101,8 +101,7 @@ export function readConfig(variables: Env): Config {
     podium: readPodium(env, problems),
     sandbox: readSandbox(env, devMode, problems),
     embedding: readEmbedding(env, problems),
-    encryptionKeys: readEncryptionKeys(env, problems),
-    lostEncryptionKeys: list(env, "LOST_ENCRYPTION_KEYS"),
+    ...readKeyRing(env, problems),
     integrationNetworks: readPrivateNetworks(env, "INTEGRATION_NETWORKS", devMode, problems),
     webhookNetworks: readPrivateNetworks(env, "WEBHOOK_ALLOW", devMode, problems),
     repositoryRoots: readRepositoryRoots(env, problems),
@@ -120,6 +119,7 @@ export function readConfig(variables: Env): Config {
   };
   problems.push(...proxyProblems(env));
   const cluster = readCluster(env, config, problems);
+  if (cluster?.filesBucket && !devMode && config.encryptionKeys.length === 0) problems.push(KEYS_FOR_BUCKET);
   if (cluster !== null && env["DATA_SYNC"]) {
     problems.push("DATA_SYNC: must not be set together with DATABASE_URL. In a cluster, synchronous_commit of PostgreSQL decides.");
   }
@@ -143,6 +143,16 @@ interface EncryptionKeyConfig {
   readonly id: string;
   /** 32 bytes in base64. */
   readonly value: string;
+}
+
+/** The keys of stored secrets. */
+export type KeyRing = Pick<Config, "encryptionKeys" | "lostEncryptionKeys">;
+
+export const KEYS_FOR_BUCKET =
+  'ENCRYPTION_KEYS: must be set in a cluster without FILES_DIR, which stores its key files in PostgreSQL. Give all gateways the same value; `echo "first:$(openssl rand -base64 32)"` prints one.';
+
+export function readKeyRing(env: Variables, problems: string[]): KeyRing {
+  return { encryptionKeys: readEncryptionKeys(env, problems), lostEncryptionKeys: list(env, "LOST_ENCRYPTION_KEYS") };
 }
 
 /** Reads `ENCRYPTION_KEYS`. The problems never contain a key. */

@@ -1,6 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { createFileOnce } from "../util/durable-files.ts";
-import { readIfExists } from "../util/files.ts";
+import { ON_DISK, type SmallFiles } from "../util/small-files.ts";
 
 /** A key that encrypts secrets before they are stored. */
 export interface EncryptionKey {
@@ -15,10 +14,12 @@ const KEY_BYTES = 32;
 export class EncryptionKeys {
   readonly #configured: readonly EncryptionKey[];
   readonly #file: string;
+  readonly #files: Pick<SmallFiles, "read" | "create">;
   #creating: Promise<EncryptionKey> | null = null;
 
   /** @param configured keys of the operator. The first one encrypts */
-  constructor(configured: readonly EncryptionKey[], file: string) {
+  constructor(configured: readonly EncryptionKey[], file: string, files: Pick<SmallFiles, "read" | "create"> = ON_DISK) {
+    this.#files = files;
     this.#configured = configured;
     this.#file = file;
   }
@@ -45,11 +46,11 @@ export class EncryptionKeys {
     const stored = await this.#read();
     if (stored !== null) return stored;
     const key = { id: `file-${randomBytes(4).toString("hex")}`, value: randomBytes(KEY_BYTES).toString("base64") };
-    return this.#parse(await createFileOnce(this.#file, `${key.id}:${key.value}\n`));
+    return this.#parse(await this.#files.create(this.#file, `${key.id}:${key.value}\n`));
   }
 
   async #read(): Promise<EncryptionKey | null> {
-    const text = await readIfExists(this.#file);
+    const text = await this.#files.read(this.#file);
     return text === null ? null : this.#parse(text);
   }
 

@@ -83,6 +83,8 @@ export interface SealedRecord {
   readonly owner: SecretOwner;
   /** The secret as `SealedSecrets` has encrypted it. */
   readonly sealed: string;
+  /** Its keys, if they are not those of the other secrets. */
+  readonly secrets?: SealedSecrets;
   /** Stores the secret in another encryption. Returns false if it was changed or deleted meanwhile. */
   replace(sealed: string): Promise<boolean>;
 }

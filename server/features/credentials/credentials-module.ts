@@ -35,7 +35,7 @@ export function credentialsModule(context: ModuleContext, needs: Needs) {
   const credentials = new Credentials({ ...context, store: configStore });
   const personal = new PersonalCredentials(context);
   const mcp = { grants: new McpSecrets<Grant>(context, "mcp:"), pending: new McpSecrets<PendingSignIn>(context, "mcp-pending:") };
-  const signInStore = new SignInStore(storage.layout, now);
+  const signInStore = new SignInStore(storage.layout, now, storage.files.keys);
   const lookup = new PersonalSecretsLookup(personal, signInStore, catalogue);
   const claim = async ({ tenantId, session: { id, agentType, createdBy, credentialScope } }: StartingSession) => {
     const own = credentialScope === "shared" ? null : await lookup.forAgent({ tenantId, userId: createdBy }, agentType);
@@ -50,7 +50,7 @@ export function credentialsModule(context: ModuleContext, needs: Needs) {
     const columns = modules.flatMap(({ encryptedColumns = [] }) => encryptedColumns);
     return (await Promise.all(columns.map((column) => sealedColumn(storage, column)(tenantId)))).flat();
   };
-  const rotation = new KeyRotation(secrets, [credentials.sealedRecords, inColumns]);
+  const rotation = new KeyRotation(secrets, [credentials.sealedRecords, inColumns, storage.files.keys.sealedRecords]);
   return {
     store: credentials,
     personal: lookup,

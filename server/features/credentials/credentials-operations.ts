@@ -65,7 +65,7 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
   async rotate({ body }: rest.CredentialsRotateInput, { membership, actor, http }: Call) {
     const { rotation } = this.#options;
     const tenants = body.allTenants ? await rotation.tenantsOf(membership) : [membership.tenantId];
-    const { keyId, reencrypted, unreadable } = await rotation.rotate(tenants, actor, http.closed);
+    const { keyId, reencrypted, unreadable } = await rotation.rotate(tenants, actor, http.closed, body.allTenants);
     const examples = unreadable.slice(0, SHOWN_UNREADABLE);
     return { status: 200, body: { keyId, reencrypted, unreadable: unreadable.length, examples } } as const;
   }

@@ -51,10 +51,10 @@ export class KeyRotation {
    *
    * @param signal ends the rotation after the secret that is being replaced
    */
-  async rotate(tenantId: string, signal: AbortSignal): Promise<RotationResult> {
+  async rotate(tenantId: string, signal: AbortSignal, sources = this.#sources): Promise<RotationResult> {
     const unreadable = new Map<string, UnreadableSecret>();
     let reencrypted = 0;
-    for (const source of this.#sources) {
+    for (const source of sources) {
       for (let pass = 0; pass < MAX_PASSES; pass += 1) {
         const old = (await this.#outdated(await source(tenantId))).filter(({ owner }) => !unreadable.has(owner.name));
         if (old.length === 0) break;
@@ -73,12 +73,13 @@ export class KeyRotation {
   }
 
   async #outdated(records: readonly SealedRecord[]): Promise<SealedRecord[]> {
-    const keyId = await this.#secrets.currentKeyId();
-    return records.filter(({ sealed }) => this.#secrets.keyIdOf(sealed) !== keyId);
+    const rings = [...new Set(records.map(({ secrets = this.#secrets }) => secrets))];
+    const keyIds = await Promise.all(rings.map((secrets) => secrets.currentKeyId()));
+    return records.filter(({ sealed, secrets = this.#secrets }) => secrets.keyIdOf(sealed) !== keyIds[rings.indexOf(secrets)]);
   }
 
-  async #reencrypt({ owner, sealed }: SealedRecord): Promise<string> {
-    return this.#secrets.seal(owner, await this.#secrets.open(owner, sealed));
+  async #reencrypt({ owner, sealed, secrets = this.#secrets }: SealedRecord): Promise<string> {
+    return secrets.seal(owner, await secrets.open(owner, sealed));
   }
 }
 
@@ -107,15 +108,21 @@ export class TenantsRotation {
 
   /**
    * @param signal ends the rotation. What is encrypted until then stays so
+   * @param isAll whether to include the key files that belong to no tenant
    * @throws GatewayError CONFLICT if another gateway has another current key
    */
-  async rotate(tenantIds: readonly string[], actor: Actor, signal: AbortSignal): Promise<RotationResult & { readonly keyId: string }> {
+  async rotate(
+    tenantIds: readonly string[],
+    actor: Actor,
+    signal: AbortSignal,
+    isAll = false,
+  ): Promise<RotationResult & { readonly keyId: string }> {
     const { rotation, sessions, storage } = this.#options;
     const keyId = await rotation.currentKeyId();
     await this.#requireKeyAtAll(keyId).catch((error: unknown) => {
       throw error instanceof Unreachable ? new GatewayError("CONFLICT", "Another gateway does not respond. Retry later.") : error;
     });
-    const results: RotationResult[] = [];
+    const results: RotationResult[] = isAll ? [await rotation.rotate("", signal, [storage.files.keys.sealedRecords])] : [];
     for (const tenantId of tenantIds) {
       if (sessions.isActive(tenantId)) await sessions.openTenant(tenantId);
       const result = await rotation.rotate(tenantId, signal);

@@ -1,11 +1,10 @@
 import { readdirSync } from "node:fs";
-import { mkdir, readdir, rename, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { readdir } from "node:fs/promises";
+import { join } from "node:path";
 import type { SignInFiles } from "../../agents/runtime/sign-in-context.ts";
 import type { Person } from "../../core/request/membership.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
-import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
-import { syncUpTo } from "../../core/util/files.ts";
+import { ON_DISK, type SmallFiles } from "../../core/util/small-files.ts";
 import { isMissing } from "../../files/workspace/direct-call.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 
@@ -28,8 +27,10 @@ const FOLDER_NAME = /^(.+)@(\d+)(\.new|\.tenants)?$/;
 export class SignInStore {
   readonly #layout: Layout;
   readonly #now: () => number;
+  readonly #files: SmallFiles;
 
-  constructor(layout: Layout, now: () => number) {
+  constructor(layout: Layout, now: () => number, files: SmallFiles = ON_DISK) {
+    this.#files = files;
     this.#layout = layout;
     this.#now = now;
   }
@@ -48,28 +49,20 @@ export class SignInStore {
   async write(owner: Person | null, agentType: string, files: SignInFiles): Promise<void> {
     const earlier = (await this.#folders(owner)).filter((signIn) => signIn.agentType === agentType);
     const time = Math.max(this.#now(), ...earlier.map(({ signedInAt }) => signedInAt + 1));
-    const folder = join(this.#rootOf(owner), `${agentType}@${time}`);
-    for (const [name, content] of files) {
-      const path = join(`${folder}.new`, name);
-      await mkdir(dirname(path), { recursive: true, mode: 0o700 });
-      await writeFile(path, content, { mode: 0o600, flush: true });
-      await syncUpTo(dirname(path), `${folder}.new`);
-    }
-    await rename(`${folder}.new`, folder);
-    await syncUpTo(dirname(folder), this.#layout.files);
-    for (const signIn of earlier) await removeTree(signIn.folder);
+    await this.#files.addFolder(join(this.#rootOf(owner), `${agentType}@${time}`), files);
+    for (const signIn of earlier) await this.#files.remove(signIn.folder);
   }
 
   /** Deletes the sign-in of an agent. Returns false if there is none. */
   async delete(owner: Person | null, agentType: string): Promise<boolean> {
     const found = (await this.#folders(owner)).filter((signIn) => signIn.agentType === agentType);
-    for (const { folder } of found) await removeTree(folder);
+    for (const { folder } of found) await this.#files.remove(folder);
     return found.some(({ isComplete }) => isComplete);
   }
 
   /** Deletes the sign-ins that a person has made up to a time in Unix milliseconds. */
   async deleteUntil(person: Person, time: number): Promise<void> {
-    for (const { signedInAt, folder } of await this.#folders(person)) if (signedInAt <= time) await removeTree(folder);
+    for (const { signedInAt, folder } of await this.#folders(person)) if (signedInAt <= time) await this.#files.remove(folder);
   }
 
   /** Returns all folders, oldest first, including the copies of tenants and those that a crash has left. */

@@ -4,6 +4,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Claims } from "../../core/request/membership.ts";
 import { identityFolder } from "../../core/storage/data-folder/layout.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
+import type { SmallFiles } from "../../core/util/small-files.ts";
 import { AudienceGuard, audienceFile } from "../people/auth/audience-guard.ts";
 import type { TokenVerifier } from "../people/auth/authenticator.ts";
 import { IssuerKeys } from "../people/auth/issuer-keys.ts";
@@ -16,6 +17,8 @@ export interface BuiltinIdentityOptions extends Pick<ModuleContext, "gateways" |
   readonly config: BuiltinIdentityConfig;
   /** Folder of the files that all gateways share. */
   readonly filesDir: string;
+  /** Store of these files; undefined if the gateway is alone. */
+  readonly files: SmallFiles | undefined;
   /** Database of the cluster; null if the gateway is alone. */
   readonly databaseUrl: string | null;
 }
@@ -99,7 +102,7 @@ export class BuiltinIdentity implements TokenVerifier {
 
   /** Starts the process. */
   start({ answers, onEnded }: IdentityStart): void {
-    const { config, filesDir, databaseUrl, gateways, logger } = this.#options;
+    const { config, filesDir, files, databaseUrl, gateways, logger } = this.#options;
     // Subscribe first: the process then reads the sessions that have ended before.
     gateways.subscribe<readonly string[]>(ENDED, (sessionIds) => {
       for (const sessionId of sessionIds) onEnded(sessionId);
@@ -110,6 +113,7 @@ export class BuiltinIdentity implements TokenVerifier {
     this.#process = new OwnIdentity({
       ...config,
       folder,
+      files,
       databaseUrl,
       answers: { ...afterSync(answers, gateways), announce, count },
       onEnded,

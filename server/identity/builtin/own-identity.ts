@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { PendingCalls } from "../../../packages/async/pending-calls.ts";
@@ -8,6 +9,7 @@ import { networkVariables } from "../../../packages/network/variables.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { parsedRecord } from "../../core/util/json.ts";
+import type { SmallFiles } from "../../core/util/small-files.ts";
 import { SupervisedProcess } from "../../core/util/supervised-process.ts";
 import type {
   AccountCommand,
@@ -17,10 +19,13 @@ import type {
   IdentitySettings,
   ToIdentity,
 } from "../provider/protocol.ts";
+import { newSecrets, SECRETS_FILE } from "../provider/secrets.ts";
 
 /** Answers the questions of the identity process. */
 export type IdentityAnswers = {
-  readonly [Kind in keyof IdentityQuestions]: (question: IdentityQuestions[Kind]["question"]) => Promise<IdentityQuestions[Kind]["answer"]>;
+  readonly [Kind in Exclude<keyof IdentityQuestions, "secrets">]: (
+    question: IdentityQuestions[Kind]["question"],
+  ) => Promise<IdentityQuestions[Kind]["answer"]>;
 };
 
 export interface OwnIdentityOptions
@@ -30,6 +35,8 @@ export interface OwnIdentityOptions
     >,
     Pick<ModuleContext, "logger"> {
   readonly answers: IdentityAnswers;
+  /** Store of the file with the secrets. Without it, the process uses the disk. */
+  readonly files?: SmallFiles | undefined;
   /** Called with each session that has ended. */
   readonly onEnded: (sessionId: string) => void;
 }
@@ -160,6 +167,7 @@ export class OwnIdentity {
       isOpen,
       providerNetworks,
       socialClients,
+      asksForSecrets: this.#options.files !== undefined,
       proxyKey: this.proxyKey,
     });
     return child;
@@ -196,7 +204,12 @@ export class OwnIdentity {
     }
   }
 
-  #answer(ask: IdentityQuestion): Promise<unknown> {
+  async #answer(ask: IdentityQuestion): Promise<unknown> {
+    if (ask.type === "secrets") {
+      const { files, folder } = this.#options;
+      const path = join(folder, SECRETS_FILE);
+      return ask.mayCreate ? files?.create(path, newSecrets()) : files?.read(path);
+    }
     const answer = this.#options.answers[ask.type] as (question: IdentityQuestion) => Promise<unknown>;
     return answer(ask);
   }

@@ -99,7 +99,7 @@ export function peopleModule(context: ModuleContext, { parts, verifier, identity
     now,
     logger,
   });
-  const keys = { store: new ApiKeyStore(storage), files: new KeyFiles(storage.layout.apiKeys) };
+  const keys = { store: new ApiKeyStore(storage), files: new KeyFiles(storage.layout.apiKeys, storage.files.keys) };
   const apiKeys = new ApiKeyDirectory({ ...context, ...keys, members, sessions });
   const roomTokens = new RoomTokens({ ...context, apiKeys, access });
   const roles = new RoleStore(storage);

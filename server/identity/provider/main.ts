@@ -15,7 +15,7 @@ import { httpHandler } from "./http-handler.ts";
 import { AUTH_PATH, type IdentitySettings, type ToIdentity } from "./protocol.ts";
 import { type CountShared, callers, RateLimits } from "./rate-limits.ts";
 import { RefreshTokens } from "./refresh-tokens.ts";
-import { readSecrets, SECRETS_FILE } from "./secrets.ts";
+import { parseSecrets, readSecrets, SECRETS_FILE } from "./secrets.ts";
 import { SignInEvents } from "./sign-in-events.ts";
 import { reachingServices } from "./social/services.ts";
 import { BackchannelLogout } from "./sso/backchannel-logout.ts";
@@ -76,7 +76,10 @@ async function start(settings: IdentitySettings): Promise<void> {
 
 /** Creates the secrets, the tables and the first signing key, as far as they do not exist. */
 async function setUp(settings: IdentitySettings, store: AccountStore, isNew: boolean) {
-  const secrets = readSecrets(join(settings.folder, SECRETS_FILE), isNew);
+  const path = join(settings.folder, SECRETS_FILE);
+  const secrets = settings.asksForSecrets
+    ? parseSecrets(path, await gateway.ask("secrets", { mayCreate: isNew }))
+    : readSecrets(path, isNew);
   const database = new IdentityDatabase(store);
   const refreshTokens = new RefreshTokens(store);
   const events = new SignInEvents(store, gateway, onError);

@@ -36,6 +36,8 @@ export interface IdentitySettings {
   readonly publicUrl: string;
   /** Folder of the secrets, and of the database unless there is `databaseUrl`. */
   readonly folder: string;
+  /** Whether the gateway has the secrets, in place of the folder. */
+  readonly asksForSecrets?: boolean;
   /** Database of the cluster, which has the accounts of all its gateways; null if the gateway is alone. */
   readonly databaseUrl: string | null;
   /** Value of the header `PROXY_KEY_HEADER` in requests of the gateway. All others are rejected. */
@@ -115,6 +117,8 @@ export interface IdentityQuestions extends DirectoryQuestions, ClaimQuestions {
   readonly announce: { readonly question: { readonly sessionIds: readonly string[] }; readonly answer: true };
   /** Adds to the count of a rate limit for all gateways of a cluster. The answer is null if PostgreSQL does not answer. */
   readonly count: { readonly question: CounterIncrement; readonly answer: WindowCount | null };
+  /** The text of the file with the secrets; null if there is none. */
+  readonly secrets: { readonly question: { readonly mayCreate: boolean }; readonly answer: string | null };
   /** The tenants of a person. */
   readonly tenants: { readonly question: SignedInPerson; readonly answer: readonly TenantOfPerson[] };
   /** The single sign-on providers. */

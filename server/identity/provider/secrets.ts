@@ -21,31 +21,34 @@ const BYTES = 32;
  * @throws Error with the remedy if the file is missing or damaged
  */
 export function readSecrets(path: string, mayCreate: boolean): Secret[] {
-  let text: string;
   try {
-    text = readFileSync(path, "utf8");
+    return parseSecrets(path, readFileSync(path, "utf8"));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
-    if (!mayCreate) throw new Error(`${path} is missing, and the accounts beside it are encrypted with it. Restore it from a backup.`);
-    return create(path);
+    return parseSecrets(path, mayCreate ? create(path) : null);
   }
-  const secrets = parsed(text);
-  if (secrets === null) throw new Error(`${path} is damaged. Restore it from a backup.`);
-  return secrets;
 }
 
-function create(path: string): Secret[] {
-  const secrets = [{ version: 1, value: randomBytes(BYTES).toString("base64url") }];
+/** Returns the secrets in the text of a file. @throws Error with the remedy if that is null or damaged */
+export function parseSecrets(path: string, text: string | null): Secret[] {
+  if (text === null) throw new Error(`${path} is missing, and the accounts beside it are encrypted with it. Restore it from a backup.`);
+  const value = parsedJson(text);
+  if (Array.isArray(value) && value.length > 0 && value.every(isSecret)) return value;
+  throw new Error(`${path} is damaged. Restore it from a backup.`);
+}
+
+/** Returns the text of a new file. */
+export function newSecrets(): string {
+  return `${JSON.stringify([{ version: 1, value: randomBytes(BYTES).toString("base64url") }], null, 2)}\n`;
+}
+
+function create(path: string): string {
+  const text = newSecrets();
   // Write and rename, so that a killed process leaves no partial file.
-  writeFileSync(`${path}.new`, `${JSON.stringify(secrets, null, 2)}\n`, { mode: 0o600, flush: true });
+  writeFileSync(`${path}.new`, text, { mode: 0o600, flush: true });
   renameSync(`${path}.new`, path);
   syncUpToBlocking(dirname(path), dirname(dirname(path)));
-  return secrets;
-}
-
-function parsed(text: string): Secret[] | null {
-  const value = parsedJson(text);
-  return Array.isArray(value) && value.length > 0 && value.every(isSecret) ? value : null;
+  return text;
 }
 
 function isSecret(value: unknown): value is Secret {

@@ -56,7 +56,12 @@ export async function prepareHome(preparation: HomePreparation): Promise<void> {
   const copies = [...plan.settings, ...plan.signIns, ...plan.signInFields].map(({ path }) => path);
   settings.push(...(await linkSetup(home, setup, copies, warn)));
   const hadOutsideCopies = before?.hasOutsideCopies ?? (await readStoredSession(memory)) !== null;
-  const after = { links, settings, hasOutsideCopies: hadOutsideCopies || plan.sharedFolders.length > 0 };
+  const after = {
+    links,
+    settings,
+    signIns: plan.signIns.map(({ path }) => path),
+    hasOutsideCopies: hadOutsideCopies || plan.sharedFolders.length > 0,
+  };
   if (!isDeepStrictEqual(before, after)) await writeHomeRecord(layout, sessionId, after);
 }
 
@@ -92,6 +97,8 @@ interface HomeRecord {
   readonly links: string;
   /** Paths of the settings and sign-ins that were copied into it, and of the links to the user's set-up. */
   readonly settings: readonly string[];
+  /** Paths of the sign-ins among them. */
+  readonly signIns?: readonly string[];
   /** Whether the agent has stored conversations of the session in the gateway's home, or in a folder that its entry names. */
   readonly hasOutsideCopies: boolean;
 }

@@ -1,6 +1,6 @@
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
-import { createFileOnce } from "../../../core/util/durable-files.ts";
 import { namesIn, readIfExists } from "../../../core/util/files.ts";
+import { ON_DISK, type SmallFiles } from "../../../core/util/small-files.ts";
 
 /** Contents of the file `Layout.sandboxDefaults`. */
 const EARLIER = "compatible";
@@ -15,9 +15,9 @@ export async function isEarlierInstallation(layout: Layout, hasTenants = false):
 }
 
 /** Decides `isEarlierInstallation` permanently, and returns it. Call it before the gateway serves. */
-export async function recordInstallation(layout: Layout, hasTenants = false): Promise<boolean> {
+export async function recordInstallation(layout: Layout, hasTenants = false, files: SmallFiles = ON_DISK): Promise<boolean> {
   const recorded =
     (await readIfExists(layout.sandboxDefaults)) ??
-    (await createFileOnce(layout.sandboxDefaults, `${(await isEarlierInstallation(layout, hasTenants)) ? EARLIER : FRESH}\n`));
+    (await files.create(layout.sandboxDefaults, `${(await isEarlierInstallation(layout, hasTenants)) ? EARLIER : FRESH}\n`));
   return recorded.trim() === EARLIER;
 }

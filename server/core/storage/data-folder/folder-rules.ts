@@ -75,9 +75,12 @@ const RULES: readonly FolderRule[] = [
   // Of the running process, or created again by the next one.
   { ...OMITTED, paths: ["process", "stopped-process", "restart-rejected", "open-logs", "hosts", "incoming", "trash", "authorities.pem"] },
   { ...OMITTED, paths: ["git-proxy", "owner-key", "owner-key.new", "concordance-keys.json", "cluster-id*", "tenants/*/search.db*"] },
-  { ...OMITTED, paths: ["sessions/*/.claude", "grantable-hosts", "handover", "upgrade", "upgrade.new", "before-upgrade"] },
+  {
+    ...OMITTED,
+    paths: ["sessions/*/.claude", "grantable-hosts", "key-origins.json*", "handover", "upgrade", "upgrade.new", "before-upgrade"],
+  },
   // Unfinished files, which may contain a key.
-  { ...OMITTED, paths: ["encryption-keys", "api-keys/secret", "sandbox-defaults"].map((path) => `${path}.${ANY_UUID}`) },
+  { ...OMITTED, paths: ["encryption-keys", "api-keys/secret", ACCOUNT_SECRETS, "sandbox-defaults"].map((path) => `${path}.${ANY_UUID}`) },
   { ...OMITTED, paths: ["assistant.json.new", "concordance-keys.json.new", "git-proxy.new", "identity/*.new", "sessions/*/*.new"] },
   { ...OMITTED, paths: ["audiences.json.new", "authorities.pem.new", "open-logs.new", "process.new", "restart-rejected.new"] },
   { ...OMITTED, paths: ["sandbox-switch.*", "grantable-hosts.new", "tenants/*/host-grants.json.new"] },

@@ -115,6 +115,11 @@ export class Layout {
     return join(this.root, this.hasCopies ? ".." : "", "grantable-hosts");
   }
 
+  /** Versions of the rows from which a gateway without `FILES_DIR` has copied key files. */
+  get keyOrigins(): string {
+    return join(this.files, "key-origins.json");
+  }
+
   /** Hosts that members have permitted for the repositories of a tenant. */
   repositoryHostGrants(tenantId: string): string {
     return join(this.tenantFiles(tenantId), "host-grants.json");

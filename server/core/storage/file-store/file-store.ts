@@ -1,3 +1,5 @@
+import type { SealedRecords } from "../../security/sealed-secrets.ts";
+import { ON_DISK, type SmallFiles } from "../../util/small-files.ts";
 import type { Layout } from "../data-folder/layout.ts";
 import type { ObjectStore } from "./object-store.ts";
 
@@ -34,10 +36,14 @@ export interface MirrorFiles {
   store(tenantId: string, name: string): Promise<void>;
 }
 
-/** Keys, sign-ins and the other small files that every gateway reads. */
-export interface KeyFileStore {
-  /** Stores the present state of a file or folder, also its absence. The other gateways have it after their next `sync`. */
-  store(path: string): Promise<void>;
+/** Keys, sign-ins and the other small files that every gateway reads. Sign-ins and host grants can also be read from the disk. */
+export interface KeyFileStore extends SmallFiles {
+  /** Whether each gateway has its own copies of those, so that a lock beside one excludes no other gateway. */
+  readonly hasCopies: boolean;
+  /** Stores the tokens that were written to the copy of a sign-in, unless newer ones are stored. This also happens by itself, soon. */
+  storeCopy(path: string): Promise<void>;
+  /** Lists the encrypted files of a tenant; for an empty ID, those of no tenant. */
+  readonly sealedRecords: SealedRecords;
 }
 
 const done = () => Promise.resolve();
@@ -51,6 +57,6 @@ export function folderStore(layout: Layout): FileStore {
 
     mirrors: { restore: done, store: done },
 
-    keys: { store: done },
+    keys: { ...ON_DISK, hasCopies: false, storeCopy: done, sealedRecords: async () => [] },
   };
 }

@@ -1,5 +1,4 @@
-import { mkdir, rm } from "node:fs/promises";
-import { dirname } from "node:path";
+import { rm } from "node:fs/promises";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { readGrants, type StoredGrant } from "../../../agents/sandbox/network/granted-hosts.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
@@ -8,8 +7,8 @@ import { found } from "../../../core/request/resource.ts";
 import { type Actor, eventEntry } from "../../../core/storage/journal-entry.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import { replaceFile } from "../../../core/util/durable-files.ts";
-import { syncPath } from "../../../core/util/files.ts";
 import type { Queue } from "../../../core/util/queues.ts";
+import { ON_DISK } from "../../../core/util/small-files.ts";
 
 /** A session, or without one the repositories of a tenant. */
 interface GrantOwner {
@@ -73,10 +72,11 @@ export class HostGrantStore {
   }
 
   async #write(owner: GrantOwner, grants: readonly StoredGrant[]): Promise<void> {
-    const file = this.#fileOf(owner);
-    await mkdir(dirname(file), { recursive: true });
-    await replaceFile(file, JSON.stringify(grants));
-    await syncPath(dirname(file));
+    const { keys, sessions } = this.#storage.files;
+    const [file, text] = [this.#fileOf(owner), JSON.stringify(grants)];
+    if (owner.sessionId === undefined) return keys.write(file, text);
+    await ON_DISK.write(file, text);
+    await sessions.store(owner.tenantId, owner.sessionId);
   }
 
   async #record(

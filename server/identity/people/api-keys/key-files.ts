@@ -1,9 +1,6 @@
 import { createHmac, randomBytes } from "node:crypto";
-import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { createFileOnce, replaceFile } from "../../../core/util/durable-files.ts";
-import { readIfExists, syncUpTo } from "../../../core/util/files.ts";
-import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
+import { ON_DISK, type SmallFiles } from "../../../core/util/small-files.ts";
 
 const SECRET_BYTES = 32;
 
@@ -13,10 +10,12 @@ const SECRET_BYTES = 32;
  */
 export class KeyFiles {
   readonly #folder: string;
+  readonly #files: SmallFiles;
   #secret: Promise<Buffer> | null = null;
 
   /** @param folder created with the first key */
-  constructor(folder: string) {
+  constructor(folder: string, files: SmallFiles = ON_DISK) {
+    this.#files = files;
     this.#folder = folder;
   }
 
@@ -33,32 +32,30 @@ export class KeyFiles {
 
   /** Returns the tenant of an API key; null if there is no such key. */
   tenantOf(id: string): Promise<string | null> {
-    return readIfExists(this.#path(id));
+    return this.#files.read(this.#path(id));
   }
 
   /** Records the tenant of an API key. Call it before the key is stored, so that no stored key is unknown. */
   async add(id: string, tenantId: string): Promise<void> {
-    await replaceFile(this.#path(id), tenantId);
-    await syncUpTo(join(this.#folder, "tenants"), join(this.#folder, ".."));
+    await this.#files.write(this.#path(id), tenantId);
   }
 
   /** Removes a deleted API key. */
   async remove(id: string): Promise<void> {
-    await rm(this.#path(id), { force: true });
+    await this.#files.remove(this.#path(id));
   }
 
   /** Removes all API keys of a tenant. */
   async removeTenant(tenantId: string): Promise<void> {
-    for (const id of (await readdir(join(this.#folder, "tenants")).catch(nullIfMissing)) ?? []) {
+    for (const id of await this.#files.list(join(this.#folder, "tenants"))) {
       if ((await this.tenantOf(id)) === tenantId) await this.remove(id);
     }
   }
 
   /** Reads the secret. Creates it with the first key. */
   async #readSecret(): Promise<Buffer> {
-    await mkdir(join(this.#folder, "tenants"), { recursive: true, mode: 0o700 });
     const path = join(this.#folder, "secret");
-    const stored = (await readIfExists(path)) ?? (await createFileOnce(path, randomBytes(SECRET_BYTES).toString("base64")));
+    const stored = (await this.#files.read(path)) ?? (await this.#files.create(path, randomBytes(SECRET_BYTES).toString("base64")));
     const secret = Buffer.from(stored, "base64");
     if (secret.length !== SECRET_BYTES)
       throw new Error("The secret of the API keys is damaged. Restore the file, or delete it and all keys.");

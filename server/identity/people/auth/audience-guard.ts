@@ -1,12 +1,9 @@
-import { mkdir } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import type { AuthenticationConfig } from "../../../core/config/authentication.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
-import { replaceFile } from "../../../core/util/durable-files.ts";
-import { readIfExists } from "../../../core/util/files.ts";
 import { ALONE, type Gateways } from "../../../core/util/gateways.ts";
 import type { Queue } from "../../../core/util/queues.ts";
+import { ON_DISK, type SmallFiles } from "../../../core/util/small-files.ts";
 import { authFailed } from "./token-claims.ts";
 
 export interface AudienceGuardOptions extends Pick<ModuleContext, "logger"> {
@@ -15,6 +12,8 @@ export interface AudienceGuardOptions extends Pick<ModuleContext, "logger"> {
   issuer: string;
   /** Path of the file that stores the learned audiences. */
   file: string;
+  /** Store of the file; the disk by default. */
+  files?: SmallFiles | undefined;
   /** Gateways that share the file; `ALONE` by default. */
   gateways?: Gateways | undefined;
   /** Returns monotonic time in ms. */
@@ -55,9 +54,9 @@ export class AudienceGuard {
 
   /** Reads the stored audiences and logs the accepted ones. The next admission replaces a damaged file. */
   static async open(options: AudienceGuardOptions): Promise<AudienceGuard> {
-    const { configured, file, logger } = options;
+    const { configured, logger } = options;
     if (configured !== null) return new AudienceGuard(options, {});
-    const guard = new AudienceGuard(options, await readOrNone(file, logger));
+    const guard = new AudienceGuard(options, await readOrNone(options));
     if (guard.#expected === null) logger.warn({ variable: VARIABLE }, "AUTH_AUDIENCE is not set: the first accepted token decides");
     else guard.#announce();
     return guard;
@@ -102,9 +101,9 @@ export class AudienceGuard {
 
   /** Admits the first bearer, unless another gateway has stored another audience meanwhile. */
   async #learn<T>(audiences: readonly string[], enter: () => Promise<T>): Promise<T> {
-    const { file, issuer, logger, gateways } = this.#options;
+    const { issuer, gateways } = this.#options;
     if (gateways?.isCluster) {
-      this.#remembered = await readOrNone(file, logger);
+      this.#remembered = await readOrNone(this.#options);
       this.#expected = this.#remembered[issuerKey(issuer)] ?? null;
     }
     this.check(audiences);
@@ -125,11 +124,11 @@ export class AudienceGuard {
 
   /** Writes the file. If that fails, the audience is still required, and the file is written later. */
   async #save(): Promise<void> {
-    const { file, logger, clock } = this.#options;
+    const { file, files = ON_DISK, logger, clock } = this.#options;
     if (clock() < this.#saveAgainAt) return;
     this.#saveAgainAt = clock() + PAUSE_MS;
     try {
-      await writeAudiences(file, this.#remembered);
+      await files.write(file, `${JSON.stringify(this.#remembered, null, 2)}\n`);
       this.#isSaved = true;
     } catch (error) {
       logger.error({ error, file }, "failed to store the audience");
@@ -150,8 +149,8 @@ export class AudienceGuard {
   }
 }
 
-function readOrNone(file: string, logger: Logger): Promise<RememberedAudiences> {
-  return readAudiences(file).catch((error: unknown) => {
+function readOrNone({ file, files, logger }: AudienceGuardOptions): Promise<RememberedAudiences> {
+  return readAudiences(file, files).catch((error: unknown) => {
     logger.error({ error, file }, "failed to read the stored audiences");
     return {};
   });
@@ -175,17 +174,11 @@ export function audienceFile(dataDir: string): string {
  *
  * @throws Error if it cannot be read or is damaged
  */
-export async function readAudiences(path: string): Promise<RememberedAudiences> {
-  const text = (await readIfExists(path)) ?? "{}";
+export async function readAudiences(path: string, files: SmallFiles = ON_DISK): Promise<RememberedAudiences> {
+  const text = (await files.read(path)) ?? "{}";
   const value: unknown = JSON.parse(text);
   if (!isRemembered(value)) throw new Error("The file does not contain audiences by issuer.");
   return value;
-}
-
-/** Replaces the file atomically. */
-async function writeAudiences(path: string, audiences: RememberedAudiences): Promise<void> {
-  await mkdir(dirname(path), { recursive: true });
-  await replaceFile(path, `${JSON.stringify(audiences, null, 2)}\n`);
 }
 
 function isRemembered(value: unknown): value is RememberedAudiences {

@@ -6,6 +6,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Claims } from "../../../core/request/membership.ts";
 import { truncate } from "../../../core/security/error-message.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
+import type { SmallFiles } from "../../../core/util/small-files.ts";
 import { mcpResource } from "../../provider/protocol.ts";
 import { AudienceGuard, audienceFile } from "./audience-guard.ts";
 import type { TokenVerifier } from "./authenticator.ts";
@@ -15,8 +16,9 @@ import { type IssuerBinding, JwtVerifier } from "./jwt-verifier.ts";
 export interface TokenVerifierOptions extends Pick<ModuleContext, "logger" | "now"> {
   issuer: string;
   config: Omit<AuthenticationConfig, "authUrl"> & { readonly publicUrl?: string | null };
-  /** Folder of the stored audiences: `FILES_DIR` in a cluster. */
+  /** Folder of the stored audiences: `Layout.files`. */
   dataDir: string;
+  files?: SmallFiles | undefined;
   gateways?: Gateways;
   /** Whether to fetch the keys immediately, in the background. */
   isPrepared?: boolean;
@@ -39,7 +41,16 @@ export async function openTokenVerifier(options: TokenVerifierOptions): Promise<
 }
 
 async function openVerifier(
-  { config: { publicUrl }, dataDir, gateways, logger, isPrepared = false, now, clock = () => performance.now() }: TokenVerifierOptions,
+  {
+    config: { publicUrl },
+    dataDir,
+    files,
+    gateways,
+    logger,
+    isPrepared = false,
+    now,
+    clock = () => performance.now(),
+  }: TokenVerifierOptions,
   issuer: string,
   config: IssuerConfig,
   binding: IssuerBinding,
@@ -53,7 +64,15 @@ async function openVerifier(
   return new JwtVerifier({
     issuer,
     keys,
-    audience: await AudienceGuard.open({ configured: config.authAudience, issuer, file: audienceFile(dataDir), gateways, logger, clock }),
+    audience: await AudienceGuard.open({
+      configured: config.authAudience,
+      issuer,
+      file: audienceFile(dataDir),
+      files,
+      gateways,
+      logger,
+      clock,
+    }),
     resource: publicUrl ? mcpResource(publicUrl) : undefined,
     claimNames: { tenant: config.authTenantClaim, email: config.authEmailClaim },
     tenant: config.authTenant,
