@@ -54,9 +54,7 @@ export function openHost(dataDir: string): Host {
 function openPlatform(layout: Layout): OpenDatabase {
   if (!existsSync(layout.platform)) {
     if (existsSync(join(layout.root, "gateway-id"))) {
-      throw new CommandFailure(
-        `${layout.root} belongs to a gateway of a cluster. Set DATABASE_URL, FILES_DIR and PEER_KEY as it has them.`,
-      );
+      throw new CommandFailure(`${layout.root} belongs to a gateway of a cluster. Set DATABASE_URL and PEER_KEY as it has them.`);
     }
     throw new CommandFailure(
       `There is no data of a gateway in ${layout.root}, or this user may not read it. Name the gateway's folder with --data-dir or DATA_DIR, and start the gateway at least once.`,

@@ -15,7 +15,8 @@ import type { OperatorAnswer, OperatorRequest, Outcome } from "./commands.ts";
  */
 export async function runInCluster(env: Env, request: OperatorRequest): Promise<Outcome> {
   const problems: string[] = [];
-  const config = readClusterOfCommand(env, problems);
+  // A gateway runs all other commands, so they need neither the folder nor the bucket.
+  const config = readClusterOfCommand(request.name === "restored" ? env : { ...env, FILES_DIR: "unused", OBJECTS_URL: "" }, problems);
   if (config === null || problems.length > 0) throw new CommandFailure(problems.join("\n"));
   try {
     return await (request.name === "restored" ? restored(config) : atGateway(config, request));

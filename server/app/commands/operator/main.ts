@@ -28,7 +28,7 @@ async function run(request: OperatorRequest): Promise<Outcome> {
   if (process.env["DATABASE_URL"]) return (await import("./in-cluster.ts")).runInCluster(process.env, request);
   const command = COMMANDS.get(request.name);
   if (command === undefined)
-    throw new CommandFailure("This command is for a cluster. Set DATABASE_URL and FILES_DIR as its gateways have them.");
+    throw new CommandFailure("This command is for a cluster. Set DATABASE_URL, and OBJECTS_URL or FILES_DIR, as its gateways have them.");
   const host = openHost(process.env["DATA_DIR"] || "./data");
   const outcome = await command(host, request);
   host.close();

@@ -27,7 +27,7 @@ test("gateways agree on a secret, which only a rotated key opens, and which is o
   await Promise.all(first.map(({ close }) => close()));
 
   const rotating = await start(keyNamed("new", 1));
-  const rotation = await rotating.request("POST", "/api/v1/credential-rotations", { body: { allTenants: true } });
+  const rotation = await rotating.request("POST", "/api/v1/credentials/rotate", { body: { allTenants: true } });
   expect(await rotation.json()).toMatchObject({ reencrypted: 5, unreadable: 0 });
   expect(JSON.stringify(await cluster.query("SELECT * FROM key_files"))).not.toContain(secret);
   await expect(start(keyNamed("new", 2))).rejects.toThrow('"new" has another value; api-keys/secret of the cluster');

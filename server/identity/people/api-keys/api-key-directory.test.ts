@@ -119,8 +119,8 @@ test("the files of keys are private, a damaged secret is reported until it is re
   await expect(other.hash("key")).rejects.toThrow("damaged");
   await rm(join(root, "b", "secret"));
   expect(await files.hash("key")).not.toBe(await other.hash("key"));
-  expect((await stat(join(root, "a", "tenants"))).mode & 0o777).toBe(0o700);
   await files.add("one", "acme");
+  expect((await stat(join(root, "a", "tenants"))).mode & 0o777).toBe(0o700);
   await files.add("two", "acme-2");
   await files.removeTenant("acme");
   expect([await files.tenantOf("one"), await files.tenantOf("two")]).toEqual([null, "acme-2"]);
