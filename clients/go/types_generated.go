@@ -3274,9 +3274,12 @@ type AgentStarting struct {
 	// Newest lines that the program has written to its standard error since the last event of this type, without secrets
 	// and paths. Absent if it has written none. While the gateway installs the program, the progress of that.
 	Output *string `json:"output,omitzero"`
-	// True if the start has not begun, because the gateway runs its maximum number of agents. `output` then says so. Another event of this
-	// type follows when the start begins.
+	// True if the start has not begun, because the gateway runs its maximum number of agents, or because the session has no worker.
+	// `output` then says so. Another event of this type follows when the reason changes, and when the start begins.
 	IsWaiting *bool `json:"isWaiting,omitzero"`
+	// Labels of the worker for which the turn waits, because the cluster has no such worker; empty if any would do. Absent if it waits for
+	// another agent to finish, or does not wait.
+	WorkerLabels []string `json:"workerLabels,omitzero"`
 }
 
 func (v *AgentStarting) GetType() string { return v.Type }

@@ -920,6 +920,37 @@ var valid0 = _errs21 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.workerLabels !== undefined){
+let data8 = data.workerLabels;
+const _errs23 = errors;
+if(errors === _errs23){
+if(Array.isArray(data8)){
+var valid7 = true;
+const len0 = data8.length;
+for(let i0=0; i0<len0; i0++){
+const _errs25 = errors;
+if(typeof data8[i0] !== "string"){
+validate_type_AgentStarting.errors = [{instancePath:instancePath+"/workerLabels/" + i0,schemaPath:"#/properties/workerLabels/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid7 = _errs25 === errors;
+if(!valid7){
+break;
+}
+}
+}
+else {
+validate_type_AgentStarting.errors = [{instancePath:instancePath+"/workerLabels",schemaPath:"#/properties/workerLabels/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs23 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }

@@ -3110,6 +3110,7 @@ function logAgentStarting(value: LogBody<AgentStarting>, head: string): string {
   if (value.turnId !== undefined) json += ",\"turnId\":\"" + value.turnId + "\"";
   if (value.output !== undefined) json += ",\"output\":" + JSON.stringify(value.output);
   if (value.isWaiting !== undefined) json += ",\"isWaiting\":" + value.isWaiting;
+  if (value.workerLabels !== undefined) json += ",\"workerLabels\":" + (JSON.stringify(value.workerLabels) ?? "null");
   return json + "}";
 }
 

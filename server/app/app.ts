@@ -124,13 +124,14 @@ export async function startApp({ listener, onBuilt, metrics = new Metrics(), now
       parts.owners.close();
       parts.directory.recovery.close();
       core.cluster?.adoption.stop();
+      const moved = core.cluster?.placement.stop();
       transports.announceShutdown(reason);
       const ending = async () => (await parts.directory.all()).filter((session) => !isHandedOver || !session.outlivesGateway);
       // A queued turn that started from now on would fail, instead of waiting for the next gateway.
       void ending().then((sessions) => {
         for (const session of sessions) session.drain();
       });
-      if (core.cluster !== null) await unlessFenced(core.cluster.resumed);
+      if (core.cluster !== null) await unlessFenced(Promise.all([core.cluster.resumed, moved]));
       if (isHandedOver) {
         // The next gateway would start the turns behind a commit before its client repeats it.
         const changes = (await parts.directory.all()).map((session) => session.drainChange());

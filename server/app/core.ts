@@ -12,6 +12,7 @@ import type { Metrics } from "../core/observability/metrics.ts";
 import type { Tracing } from "../core/observability/tracing.ts";
 import { GatewayDatabase } from "../core/platform/platform-database.ts";
 import { TenantGate } from "../core/platform/tenant-gate.ts";
+import { onlyWorker } from "../core/request/on-worker.ts";
 import { EncryptionKeys } from "../core/security/encryption-keys.ts";
 import { SealedSecrets } from "../core/security/sealed-secrets.ts";
 import { Storage } from "../core/storage/storage.ts";
@@ -21,6 +22,7 @@ import { MIGRATIONS } from "../features/migrations.ts";
 import { loadClosedTenants } from "../features/tenants/tenant-store.ts";
 import type { BuiltinIdentity } from "../identity/builtin/builtin-identity.ts";
 import type { TokenVerifier } from "../identity/people/auth/authenticator.ts";
+import { slotsOf } from "../sessions/agent/limit/agent-limit.ts";
 
 /** Settings and tools that are supplied by the process, or by a test. */
 export interface CoreOptions {
@@ -73,7 +75,7 @@ export async function openCore(options: CoreOptions): Promise<Core> {
     platform: new GatewayDatabase(storage),
     gate,
     cluster,
-    gateways: cluster ?? ALONE,
+    gateways: cluster ?? { ...ALONE, workerFor: onlyWorker(config.workerLabels) },
     encryptionKeys,
     secrets: new SealedSecrets(encryptionKeys),
     onFault: faultLogger(logger),
@@ -108,6 +110,7 @@ export async function joinCluster({
   return openCluster({
     config: config.cluster,
     keys: config,
+    slots: config.role === "front" ? 0 : slotsOf(config),
     hasAccounts: config.builtinIdentity !== null,
     dataDir: config.dataDir,
     version,

@@ -87,7 +87,13 @@ export async function createModules(core: Core, port: number, connections: () =>
     standingApprovals: () => repositories.permissionRules,
     agentsOf: (tenantId) => agents.tenantAgents.read(tenantId),
     onTenantOpened: (tenantId) => sessions.attemptAccess.settle(tenantId),
-    onLoaded: (tenantId, session) => sessions.rewinds.repositories.resume(tenantId, session),
+    async onLoaded(tenantId, session) {
+      await sessions.rewinds.repositories.resume(tenantId, session);
+      // It may come from a gateway that could not clone.
+      if (cluster !== null && !session.record.archived) repositories.repositories.continueClone(tenantId, session.record);
+    },
+    onHandOver: (sessionId) => repositories.repositories.end(sessionId),
+    repositoryLabels: async (tenantId, id) => (await repositories.registry.store.read(tenantId, id))?.workerLabels ?? [],
     onTitle: (title, session, tenantId) => void sessions.sessions.takeTitle(title, session, tenantId),
     mcpToken: (...request) => sessions.mcpConnections.token(...request),
     readConfig: (...request) => readForAgent(settings.configStore, ...request),

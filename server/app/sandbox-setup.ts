@@ -31,9 +31,9 @@ export function prepareCgroups({ sandbox }: Config, logger: Logger): void {
 }
 
 /** Tests whether the machine can start sandboxes. @throws ConfigError if it cannot, and they are required */
-export async function checkSandboxSupport({ sandbox }: Config): Promise<SandboxSupport> {
+export async function checkSandboxSupport({ sandbox, role }: Config): Promise<SandboxSupport> {
   const support = await testSandboxSupport(sandbox);
-  if (support.failure === null || sandbox.mode !== "required") return support;
+  if (support.failure === null || sandbox.mode !== "required" || role === "front") return support;
   const { cause, remedy, detail } = support.failure;
   throw new ConfigError([`SANDBOX: is required, but no sandbox can be started. ${cause} ${remedy}${detail && ` The error is: ${detail}`}`]);
 }
@@ -80,7 +80,7 @@ export async function openSandboxPolicy(core: Core): Promise<SandboxPolicy> {
     }),
   ]);
   const policy = await sandboxPolicyOf(config, catalogue, { support, diskSize: blocks * bsize, hasEarlierData });
-  report(policy, core);
+  if (config.role !== "front") report(policy, core);
   return policy;
 }
 

@@ -39,7 +39,7 @@ export interface Transports {
   announceShutdown(reason: string): void;
   /** Closes the connections of this gateway's own clients, rejects new ones, and gives up its rooms. Other gateways are still served. */
   closeClientConnections(reason: string): Promise<void>;
-  /** Closes the streams of a session, and the connections that other gateways relay to it. Their clients resume at its next owner. */
+  /** Closes the streams of a session, and the connections that have joined it. Their clients resume at its next owner. */
   evict(sessionId: string): void;
   /** Closes every connection but those that only wait for their HTTP response. */
   closeConnections(): Promise<void>;
@@ -141,6 +141,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   const socketIo = new SocketIoEndpoint({ guard, rooms, access, gate: core.gate, lifecycle, denials, devMode, peers, logger, now });
   const http = createHttpServer({
     server: listener.server,
+    servesClients: config.role !== "worker",
     pipeline: relay?.requests ?? pipeline,
     acp: acpRequests,
     access,
@@ -185,6 +186,8 @@ export async function createTransports(core: Core, modules: Modules, listener: H
       await Promise.all([...closePublic(), streams.closeAll(NOT_RELAYED), rooms.handOver()]);
     },
     evict(sessionId) {
+      sockets.closeSession(sessionId);
+      void acp.closeSession(sessionId);
       relay?.evict(sessionId);
       acpRelay?.links.closeSession(sessionId);
       streams.closeSession(sessionId);

@@ -1,37 +1,31 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ModuleContext } from "../core/modules/module.ts";
-import { OwnedElsewhereError, Unreachable } from "../core/util/gateways.ts";
 import type { SessionDirectory } from "../sessions/directory/session-directory.ts";
 import type { SessionRuntime } from "../sessions/runtime/session-runtime.ts";
 import type { Cluster } from "./cluster.ts";
-import { sessionKey } from "./sessions/session-ownership.ts";
+import { RUNNING_TURNS } from "./operators/cluster-register.ts";
+import type { SessionMover } from "./placement/session-mover.ts";
 
 /** The connections of this gateway. */
 export interface GatewayConnections {
   /** Closes the connections of clients, and rejects new ones. Those that other gateways relay stay, unless they use rooms, which move. */
   closeClientConnections(reason: string): Promise<void>;
-  /** Ends the relayed connections and the calls of other gateways that watch a session. */
+  /** Ends the connections and the calls that watch a session. */
   evict(sessionId: string): void;
 }
 
 export interface ClusterDrainOptions extends Pick<ModuleContext, "logger"> {
   readonly cluster: Cluster;
   readonly directory: SessionDirectory;
+  readonly mover: SessionMover;
   /** See `DrainConfig.drainDelay`. */
   readonly delayMs: number;
 }
 
-interface Handover {
-  readonly from: string;
-  readonly tenantId: string;
-  readonly sessionId: string;
-}
-
-const TAKE = "drain.take";
 /** Interval of looks for a gateway that serves, and for sessions that were created meanwhile, in ms. */
 const LOOK_MS = 100;
-/** Time limit of another gateway for loading a session, in ms. */
-const TAKE_MS = 30_000;
+/** Interval at which the last front asks the workers for their turns, and time limit of that, in ms. */
+const ASK_MS = 500;
 
 /** Moves the clients and sessions of this gateway to the others, each session when its turn has ended. */
 export class ClusterDrain {
@@ -39,7 +33,6 @@ export class ClusterDrain {
 
   constructor(options: ClusterDrainOptions) {
     this.#options = options;
-    options.cluster.serve<Handover>(TAKE, (handover) => this.#take(handover));
   }
 
   /** Resolves when no work is left. */
@@ -47,19 +40,29 @@ export class ClusterDrain {
     const { cluster, directory, delayMs, logger } = this.#options;
     await Promise.all([cluster.announceDrain(), delay(delayMs), cluster.resumed]);
     const services = cluster.beginDrain().catch((error: unknown) => logger.warn({ error }, "draining a service failed"));
-    // The last gateway keeps its clients: they could neither answer a question nor see the end of a turn elsewhere.
     while (cluster.successors().length === 0) {
-      const isIdle = (await directory.drain()).every(({ state }) => state.active === null);
+      const isIdle = (await directory.drain()).every(({ state, isHeld }) => state.active === null || isHeld);
       if (isIdle || cluster.hasLeft) return services;
       await delay(LOOK_MS);
     }
-    await Promise.all([
-      this.#moveSessions(connections),
-      connections.closeClientConnections("The gateway is drained. Other gateways continue."),
-      services,
-    ]);
+    await Promise.all([this.#moveSessions(connections), this.#closeClients(connections), services]);
     // Services may have created sessions.
     await this.#moveSessions(connections);
+  }
+
+  /** The last gateway that serves clients keeps them while turns run: they could neither answer a question nor see the end elsewhere. */
+  async #closeClients(connections: GatewayConnections): Promise<void> {
+    const { cluster } = this.#options;
+    const isLast = () => cluster.config.role !== "worker" && cluster.successors().every(({ role }) => role === "worker");
+    while (isLast() && !cluster.hasLeft && (await this.#hasTurns())) await delay(ASK_MS);
+    await connections.closeClientConnections("The gateway is drained. Other gateways continue.");
+  }
+
+  /** Whether a turn runs in the cluster. A gateway that does not answer may have one. */
+  async #hasTurns(): Promise<boolean> {
+    const { cluster } = this.#options;
+    const counts = cluster.membership.members.map((peer) => cluster.callWithin<number>(peer, RUNNING_TURNS, null, ASK_MS).catch(() => 1));
+    return (await Promise.all(counts)).some((count) => count > 0);
   }
 
   async #moveSessions(connections: GatewayConnections): Promise<void> {
@@ -80,37 +83,17 @@ export class ClusterDrain {
   }
 
   async #move(session: SessionRuntime, connections: GatewayConnections): Promise<void> {
-    const { cluster, directory } = this.#options;
-    const { tenantId, id: sessionId } = session.log;
-    await session.whenNoTurnRuns();
-    await directory.handOver(session);
-    connections.evict(sessionId);
-    // Other sessions get their next owner when they are used.
-    if (session.state.queue.length === 0) return;
-    for (const peer of cluster.successors()) {
-      try {
-        if (await cluster.callWithin<boolean>(peer, TAKE, { from: cluster.id, tenantId, sessionId }, TAKE_MS)) return;
-      } catch (error) {
-        if (!(error instanceof Unreachable)) throw error;
-      }
+    const { cluster, directory, mover } = this.#options;
+    const { id } = session.record;
+    const canPassTurn = () => session.slot.hasWaitingTurn && (session.isHeld || mover.receiversOf(session).length > 0);
+    if (!canPassTurn()) await session.whenNoTurnRuns();
+    if (session.isBusy) {
+      const receivers = mover.receiversOf(session);
+      const worker = cluster.placement.pick(cluster.placement.residentOf(id).demand, undefined, receivers);
+      return mover.move(session, worker ?? receivers.find(({ role }) => role !== "worker") ?? receivers[0]);
     }
-    // Whichever gateway is there adopts it when this one has left.
-    await cluster.claims.claim({ key: sessionKey(sessionId), tenantId }, true).catch(unlessElsewhere);
+    // It gets its next owner when it is used.
+    await directory.handOver(session);
+    connections.evict(id);
   }
-
-  /** Starts the queued turns of a session that another gateway has released. Returns false if this gateway is drained, too. */
-  async #take({ from, tenantId, sessionId }: Handover): Promise<boolean> {
-    const { cluster, directory } = this.#options;
-    if (cluster.isDraining) return false;
-    await directory.find(tenantId, sessionId).catch(unlessElsewhere);
-    const sql = `
-      INSERT INTO takeovers (key, tenant_id, from_gateway, to_gateway) SELECT key, tenant_id, $2, owner FROM claims
-      WHERE key = $1 AND NOT EXISTS (SELECT FROM takeovers WHERE from_gateway = $2 AND key = $1)`;
-    await cluster.database.query(sql, [sessionKey(sessionId), from]);
-    return true;
-  }
-}
-
-function unlessElsewhere(error: unknown): void {
-  if (!(error instanceof OwnedElsewhereError)) throw error;
 }

@@ -18,10 +18,12 @@ import type { Database } from "./database/database.ts";
 import type { Fence } from "./fence.ts";
 import type { GuardedHosts } from "./guard/guarded-hosts.ts";
 import type { SharedLogs } from "./logs/shared-logs.ts";
+import type { Member } from "./membership/member.ts";
 import type { Membership } from "./membership/membership.ts";
 import { FORGET_OLD } from "./membership/membership.ts";
 import { PeerCalls } from "./peers/peer-calls.ts";
 import type { PeerServer } from "./peers/peer-server.ts";
+import { ClusterPlacement } from "./placement/cluster-placement.ts";
 import { SessionOwnership } from "./sessions/session-ownership.ts";
 import type { SharedStorage } from "./shared-storage.ts";
 import type { InheritedState } from "./succession.ts";
@@ -44,6 +46,8 @@ export interface ClusterParts extends Pick<ModuleContext, "logger"> {
 
 /** Topic of the news that a gateway has joined. */
 const JOINED = "joined";
+/** Kind of the claims of rooms. */
+const ROOMS = "rooms";
 /** Interval of looks for claims that an earlier attempt has not adopted, in ms. */
 const ADOPT_MS = 5000;
 const TIDY_MS = 60_000;
@@ -66,6 +70,7 @@ export class Cluster implements Gateways {
   readonly logs: SharedLogs;
   readonly claims: Claims;
   readonly adoption: ClaimAdopter;
+  readonly placement: ClusterPlacement;
   readonly sessions: SessionOwnership;
   readonly hosts: GuardedHosts;
   /** Makes the other gateways read new changes, without `NOTIFY`. */
@@ -95,10 +100,11 @@ export class Cluster implements Gateways {
     this.changes = changes;
     this.logs = storage.logs;
     this.hosts = parts.inheritance.hosts;
-    const successor = () => (this.#isDraining ? this.successors()[0] : undefined);
+    const successor = (key: string) => this.#successorFor(key);
     this.claims = new Claims(id, database, fence, successor, parts.inheritance.claims);
     this.adoption = new ClaimAdopter(database, this.claims, () => storage.disk.hasRoom(), logger);
-    this.sessions = new SessionOwnership(this.claims, storage, this.hosts);
+    this.placement = new ClusterPlacement(this);
+    this.sessions = new SessionOwnership(this.claims, this.placement, storage, this.hosts);
     this.#calls = new PeerCalls({ id, server: peerServer, sync: () => changes.sync(), logger });
     this.#counters = new Counters(database, (error) => this.#warn("counting for a rate limit failed", error));
     this.notifyPeers = peerNotifier(this, this.#calls);
@@ -119,7 +125,8 @@ export class Cluster implements Gateways {
   async start(): Promise<void> {
     this.every(ADOPT_MS, "taking over from a gateway failed", () => this.adoption.run());
     this.every(TIDY_MS, "removing old data of the cluster failed", () => this.tidy());
-    await Promise.all([this.publish(JOINED, { id: this.id, address: this.peerServer.address }), this.membership.refresh()]);
+    this.placement.start();
+    await Promise.all([this.publish(JOINED, { ...this.membership.self, load: this.placement.load }), this.membership.refresh()]);
     void this.adoption.start();
     this.#resumed = this.adoption.resume(this.#parts.inheritance.claims);
   }
@@ -173,7 +180,7 @@ export class Cluster implements Gateways {
   }
 
   adopt(kind: string, resume: (claim: Claim) => Promise<void>): void {
-    this.adoption.add(kind, resume);
+    if (kind !== ROOMS || this.config.role !== "worker") this.adoption.add(kind, resume);
   }
 
   queue(name: string): Queue {
@@ -206,10 +213,20 @@ export class Cluster implements Gateways {
   }
 
   /** The other gateways that are not being drained, in random order. */
-  successors(): Peer[] {
+  successors(): Member[] {
     const serving = this.membership.members.filter(({ id, draining }) => id !== this.id && !draining);
     const first = Math.floor(Math.random() * serving.length);
-    return [...serving.slice(first), ...serving.slice(0, first)].map(({ id, address }) => ({ id, address }));
+    return [...serving.slice(first), ...serving.slice(0, first)];
+  }
+
+  /** Returns the gateway that is to claim something in place of this one. Rooms belong where their clients are. */
+  #successorFor(key: string): Peer | undefined {
+    if (!key.startsWith(`${ROOMS}/`)) return this.#isDraining ? this.successors()[0] : undefined;
+    return this.#isDraining || this.config.role === "worker" ? this.successors().find(({ role }) => role !== "worker") : undefined;
+  }
+
+  workerFor(labels: readonly string[], key?: string): Peer | null {
+    return this.placement.workerFor(labels, key);
   }
 
   /** Adopts nothing more, and shows the drain to operators and to the other gateways. */

@@ -7,12 +7,12 @@ import type { SessionStore } from "../features/import-export/session-store.ts";
 import type { SharedRooms } from "../features/rooms/room-directory.ts";
 import type { Indexes } from "../features/search/index/indexes.ts";
 import type { ConnectStore } from "../features/settings/store-connection.ts";
-import type { SessionDirectory } from "../sessions/directory/session-directory.ts";
 import type { SessionParts } from "../sessions/session-parts.ts";
 import type { Cluster } from "./cluster.ts";
 import { ClusterDrain, type GatewayConnections } from "./cluster-drain.ts";
 import { ClusterHealth } from "./operators/cluster-health.ts";
 import { ClusterRegister } from "./operators/cluster-register.ts";
+import { SessionMover } from "./placement/session-mover.ts";
 import { ClusterSessions } from "./relay/cluster-sessions.ts";
 import { OwnerSearch } from "./relay/owner-search.ts";
 import { sharedIndexes } from "./search/shared-indexes.ts";
@@ -25,7 +25,7 @@ export interface ModuleParts {
   readonly sessionStore: () => Promise<SessionStore>;
   readonly searchIndexes: (context: ModuleContext) => Indexes;
   readonly rooms: SharedRooms;
-  readonly gateway: (context: ModuleContext, directory: SessionDirectory, name: string) => GatewaySetup;
+  readonly gateway: (context: ModuleContext, parts: SessionParts, name: string) => GatewaySetup;
   readonly sessions: (parts: SessionParts) => ClusterSessions;
   readonly lastPurgeStep: PurgeStep;
   readonly joinTenants: typeof joinTenants;
@@ -60,8 +60,12 @@ export function moduleParts(cluster: Cluster, logger: Logger, connections: () =>
       hasLogs: async (tenantId) => (await roomTable(tenantId)).hasLogs(),
       purge: async (tenantId) => (await roomTable(tenantId)).purge(),
     },
-    gateway({ config, metrics, logger }, directory, name) {
-      const moves = new ClusterDrain({ cluster, directory, delayMs: Math.max(config.drainDelay, ANSWER_MS), logger });
+    gateway({ config, metrics, logger }, { directory, demandOf, agentLimit }, name) {
+      const mover = new SessionMover({ cluster, directory, evict: (sessionId) => connections().evict(sessionId), logger });
+      cluster.placement.attach({ demandOf, agentLimit, mover });
+      // No load balancer has to notice the drain of a worker.
+      const delayMs = Math.max(config.role === "worker" ? 0 : config.drainDelay, ANSWER_MS);
+      const moves = new ClusterDrain({ cluster, directory, mover, delayMs, logger });
       const drain = new Drain(() => moves.finish(connections()), config.drainTime, logger);
       const register = new ClusterRegister(cluster, { runningTurns: () => countRunningTurns(directory), drain: () => drain.begin() });
       const health = new ClusterHealth(cluster, metrics);

@@ -32,7 +32,7 @@ import { checkKeys, type KeySettings } from "./operators/check-keys.ts";
 import { PeerServer } from "./peers/peer-server.ts";
 import { moveSessions } from "./sessions/session-moves.ts";
 import { SharedStorage } from "./shared-storage.ts";
-import { succeedFormer } from "./succession.ts";
+import { readFormerId, succeedFormer } from "./succession.ts";
 
 export interface OpenClusterOptions extends Pick<ModuleContext, "logger" | "onFault"> {
   readonly config: ClusterConfig;
@@ -40,6 +40,8 @@ export interface OpenClusterOptions extends Pick<ModuleContext, "logger" | "onFa
   readonly hasAccounts?: boolean;
   /** Absent for a command that reads no secrets. */
   readonly keys?: KeySettings;
+  /** Number of agents that it runs at a time; none by default. */
+  readonly slots?: number;
   readonly dataDir: string;
   readonly version: string;
   /** Starts the storage threads. Default: as new worker threads. */
@@ -57,6 +59,7 @@ const START_MS = 30_000;
 export async function openCluster({
   config,
   hasAccounts = false,
+  slots = 0,
   keys,
   dataDir,
   version,
@@ -100,7 +103,8 @@ export async function openCluster({
     const peerServer = await PeerServer.open(config);
     undo.push(() => peerServer.close());
     const membership = new Membership({
-      self: { id, address: peerServer.address },
+      self: { id, address: peerServer.address, role: config.role, labels: config.workerLabels, slots },
+      load: () => cluster?.placement.load ?? null,
       version,
       databaseUrl,
       takeoverMs,
@@ -110,7 +114,7 @@ export async function openCluster({
     });
     undo.push(() => membership.leave());
     // From now on, no change that this gateway needs is removed.
-    await membership.join();
+    await membership.join((await readFormerId(dataDir)) ?? id);
     const inheritance = await succeedFormer({ id, config, dataDir, query: database.query, membership });
     fence.onClose(() => void inheritance.hosts.end());
     undo.push(() => inheritance.hosts.end());

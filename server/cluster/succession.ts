@@ -27,13 +27,20 @@ export interface InheritedState {
   readonly claims: readonly Claim[];
 }
 
+const ID_FILE = "gateway-id";
+
+/** Returns the ID of the last gateway of a data folder. */
+export async function readFormerId(dataDir: string): Promise<string | undefined> {
+  return (await readFile(join(dataDir, ID_FILE), "utf8").catch(nullIfMissing))?.trim();
+}
+
 /**
  * Declares the last gateway of this data folder gone without waiting: the lock of the folder proves that its process has ended. Keeps its
  * agents that live in hosts, unless another gateway has declared it gone first. Ends all others.
  */
 export async function succeedFormer({ id, config, dataDir, query, membership }: SuccessionOptions): Promise<InheritedState> {
-  const file = join(dataDir, "gateway-id");
-  const formerId = (await readFile(file, "utf8").catch(nullIfMissing))?.trim() ?? id;
+  const file = join(dataDir, ID_FILE);
+  const formerId = (await readFormerId(dataDir)) ?? id;
   // Its guard may have been killed with it.
   if (formerId !== id) killProcessesOf(formerId);
   const formerLineage = await lineageOf(query, formerId);

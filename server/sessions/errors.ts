@@ -1,5 +1,6 @@
 import type { SessionRef } from "../core/request/call.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
+import { workerWith } from "../core/request/on-worker.ts";
 import { maySee, type SessionAccess } from "../core/request/session-access.ts";
 import type { ClosingReason } from "./state/session-state.ts";
 
@@ -54,4 +55,10 @@ export function sessionChanging(code: "TURN_IN_PROGRESS" | "INVALID_STATE"): Gat
   return new GatewayError(code, "A commit or another change of the session is running. Try again when it has ended.", {
     retryAfterMs: 2000,
   });
+}
+
+/** Checks that a session has a worker. @param heldFor see `Placement.heldFor` @throws GatewayError OWNER_UNAVAILABLE */
+export function assertPlaced(heldFor: readonly string[] | undefined): void {
+  if (heldFor === undefined) return;
+  throw new GatewayError("OWNER_UNAVAILABLE", `The session waits for a ${workerWith(heldFor)}. Retry when one has started.`);
 }

@@ -13,12 +13,16 @@ export interface SessionHooks extends ApproverSources, RuntimeHooks {
   readonly onTenantOpened: (tenantId: string) => Promise<void>;
   /** Completes what an earlier process has begun for a session, before any request or turn uses it. It must not look up that session. */
   readonly onLoaded: (tenantId: string, session: SessionRuntime) => Promise<void>;
+  /** Ends the clone and the set-up command of a session that moves. Its next worker repeats them. */
+  readonly onHandOver: (sessionId: string) => Promise<void>;
   /** Receives everything that agent hosts report about processes. */
   readonly onProcesses: ProcessListener;
   /** Receives the events of each commit, which includes those of rooms. */
   readonly onCommitted: (committed: readonly Committed[]) => void;
   /** Whether a tenant may use a folder of the machine. */
   readonly permitsProject: (tenantId: string, folder: string) => Promise<boolean>;
+  /** Returns the labels that a repository requires of a worker; none if it was removed. */
+  readonly repositoryLabels: (tenantId: string, repositoryId: string) => Promise<readonly string[]>;
   /** Returns the sessions of the other gateways; null if the gateway is alone. */
   readonly remoteSessions: () => RemoteSessions | null;
 }

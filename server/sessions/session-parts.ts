@@ -18,12 +18,14 @@ import { agentOutdater, type OutdateAgents } from "./directory/outdate-agents.ts
 import { OwnerCalls } from "./directory/owner-calls.ts";
 import { SessionDirectory, SessionRecords } from "./directory/session-directory.ts";
 import { SessionList } from "./directory/session-list.ts";
+import { assertPlaced } from "./errors.ts";
 import { Checkpoints } from "./git/checkpoints.ts";
 import { GitSandboxes } from "./git/git-sandboxes.ts";
 import { withGrants } from "./grant-files.ts";
 import { AgentHosts, type HostKeeper } from "./hosting/agent-hosts.ts";
 import { Broadcaster } from "./log/broadcaster.ts";
 import { McpServerStore } from "./mcp/mcp-server-store.ts";
+import { type DemandReader, demandReader, lonePlacement, type Placement } from "./placement.ts";
 import { gitFieldSetter, rebuilder, type SessionGit } from "./session-git.ts";
 import type { SessionHooks } from "./session-hooks.ts";
 import { isUntrusted } from "./session-kinds.ts";
@@ -43,6 +45,8 @@ export interface SessionParts {
   credits: CreditLedger;
   approvers: Approvers;
   agentLimit: AgentLimit;
+  placement: Placement;
+  demandOf: DemandReader;
   directory: SessionDirectory;
   /** Reaches sessions that other gateways own. */
   owners: OwnerCalls;
@@ -66,7 +70,7 @@ interface Needs extends Pick<SessionParts, "catalogues" | "podium" | "sandboxPol
   readonly billing: Pick<SessionParts, "credits">;
   readonly files: { readonly uploads: Uploads };
   /** Null for a single gateway. */
-  readonly cluster: { readonly hosts: HostKeeper; readonly sessions: SessionOwners } | null;
+  readonly cluster: { readonly hosts: HostKeeper; readonly sessions: SessionOwners; readonly placement: Placement } | null;
   readonly hooks: SessionHooks;
 }
 
@@ -91,12 +95,19 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
     },
     now,
   });
+  const demandOf = demandReader(catalogues, hooks);
+  const placement = cluster?.placement ?? lonePlacement(gateways, demandOf);
   const launchSettings = new LaunchSettings(catalogues);
   // The first source, because the others depend on it.
   launchSettings.add(isolationSource(sandboxPolicy, storage.layout));
   launchSettings.add(async () => ({ networks: config.webhookNetworks }));
   const hosts = new AgentHosts(storage.layout.root, hooks.onProcesses, podium, cluster?.hosts, logger);
-  const sandboxes = new GitSandboxes({ layout: storage.layout, policy: sandboxPolicy, logger });
+  const sandboxes = new GitSandboxes({
+    layout: storage.layout,
+    policy: sandboxPolicy,
+    admit: (id) => assertPlaced(placement.heldFor(id)),
+    logger,
+  });
   const { workspaces } = sandboxes;
   launchSettings.add(({ tenantId, session }) => workspaces.restore(tenantId, session).then(() => ({})));
   const checkpoints = new Checkpoints({ storage, sandboxes, logger });
@@ -105,6 +116,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
   const directory = new SessionDirectory({
     hooks,
     approvers,
+    placement,
     agentLimit,
     storage,
     gate,
@@ -138,6 +150,8 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
     eventLog,
     credits,
     approvers,
+    placement,
+    demandOf,
     agentLimit,
     directory,
     owners,

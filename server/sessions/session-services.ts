@@ -12,6 +12,7 @@ import type { Checkpoints } from "./git/checkpoints.ts";
 import type { ReducedWorkspaces } from "./git/reduced-workspaces.ts";
 import type { AgentHosts } from "./hosting/agent-hosts.ts";
 import type { Broadcaster } from "./log/broadcaster.ts";
+import type { Placement } from "./placement.ts";
 import type { ActiveSession } from "./runtime/session-activity.ts";
 
 /** Services that all sessions share. The directory passes this object to each session, whose parts call them. */
@@ -23,6 +24,7 @@ export interface SessionServices extends Pick<ModuleContext, "storage" | "gate" 
   readonly launchSettings: LaunchSettings;
   readonly hosts: AgentHosts;
   readonly agentLimit: AgentLimit;
+  readonly placement: Placement;
   readonly checkpoints: Pick<Checkpoints, "besideStart" | "beforeTurn" | "afterTurn" | "stop">;
   readonly workspaces: Pick<ReducedWorkspaces, "restore">;
   readonly uploads: Uploads;

@@ -148,10 +148,11 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
   const { configuration } = settings;
   const remover = new SessionRemover({ storage, directory, repositories, credits, copies, configuration, podium, logger });
   const reducer = new WorkspaceReducer({ ...parts, storage, platform, logger, now });
-  const prepared = new PreparedSessions({ ...parts, storage, gateways, clones: preparedClones, remover, now, logger });
+  const prepared = new PreparedSessions({ ...parts, config, storage, gateways, clones: preparedClones, remover, now, logger });
   const sessions = new SessionsService({
     onArchived: (key) => reducer.soon(key, "archived"),
     storage,
+    placement: parts.placement,
     sessions: directory,
     list,
     catalogues,

@@ -65,10 +65,10 @@ async function measure(cluster: Cluster): Promise<Figure[]> {
   await cluster.sync();
   const apply = ((await cpuTime([process.pid])) - used) / (REPEATS * rows.length);
 
-  const heartbeat = await costOf(TIMES, () => query(HEARTBEAT, [cluster.id, 0]));
+  const heartbeat = await costOf(TIMES, () => query(HEARTBEAT, [cluster.id, 0, null]));
   for (let count = 0; count < 1000; count++) await query(JOIN, [randomUUID(), "http://10.0.0.7:8081", "bench", 3_600_000]);
   await query("ANALYZE");
-  const heartbeatRow = ((await costOf(TIMES / 5, () => query(HEARTBEAT, [cluster.id, 0]))) - heartbeat) / 1000;
+  const heartbeatRow = ((await costOf(TIMES / 5, () => query(HEARTBEAT, [cluster.id, 0, null]))) - heartbeat) / 1000;
   database.close();
   return [
     figure("PostgreSQL: a commit of events", tick),

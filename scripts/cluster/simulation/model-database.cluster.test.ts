@@ -23,7 +23,7 @@ test("the model of the simulation answers random statements as PostgreSQL does",
   /** Each returns the answers of PostgreSQL and of the model. */
   const statements: Record<string, (id: string, key: string) => Promise<[unknown, unknown]>> = {
     async beat(id) {
-      const [rows, beats] = [await query<Heartbeat>(HEARTBEAT, [id, 0]), model.beat(id)];
+      const [rows, beats] = [await query<Heartbeat>(HEARTBEAT, [id, 0, null]), model.beat(id)];
       return [rows.length === 0 ? null : counts(rows.filter((row) => row.id !== id)), beats && counts(beats)];
     },
     async declareGone(id) {

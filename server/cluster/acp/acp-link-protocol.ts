@@ -45,3 +45,8 @@ export function sessionIn({ method, params: { sessionId } }: Pick<RpcRequest, "m
 export function opensSession({ method }: RpcRequest): boolean {
   return method === "session/load" || method === "session/resume";
 }
+
+/** Returns the ID in the response to `session/new`; undefined for an error. Pure. */
+export function createdSessionIn(json: string): string | undefined {
+  return (JSON.parse(json) as { result?: { sessionId: string } }).result?.sessionId;
+}

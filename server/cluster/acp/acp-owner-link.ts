@@ -8,7 +8,15 @@ import type { PeerAccess } from "../relay/owner-search.ts";
 import { outcomeUnknown } from "../relay/owner-search.ts";
 import { FIRST_CLIENT_CODE, PeerSocket } from "../relay/peer-socket.ts";
 import { describeCaller } from "../relay/relayed-caller.ts";
-import { ACP_LINK_PATH, type AcpLinkQuery, type FromOwner, opensSession, sessionIn, type ToOwner } from "./acp-link-protocol.ts";
+import {
+  ACP_LINK_PATH,
+  type AcpLinkQuery,
+  createdSessionIn,
+  type FromOwner,
+  opensSession,
+  sessionIn,
+  type ToOwner,
+} from "./acp-link-protocol.ts";
 
 export interface AcpOwnerLinkOptions {
   readonly owner: Peer;
@@ -144,12 +152,14 @@ export class AcpOwnerLink {
     const call = this.#calls.take(signal.number);
     if (call === undefined) return;
     const { request, sessionId } = call.details;
+    const created = request.method === "session/new" && signal.type === "answer" ? createdSessionIn(json) : undefined;
+    if (created !== undefined) this.#open.add(created);
     this.#setOpen(sessionId, signal.type === "answer" && signal.isOpen);
     if (signal.type === "declined") {
       call.reject(new Unreachable("The gateway has declined the request."));
       return;
     }
-    this.#client.channel.send(json, { method: request.method, sessionId });
+    this.#client.channel.send(json, { method: request.method, sessionId: sessionId || null });
     call.resolve(null);
   }
 
@@ -167,8 +177,8 @@ export class AcpOwnerLink {
     else if (this.#open.size > 0 || this.#hasDelivered) {
       channel.close(CLOSE_CODES.SHUTDOWN, "A session moves to another gateway. Reconnect and resume it.");
     }
-    // Every method but a prompt has the same effect if it is handled twice.
-    const mayHaveBegun = ({ method }: RpcRequest) => method === "session/prompt" && this.#unsent === null;
+    // Every other method has the same effect if it is handled twice.
+    const mayHaveBegun = ({ method }: RpcRequest) => (method === "session/prompt" || method === "session/new") && this.#unsent === null;
     this.#end((request) => (mayHaveBegun(request) || !channel.isOpen ? outcomeUnknown() : new Unreachable("The link has closed.")));
   }
 

@@ -69,7 +69,7 @@ export class ClientRouting implements AcpRouting {
     const { membership } = this.#client;
     const result = await this.#peers.search.follow<string | null>(here, (owner, timeoutMs) => {
       if (membership === null || !this.#client.belongsTo(membership)) throw new GatewayError("INVALID_STATE", "The client has left.");
-      if (opensSession(request)) this.#client.checkSessionLimit(sessionIn(request) ?? "");
+      if (opensSession(request) || request.method === "session/new") this.#client.checkSessionLimit(sessionIn(request) ?? "");
       return this.#linkTo(owner, timeoutMs).call(request);
     });
     if (request.method === "authenticate") for (const link of this.#links.values()) link.sendCaller();

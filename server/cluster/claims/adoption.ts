@@ -25,6 +25,7 @@ export class ClaimAdopter {
   readonly #claims: Claims;
   readonly #logger: Logger;
   readonly #resumers = new Map<string, (claim: Claim) => Promise<void>>();
+  readonly #routes = new Map<string, (claim: Claim) => Promise<void>>();
   readonly #idleKeys: (() => Promise<readonly string[]>)[] = [];
   readonly #runs = new CoalescedTask(() => this.#adoptAll());
   readonly #hasRoom: () => Promise<boolean>;
@@ -44,8 +45,15 @@ export class ClaimAdopter {
    * See `Gateways.adopt`.
    *
    * @param idleKeys returns the keys of claims for which nobody waits. They are adopted after all others
+   * @param route throws `OwnedElsewhereError` to leave a claim to another gateway
    */
-  add(kind: string, resume: (claim: Claim) => Promise<void>, idleKeys?: () => Promise<readonly string[]>): void {
+  add(
+    kind: string,
+    resume: (claim: Claim) => Promise<void>,
+    idleKeys?: () => Promise<readonly string[]>,
+    route?: (claim: Claim) => Promise<void>,
+  ): void {
+    if (route !== undefined) this.#routes.set(kind, route);
     this.#resumers.set(kind, resume);
     if (idleKeys !== undefined) this.#idleKeys.push(idleKeys);
   }
@@ -81,15 +89,18 @@ export class ClaimAdopter {
   }
 
   async #adoptAll(): Promise<void> {
+    /** Includes those that are left to other gateways. */
+    const tried: string[] = [];
     while (this.#isOn) {
-      const orphans = await this.#nextOrphans();
+      const orphans = await this.#nextOrphans(tried);
+      tried.push(...orphans.map(({ key }) => key));
       if (orphans.length === 0 || !(await this.#hasRoom()) || !this.#isOn) return;
       await Promise.all(orphans.map((claim) => this.#adopt(claim)));
     }
   }
 
-  async #nextOrphans(): Promise<Claim[]> {
-    const find = (except: readonly string[]) => this.#database.query<Claim>(ORPHANS, [[...this.#resumers.keys()], except]);
+  async #nextOrphans(tried: readonly string[]): Promise<Claim[]> {
+    const find = (except: readonly string[]) => this.#database.query<Claim>(ORPHANS, [[...this.#resumers.keys()], [...tried, ...except]]);
     const some = await find([]);
     if (some.length < AT_ONCE) return some;
     this.#idle ??= Promise.all(this.#idleKeys.map((list) => list())).then((keys) => keys.flat());
@@ -108,13 +119,15 @@ export class ClaimAdopter {
   }
 
   async #adopt(claim: Claim, failures = 0): Promise<void> {
+    const kind = claim.key.split("/", 1)[0] ?? "";
     try {
+      await this.#routes.get(kind)?.(claim);
       await this.#claims.claim(claim);
     } catch (error) {
       if (error instanceof OwnedElsewhereError) return;
       throw error;
     }
-    const resume = this.#resumers.get(claim.key.split("/", 1)[0] ?? "");
+    const resume = this.#resumers.get(kind);
     try {
       await resume?.(claim);
     } catch (error) {

@@ -39,8 +39,8 @@ export interface ClaimRow {
 
 /** The things that this gateway owns. */
 export class Claims {
-  /** Returns the gateway that is to claim in place of this one, which is being drained; undefined if there is none. */
-  readonly #successor: () => Peer | undefined;
+  /** Returns the gateway that is to claim in place of this one; undefined if there is none. */
+  readonly #successor: (key: string) => Peer | undefined;
   readonly #id: string;
   readonly #database: Database;
   readonly #fence: Fence;
@@ -50,7 +50,13 @@ export class Claims {
   #serial = 0;
 
   /** @param inherited see `SUCCEED` */
-  constructor(id: string, database: Database, fence: Fence, successor: () => Peer | undefined, inherited: readonly Claim[] = []) {
+  constructor(
+    id: string,
+    database: Database,
+    fence: Fence,
+    successor: (key: string) => Peer | undefined,
+    inherited: readonly Claim[] = [],
+  ) {
     for (const { key, tenantId } of inherited) this.#owned.set(key, { serial: 0, tenantId });
     this.#id = id;
     this.#database = database;
@@ -61,6 +67,10 @@ export class Claims {
   /** Keys of the claims of this gateway. */
   get keys(): string[] {
     return [...this.#owned.keys()];
+  }
+
+  get count(): number {
+    return this.#owned.size;
   }
 
   has(key: string): boolean {
@@ -88,7 +98,7 @@ export class Claims {
   /** See `Gateways.claim`. @param despiteDrain whether to claim it even while there is a successor */
   claim({ key, tenantId }: Claim, despiteDrain = key.startsWith(`${LOCK}/`)): Promise<void> {
     return this.#queue.run(key, async () => {
-      const successor = despiteDrain || this.#owned.has(key) ? undefined : this.#successor();
+      const successor = despiteDrain || this.#owned.has(key) ? undefined : this.#successor(key);
       if (successor !== undefined) throw new OwnedElsewhereError(key, successor);
       while (!this.#owned.has(key)) {
         const serial = ++this.#serial;

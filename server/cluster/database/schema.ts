@@ -11,6 +11,7 @@ import { firstStatistics } from "./tables/first-statistics.ts";
 import { KEY_FILE_TABLE } from "./tables/key-files.ts";
 import { NAME_INDEX_TABLES } from "./tables/name-index.ts";
 import { PERMISSION_RULE_TABLE } from "./tables/permission-rules.ts";
+import { PLACEMENT_TABLES } from "./tables/placement.ts";
 import { PLATFORM_TABLES } from "./tables/platform.ts";
 import { QUOTA_TABLES } from "./tables/quota.ts";
 import { REGISTRY_TABLES } from "./tables/registries.ts";
@@ -45,7 +46,7 @@ export const MIGRATIONS: readonly string[] = [
   BRANCH_PATTERN_COLUMN,
   REVIEW_TABLE,
   VISITOR_USE_COLUMN,
-  [BUCKET_COLUMN, KEY_FILE_TABLE, WORKER_LABELS_COLUMN].join("\n"),
+  [BUCKET_COLUMN, PLACEMENT_TABLES, KEY_FILE_TABLE, WORKER_LABELS_COLUMN].join("\n"),
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

@@ -4,6 +4,7 @@ import { CONNECTIONS, Database, type Prepared } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 import type { Fence } from "../fence.ts";
 import { answered, answerTime, type Heartbeat, heartbeatInterval, startDetector, worksUntil } from "./failure-detector.ts";
+import { type Load, type Member, toMember } from "./member.ts";
 
 /** Parameters: ID, address, version, takeover time. */
 export const JOIN = `
@@ -12,12 +13,18 @@ export const JOIN = `
   )
   INSERT INTO beats (gateway) SELECT id FROM joined`;
 
-/** Stores a heartbeat. Returns all gateways that are not gone; none if this one is. Parameters: ID, position in the table `changes`. */
+/** Parameters: ID, role, labels, slots, ID of the former gateway on the same data folder. */
+const DESCRIBE = `
+  UPDATE gateways SET role = $2, labels = $3, slots = $4, disk = coalesce((SELECT disk FROM gateways WHERE id::text = $5), id)
+  WHERE id = $1`;
+
+/** Stores a heartbeat. Returns all gateways that are not gone; none if this one is. Parameters: ID, position in `changes`, load. */
 export const HEARTBEAT: Prepared = {
   name: "beat",
   text: `
-    WITH beat AS (UPDATE beats SET count = count + 1, at = now(), position = greatest(position, $2) WHERE gateway = $1 RETURNING 1)
-    SELECT id, address, draining, count, takeover_ms AS "takeoverMs" FROM beat, beats JOIN gateways ON id = gateway`,
+    WITH beat AS (UPDATE beats SET count = count + 1, at = now(), position = greatest(position, $2), load = $3 WHERE gateway = $1 RETURNING 1)
+    SELECT id, address, draining, role, labels, slots, disk, load, count, takeover_ms AS "takeoverMs"
+    FROM beat, beats JOIN gateways ON id = gateway`,
 };
 
 /**
@@ -58,13 +65,9 @@ export const FORGET_OLD = `
   WITH forgotten AS (DELETE FROM takeovers WHERE at < now() - interval '7 days')
   DELETE FROM gateways WHERE gone_at < now() - interval '7 days' AND NOT EXISTS (SELECT FROM claims WHERE owner = id)`;
 
-/** A gateway that is not gone. */
-export interface Member extends Peer {
-  readonly draining: boolean;
-}
-
 export interface MembershipOptions extends Pick<ModuleContext, "logger"> {
-  readonly self: Peer;
+  readonly self: Peer & Pick<Member, "role" | "labels" | "slots">;
+  readonly load: () => Load | null;
   readonly version: string;
   readonly databaseUrl: string;
   readonly takeoverMs: number;
@@ -102,13 +105,17 @@ export class Membership {
   constructor(options: MembershipOptions) {
     this.#options = options;
     this.#database = new Database({ url: options.databaseUrl, name: connectionName(options.self.id), connections: CONNECTIONS.heartbeats });
-    this.#members = [{ ...options.self, draining: false }];
+    this.#members = [toMember(options.self)];
     options.fence.onClose(() => this.#stop());
   }
 
   /** The gateways that are not known to be gone, including this one. */
   get members(): readonly Member[] {
     return this.#members;
+  }
+
+  get self(): Member {
+    return this.#members.find(({ id }) => id === this.#options.self.id) as Member;
   }
 
   /** Time at which the last stored heartbeat was sent, on the clock of `performance.now()`. */
@@ -126,7 +133,7 @@ export class Membership {
     this.#listeners.confirmed.push(listener);
   }
 
-  /** Calls a listener when `members` has changed. */
+  /** Calls a listener when a gateway has come, has gone, or drains. */
   onChange(listener: () => void): void {
     this.#listeners.change.push(listener);
   }
@@ -135,17 +142,25 @@ export class Membership {
     this.#listeners.gone.push(listener);
   }
 
-  /** Registers this gateway, and starts its heartbeat. */
-  async join(): Promise<void> {
+  /** Registers this gateway, and starts its heartbeat. @param formerId of the last gateway on this data folder */
+  async join(formerId: string): Promise<void> {
     const { self, version, takeoverMs } = this.#options;
-    await this.#database.query(JOIN, [self.id, self.address, version, takeoverMs]);
+    await this.#database.persist(() =>
+      this.#database.transaction(async (query) => {
+        await query(JOIN, [self.id, self.address, version, takeoverMs]);
+        await query(DESCRIBE, [self.id, self.role, self.labels, self.slots, formerId]);
+      }),
+    );
     await this.refresh();
   }
 
   /** Adds a gateway that has joined, before the next heartbeat shows it. */
   add(peer: Peer): void {
-    if (this.#members.some(({ id }) => id === peer.id)) return;
-    const member = { ...peer, draining: false };
+    const member = toMember(peer);
+    if (this.#members.some(({ id }) => id === peer.id)) {
+      this.#members = this.#members.map((known) => (known.id === peer.id ? { ...known, load: known.load ?? member.load } : known));
+      return;
+    }
     this.#announced.set(member, performance.now());
     this.#setMembers([...this.#members, member]);
   }
@@ -205,7 +220,7 @@ export class Membership {
     const sentAt = performance.now();
     let rows: (Member & Heartbeat)[];
     try {
-      rows = await this.#database.once(HEARTBEAT, [self.id, this.#options.neededPosition()], answerTime(takeoverMs));
+      rows = await this.#database.once(HEARTBEAT, [self.id, this.#options.neededPosition(), this.#options.load()], answerTime(takeoverMs));
     } catch (error) {
       if (!this.#hasFailed && !this.#isStopped) logger.warn({ error }, "storing a heartbeat failed");
       this.#hasFailed = true;
@@ -220,7 +235,7 @@ export class Membership {
     const { watch, accused, gone } = answered(this.#watch, { sentAt, receivedAt: performance.now(), heartbeats });
     this.#watch = watch;
     const vanished = this.#settleAnnounced(sentAt);
-    const members = rows.map(({ id, address, draining }) => ({ id, address, draining }));
+    const members = rows.map(({ count: _count, takeoverMs: _takeoverMs, ...member }) => member);
     this.#setMembers([...members, ...this.#announced.keys()]);
     for (const id of [...gone, ...vanished]) for (const listener of this.#listeners.gone) listener(id);
     for (const heartbeat of accused) void this.#accuse(heartbeat);
@@ -240,9 +255,9 @@ export class Membership {
   #setMembers(members: Member[]): void {
     const sorted = members.sort((left, right) => (left.id < right.id ? -1 : 1));
     const isSame = (member: Member, index: number) => member.id === sorted[index]?.id && member.draining === sorted[index].draining;
-    if (sorted.length === this.#members.length && this.#members.every(isSame)) return;
+    const hasChanged = sorted.length !== this.#members.length || !this.#members.every(isSame);
     this.#members = sorted;
-    for (const listener of this.#listeners.change) listener();
+    if (hasChanged) for (const listener of this.#listeners.change) listener();
   }
 
   /** A failure is repeated after the next heartbeat. */

@@ -5,6 +5,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { CoalescedTask } from "../../core/util/queues.ts";
 import type { Cluster } from "../cluster.ts";
 import { CLUSTER_FILE } from "../files-folder.ts";
+import { countWaiting } from "../placement/choose-worker.ts";
 
 /** Age of the last stored heartbeat from which on PostgreSQL is asked again, in ms. */
 const HEARTBEAT_MS = 2000;
@@ -20,13 +21,19 @@ export class ClusterHealth {
     this.#looks = new CoalescedTask(() => access(join(cluster.config.filesDir, CLUSTER_FILE)));
     const gauge = (name: string, help: string, read: () => number) => metrics.addGauge(`diminuendo_cluster_${name}`, help, read);
     gauge("gateways", "Gateways that are not known to be gone, including this one.", () => cluster.membership.members.length);
-    gauge("claims", "Sessions and other things that this gateway owns.", () => cluster.claims.keys.length);
+    gauge("claims", "Sessions and other things that this gateway owns.", () => cluster.claims.count);
     gauge(
       "beat_age_seconds",
       "Time since this gateway sent its last heartbeat that PostgreSQL has stored.",
       () => this.#heartbeatAge / 1000,
     );
     gauge("change_position", "Number of the last shared change that this gateway has applied.", () => cluster.changes.position);
+    metrics.addGauges(
+      "diminuendo_cluster_waiting_turns",
+      "Turns of the whole cluster that a further worker with these labels would start.",
+      "labels",
+      () => countWaiting(cluster.placement.members),
+    );
     cluster.onGone(metrics.addCounter("diminuendo_cluster_ended_gateways_total", "Other gateways that were lost or shut down."));
   }
 

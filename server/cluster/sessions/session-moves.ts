@@ -1,6 +1,6 @@
 import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { Claim } from "../../core/util/gateways.ts";
+import { type Claim, OwnedElsewhereError } from "../../core/util/gateways.ts";
 import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import { tenantsWithLiveSessions } from "../../sessions/session-store.ts";
 import type { Cluster } from "../cluster.ts";
@@ -35,5 +35,10 @@ export function moveSessions(cluster: Cluster, directory: SessionDirectory, gate
       await cluster.logs.removeFiles(claim.tenantId, sessionId);
     }
   };
-  cluster.adoption.add(SESSION, resume, idleKeys);
+  // `resume` reports other failures.
+  const route = (claim: Claim) =>
+    cluster.placement.route({ tenantId: claim.tenantId, sessionId: claimedSessionId(claim) }).catch((error: unknown) => {
+      if (error instanceof OwnedElsewhereError) throw error;
+    });
+  cluster.adoption.add(SESSION, resume, idleKeys, route);
 }

@@ -6,6 +6,7 @@ import { readSession, type StoredSession } from "../../sessions/session-store.ts
 import type { Claims } from "../claims/claims.ts";
 import type { GuardedHosts } from "../guard/guarded-hosts.ts";
 import { SessionTally } from "../logs/session-tally.ts";
+import type { ClusterPlacement } from "../placement/cluster-placement.ts";
 import type { SharedStorage } from "../shared-storage.ts";
 
 /** Kind of the claims of sessions. */
@@ -22,12 +23,14 @@ export function claimedSessionId({ key }: Pick<Claim, "key">): string {
 /** Claims sessions for this gateway, and prepares their logs. */
 export class SessionOwnership implements SessionOwners {
   readonly #claims: Claims;
+  readonly #placement: ClusterPlacement;
   readonly #storage: SharedStorage;
   readonly #hosts: GuardedHosts;
 
-  constructor(claims: Claims, storage: SharedStorage, hosts: GuardedHosts) {
+  constructor(claims: Claims, placement: ClusterPlacement, storage: SharedStorage, hosts: GuardedHosts) {
     this.#hosts = hosts;
     this.#claims = claims;
+    this.#placement = placement;
     this.#storage = storage;
   }
 
@@ -38,6 +41,7 @@ export class SessionOwnership implements SessionOwners {
       await register();
       const row = await readSession(this.#storage, tenantId, sessionId);
       if (row === null) throw new Error(`The registry lacks the new session ${sessionId}.`);
+      await this.#placement.arrive({ tenantId, sessionId }, row, true);
       await this.#storage.logs.open(sessionId, tenantId, { epoch: row.epoch, isNew: true });
       this.#tally(row, null);
     } catch (error) {
@@ -48,10 +52,12 @@ export class SessionOwnership implements SessionOwners {
 
   async hydrate(tenantId: string, sessionId: string): Promise<HydratedSession | null> {
     const storage = this.#storage;
+    if (!this.#claims.has(sessionKey(sessionId))) await this.#placement.route({ tenantId, sessionId });
     // The claim comes first: the former owner has written all that it ever will.
     await this.#claims.claim({ key: sessionKey(sessionId), tenantId });
     const [row] = await Promise.all([readSession(storage, tenantId, sessionId), storage.changes.sync()]);
     if (row === null) return null;
+    await this.#placement.arrive({ tenantId, sessionId }, row);
     await storage.logs.open(sessionId, tenantId, { epoch: row.epoch });
     const hydrated = await storage.hydrate(tenantId, sessionId);
     if (hydrated !== null) this.#tally(row, hydrated);
@@ -62,6 +68,7 @@ export class SessionOwnership implements SessionOwners {
     const key = sessionKey(sessionId);
     if (this.#claims.tenantOf(key) !== tenantId) return;
     this.#storage.logs.close(sessionId);
+    this.#placement.depart(sessionId);
     // Only a session that was loaded has ended its agent by itself.
     if (await this.endInherited(sessionId)) await this.#claims.release(key);
   }

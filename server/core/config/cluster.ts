@@ -2,11 +2,12 @@ import { join, resolve } from "node:path";
 import { SCHEMA_PARAMETER, urlParameters, withDefaults, withPasswordFile } from "../util/postgres/database-url.ts";
 import { sslModeOf, tlsMistakeIn } from "../util/postgres/ssl-mode.ts";
 import { type BucketConfig, readObjects } from "./objects.ts";
+import { type RoleConfig, readRole } from "./role.ts";
 import type { VariableName } from "./variable-definitions.ts";
 import { type Variables, valueOrDefault } from "./variables.ts";
 
 /** Configuration of a gateway that is one of several. */
-export interface ClusterConfig {
+export interface ClusterConfig extends RoleConfig {
   /** Connection URL of PostgreSQL, for `PostgresClient`. It includes `DATABASE_PASSWORD_FILE`, `DATABASE_SCHEMA` and `PGSSL…`. */
   readonly databaseUrl: string;
   /** Like `databaseUrl`, for notifications; null if they use that. */
@@ -70,7 +71,7 @@ export function readCluster(
     problems.push(`TAKEOVER_TIME: must be a number of milliseconds from ${TAKEOVER_MS.min} to ${TAKEOVER_MS.max}.`);
   }
   const peerUrl = PEER_URL ? PEER_URL.replace(/\/$/, "") : null;
-  return { ...urls, ...files, peerKey, peerHost, peerPort, peerUrl, takeoverMs };
+  return { ...urls, ...files, ...readRole(env, []), peerKey, peerHost, peerPort, peerUrl, takeoverMs };
 }
 
 /** Like `readCluster`, for a command. That opens no port to the network, and leaves the check of its key to a gateway. */

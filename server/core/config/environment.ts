@@ -9,6 +9,7 @@ import { type NetworkConfig, readNetwork, readPrivateNetworks } from "./network.
 import { type ObjectsConfig, readObjects } from "./objects.ts";
 import { type PodiumConfig, readPodium } from "./podium.ts";
 import { type RepositoryRoot, readRepositoryRoots } from "./repository-roots.ts";
+import { type RoleConfig, readRole } from "./role.ts";
 import { readSandbox, type SandboxConfig } from "./sandbox.ts";
 import { readStore, type StoreConfig } from "./store.ts";
 import { readTelemetry, type TelemetryConfig } from "./telemetry.ts";
@@ -22,7 +23,8 @@ const MAX_DRAIN_MS = 24 * 60 * 60 * 1000;
 
 /** Gateway configuration, read from environment variables. */
 export interface Config
-  extends AssistantConfig,
+  extends RoleConfig,
+    AssistantConfig,
     NetworkConfig,
     DrainConfig,
     RateLimitConfig,
@@ -109,6 +111,7 @@ export function readConfig(variables: Env): Config {
       oneOf(env, "CREDIT_GRANTS", ["operator", "tenant"], devMode ? "tenant" : "operator", problems) === "tenant" ? "tenant" : "operator",
     operators: env["OPERATORS"] ? env["OPERATORS"].split(",").flatMap((userId) => userId.trim() || []) : null,
     ...readNetwork(env, devMode, problems),
+    ...readRole(env, problems),
     ...readDrain(env, problems),
     ...readRateLimits(env, problems),
     ...readIdentity(env, devMode, problems),

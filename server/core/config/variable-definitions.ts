@@ -277,6 +277,11 @@ const CLUSTER = {
     ifUnset: "from `PEER_HOST` and `PEER_PORT`",
     about: "URL at which other gateways reach this one, like `http://10.0.0.7:8081`. Set `PEER_PORT` with it",
   },
+  GATEWAY_ROLE: {
+    default: "all",
+    about: "[`front`](../operate/workers.md#roles) only serves clients, `worker` only runs sessions, `all` does both",
+  },
+  WORKER_LABELS: { about: "comma-separated [labels](../operate/workers.md#placement) that agents and repositories can require" },
   TAKEOVER_TIME: { default: "6000", about: "time in ms without a heartbeat after which the others take over from this gateway" },
   DRAIN_DELAY: {
     default: "3000",

@@ -230,6 +230,15 @@ export class Metrics {
     const gauge: Gauge = new Gauge({ name, help, registers: this.#registers, collect: () => gauge.set(read()) });
   }
 
+  /** Adds a gauge with one label. @param read returns the numbers by the values of the label */
+  addGauges(name: string, help: string, label: string, read: () => ReadonlyMap<string, number>): void {
+    const collect = () => {
+      gauge.reset();
+      for (const [value, number] of read()) gauge.set({ [label]: value }, number);
+    };
+    const gauge: Gauge = new Gauge({ name, help, labelNames: [label], registers: this.#registers, collect });
+  }
+
   /** Adds a counter, and returns the function that increases it. */
   addCounter(name: string, help: string): () => void {
     const counter = new Counter({ name, help, registers: this.#registers });

@@ -23,7 +23,7 @@ export class OwnedElsewhereError extends Error {
   constructor(key: string, owner: Peer) {
     super(`The gateway ${owner.id} owns ${key}.`);
     this.key = key;
-    this.owner = owner;
+    this.owner = { id: owner.id, address: owner.address };
   }
 }
 
@@ -94,6 +94,14 @@ export interface Gateways {
   /** Calls a function when the drain of this gateway begins. It gives up work and claims; the drain waits for it. */
   onDrain(finish: () => Promise<void>): void;
 
+  /**
+   * Returns a worker for work without a session; null for this gateway. See `onWorker`.
+   *
+   * @param key gateways that pass work on choose the same worker for the same key
+   * @throws GatewayError AGENT_UNAVAILABLE if none has the labels
+   */
+  workerFor(labels: readonly string[], key?: string): Peer | null;
+
   /** Answers calls of other gateways, after a `sync`. The caller gets a `GatewayError` or `OwnedElsewhereError` as it was thrown. */
   serve<Request>(name: string, answer: (request: Request, closed: AbortSignal) => unknown): void;
   /** Calls a function of another gateway. @throws Unreachable */
@@ -125,6 +133,7 @@ export const ALONE: Gateways = {
   onGone: ignore,
   isDraining: false,
   onDrain: ignore,
+  workerFor: () => null,
   serve: ignore,
   call: () => Promise.reject(new Unreachable("There is no other gateway.")),
 };

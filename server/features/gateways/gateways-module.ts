@@ -23,7 +23,7 @@ interface Needs {
   /** The public port of this gateway. */
   readonly port: number;
   /** Creates the parts for a cluster; null without one. */
-  readonly inCluster: ((context: ModuleContext, directory: SessionDirectory, name: string) => GatewaySetup) | null;
+  readonly inCluster: ((context: ModuleContext, parts: SessionParts, name: string) => GatewaySetup) | null;
 }
 
 /** Time in which the answer to the request for a drain is sent, in ms. */
@@ -33,7 +33,7 @@ export function gatewaysModule(context: ModuleContext, { parts, jobs, port, inCl
   const { platform, metrics, now } = context;
   const name = `${hostname()}:${port}`;
   const { register, drain, dependencies, ...hooks } =
-    inCluster?.(context, parts.directory, name) ?? alone(context, parts.directory, jobs.runner, name);
+    inCluster?.(context, parts, name) ?? alone(context, parts.directory, jobs.runner, name);
   metrics.addGauge("diminuendo_draining", "1 while the gateway is being drained.", () => Number(drain.hasBegun));
   const admission = { name: "admission", required: true, check: () => drain.check() };
   return {

@@ -73,5 +73,5 @@ export class LoneGateway implements GatewayRegister {
 
 /** Counts the turns that run on this gateway. */
 export async function countRunningTurns(sessions: Pick<SessionDirectory, "all">): Promise<number> {
-  return (await sessions.all()).filter(({ state }) => state.active !== null).length;
+  return (await sessions.all()).filter(({ state, isHeld }) => state.active !== null && !isHeld).length;
 }

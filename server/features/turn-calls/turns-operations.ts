@@ -8,6 +8,7 @@ import { preferredWait } from "../../core/request/progress.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import type { SessionsService } from "../../sessions/api/sessions-service.ts";
+import { SessionMoved, type SessionOperation } from "../../sessions/directory/owner-calls.ts";
 import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import { visibleTo } from "../../sessions/errors.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
@@ -32,9 +33,13 @@ type Started = { readonly status: 202; readonly body: TurnResult };
 /** REST operation of `/api/v1/turns`. */
 export class TurnsOperations implements rest.TurnsOperations<SessionCall> {
   readonly #options: TurnsOperationsOptions;
+  readonly #waitOnOwner: SessionOperation<{ readonly stored: StoredCall }, TurnResult>;
 
   constructor(options: TurnsOperationsOptions) {
     this.#options = options;
+    this.#waitOnOwner = options.owners.define("turn-call.wait", (session, { stored }, signal) =>
+      new TurnCall(options, session, stored).run(signal).finally(() => visibleTo(stored.userId, session)),
+    );
   }
 
   async run({ prefer, body }: rest.TurnsRunInput, call: SessionCall): Promise<rest.TurnsRunResult> {
@@ -55,7 +60,10 @@ export class TurnsOperations implements rest.TurnsOperations<SessionCall> {
   /** Follows a call for as long as its request waits. Returns undefined if it has not ended by then. */
   async #wait(session: SessionRuntime, stored: StoredCall, closed: AbortSignal, waitMs: number | null): Promise<TurnResult | undefined> {
     const left = new AbortController();
-    const result = new TurnCall(this.#options, session, stored).run(left.signal);
+    const result = new TurnCall(this.#options, session, stored).run(left.signal).catch((error: unknown) => {
+      if (!(error instanceof SessionMoved)) throw error;
+      return this.#waitOnOwner({ tenantId: session.log.tenantId, sessionId: stored.sessionId, stored }, left.signal);
+    });
     const removeJob = () => this.#removeJob(session, stored);
     result.then(removeJob, (error: unknown) => isOutcome(error) && removeJob());
     const ended = untilAborted(untilAborted(result, this.#options.shutdown), closed, () =>

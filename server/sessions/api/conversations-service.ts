@@ -26,7 +26,7 @@ import type { SessionsServiceOptions } from "./sessions-service.ts";
 
 export interface ConversationsServiceOptions
   extends Pick<ModuleContext, "storage">,
-    Pick<SessionParts, "catalogues" | "sandboxPolicy" | "hosts" | "approvers" | "podium" | "broadcaster" | "activity">,
+    Pick<SessionParts, "catalogues" | "sandboxPolicy" | "hosts" | "approvers" | "podium" | "placement" | "broadcaster" | "activity">,
     Pick<SessionsServiceOptions, "defaultsOf"> {
   readonly copies: Pick<CopyRemover, "after">;
   readonly mcpServers: Pick<McpServers, "checkAgent">;
@@ -82,6 +82,8 @@ export class ConversationsService implements ConversationsHandlers<SessionCall> 
       const forget = () => session.restoreFiles([], { afterSeq: log.lastSeq, forgetsAgent: true }, commit, call.logger);
       return session.betweenTurns(true, () => this.#options.copies.after(call, "cleared", forget));
     });
+    // The start of the agent reports a failure.
+    if (isOtherAgent) await this.#options.placement.review(session).catch(() => undefined);
     return started;
   }
 

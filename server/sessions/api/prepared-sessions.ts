@@ -9,10 +9,12 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { journalStatements } from "../../core/storage/projections/session-entries.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import type { AgentLimit } from "../agent/limit/agent-limit.ts";
 import { creationEntry } from "../audited-session.ts";
 import type { SessionDirectory } from "../directory/session-directory.ts";
+import { canRun, type DemandReader, type Placeable, type Placement } from "../placement.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { SessionCall } from "../session-call.ts";
 import type { NewSession, SessionRecord } from "../session-record.ts";
@@ -20,10 +22,12 @@ import type { PreparedRepositories } from "../session-repositories.ts";
 import { markPrepared, preparedSessionId, setSessionFields } from "../session-store.ts";
 import type { SessionRemover } from "./session-remover.ts";
 
-export interface PreparedSessionsOptions extends Pick<ModuleContext, "storage" | "gateways" | "logger" | "now"> {
+export interface PreparedSessionsOptions extends Pick<ModuleContext, "storage" | "config" | "gateways" | "logger" | "now"> {
   readonly directory: Pick<SessionDirectory, "create" | "find">;
   readonly catalogues: Catalogues;
   readonly agentLimit: Pick<AgentLimit, "hasRoom">;
+  readonly placement: Pick<Placement, "choose">;
+  readonly demandOf: DemandReader;
   readonly clones: PreparedRepositories;
   readonly remover: SessionRemover;
 }
@@ -103,6 +107,21 @@ export class PreparedSessions {
     });
   }
 
+  /** Whether this gateway has the caller's prepared session. */
+  has(call: SessionCall): boolean {
+    return this.#preparations.has(ownerOf(call));
+  }
+
+  /** Checks that this gateway is the one to prepare a session. @throws OwnedElsewhereError */
+  async place(call: SessionCall, session: Placeable): Promise<void> {
+    const { tenantId } = call.membership;
+    if (!this.#options.gateways.isCluster || (this.has(call) && (await this.#canRun(tenantId, session)))) return;
+    const worker = await this.#options.placement.choose(tenantId, session);
+    if (worker === null) return;
+    this.discard(call);
+    throw new OwnedElsewhereError("the prepared session", worker);
+  }
+
   /** Prepares a session in the background, or keeps the caller's if it has the same plan. */
   prepare(call: SessionCall, plan: SessionPlan): void {
     const owner = ownerOf(call);
@@ -151,6 +170,11 @@ export class PreparedSessions {
     return session;
   }
 
+  async #canRun(tenantId: string, session: Placeable): Promise<boolean> {
+    const { config, demandOf } = this.#options;
+    return canRun({ role: config.role, labels: config.workerLabels }, (await demandOf(tenantId, session)).labels);
+  }
+
   async #build(call: SessionCall, plan: SessionPlan): Promise<Draft | null> {
     const { storage, directory, catalogues, clones } = this.#options;
     const { tenantId } = call.membership;
@@ -158,6 +182,7 @@ export class PreparedSessions {
     // Other agents start at once, or at a cost. MCP servers are stored with the creation.
     const startsAgent = (await catalogues.of(tenantId, agentType)).entries.get(agentType)?.runtime === "acp" && !plan.hasServers;
     if (!startsAgent && (source ?? repository) === null) return null;
+    if (!(await this.#canRun(tenantId, plan.session))) return null;
     const [entry] = await storage.query<{ newest: number | null }>({ kind: "registry", tenantId }, NEWEST_ENTRY, []);
     const state = await clones.stateOf(tenantId, plan.session);
     if (state === null) return null;

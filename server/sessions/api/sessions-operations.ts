@@ -192,7 +192,7 @@ export class PreparedSessionOperations implements rest.PreparedSessionOperations
 
   async prepare({ body }: rest.PreparedSessionPrepareInput, call: SessionCall) {
     await this.#prepared.route(call);
-    this.#prepared.prepare(call, await this.#sessions.plan(body, call));
+    this.#prepared.prepare(call, await this.#sessions.plan(body, call, undefined, (session) => this.#prepared.place(call, session)));
     return { status: 204 } as const;
   }
 

@@ -28,6 +28,7 @@ import { checkPreconditions, hasPreconditions, type Preconditions } from "../../
 import { readersOf } from "../../core/request/session-access.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { OwnedElsewhereError, type Peer } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { type Approvers, modeChoices } from "../approvers.ts";
 import { changeEntry, creationEntry } from "../audited-session.ts";
@@ -42,6 +43,7 @@ import { readFirstPrompt, readLatestPrompts, upToDateQuery } from "../history/hi
 import { audienceOf, type Broadcaster } from "../log/broadcaster.ts";
 import type { SessionLog } from "../log/session-log.ts";
 import type { McpServers } from "../mcp/mcp-servers.ts";
+import type { Destination, Placeable } from "../placement.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { SessionCall } from "../session-call.ts";
 import { DEFAULT_NAME, promptTitle } from "../session-naming.ts";
@@ -58,7 +60,7 @@ import type { AttemptAccess } from "./sharing/attempt-access.ts";
 /** Maximum time for a model to name a session, in ms. */
 const TITLE_MS = 10_000;
 
-export interface SessionsServiceOptions extends Pick<SessionServices, "storage" | "logger" | "now"> {
+export interface SessionsServiceOptions extends Pick<SessionServices, "storage" | "placement" | "logger" | "now"> {
   readonly onArchived: (session: SessionKey) => void;
   sessions: SessionDirectory;
   list: SessionList;
@@ -77,7 +79,7 @@ export interface SessionsServiceOptions extends Pick<SessionServices, "storage" 
   accessChanges: Pick<AccessChanges, "statementsFor" | "announce">;
   attemptAccess: Pick<AttemptAccess, "exclusively" | "follow">;
   remover: SessionRemover;
-  prepared: Pick<PreparedSessions, "route" | "take">;
+  prepared: Pick<PreparedSessions, "route" | "has" | "take" | "discard">;
 }
 
 /** Returns statements for the transaction that stores a session. */
@@ -112,17 +114,34 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   async createSession(message: CreateSessionReceived, call: SessionCall, preset?: Preset, also: AlsoStore = () => []) {
     const prepared = preset === undefined && !call.isAutomatic ? this.#options.prepared : null;
     await prepared?.route(call);
-    const plan = await this.plan(message, call, preset);
+    let worker: Peer | null = null;
+    const place = async (session: Placeable & { readonly id?: string }) => {
+      worker = await this.#options.placement.choose(call.membership.tenantId, session, session.id);
+      // The request of a client is relayed. Other sessions move after their creation.
+      if (worker === null || call.isAutomatic) return;
+      // It would lead the request back here.
+      prepared?.discard(call);
+      throw new OwnedElsewhereError("the new session", worker);
+    };
+    const isPrepared = prepared?.has(call) === true;
+    const plan = await this.plan(message, call, preset, isPrepared ? undefined : place);
     const withServers: AlsoStore = (record) => [...plan.storeServers(record.id), ...also(record)];
-    const runtime = (await prepared?.take(call, plan, withServers)) ?? (await this.#create(call, plan.session, plan.events, withServers));
-    return { session: await this.announceCreation(call, runtime) };
+    const taken = (await prepared?.take(call, plan, withServers)) ?? null;
+    if (isPrepared && taken === null) await place(plan.session);
+    const runtime = taken ?? (await this.#create(call, plan.session, plan.events, withServers));
+    return { session: await this.announceCreation(call, runtime, call.isAutomatic ? (worker ?? "any") : "later") };
   }
 
-  /** Checks the request for a new session, and applies the defaults. Changes nothing. */
+  /**
+   * Checks the request for a new session, and applies the defaults. Changes nothing.
+   *
+   * @param place called before the repository is asked
+   */
   async plan(
     { name, branchHint, projectId, metadata, settings, instructions, ...given }: Omit<CreateSessionReceived, "type">,
     call: SessionCall,
     preset?: Preset,
+    place?: (session: Placeable & { readonly id: string }) => Promise<void>,
   ): Promise<SessionPlan & { readonly storeServers: (sessionId: string) => Statement[] }> {
     checkSettingFields(settings);
     const { tenantId, userId } = call.membership;
@@ -134,6 +153,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     (await catalogues.of(tenantId, agentType)).check(agentType);
     const id = preset?.id ?? randomUUID();
     const wanted = chosenRepository(given, defaults);
+    await place?.({ id, agentType, source: wanted.source });
     const repository = wanted.repository == null ? null : await repositories.find(tenantId, wanted.repository);
     const naming = wanted.source == null ? null : await repositories.branchNaming(tenantId, wanted.source.repositoryId, userId);
     const branchOf = (sessionId: string) => sessionBranch(branchHint ?? (name === DEFAULT_NAME ? "" : name), sessionId, naming);
@@ -184,10 +204,11 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     return sessions.createFrom(tenantId, session, audit, fill, also);
   }
 
-  /** Announces a new session to the other connections of the tenant, and begins to clone its repository. */
-  async announceCreation(call: SessionCall, session: SessionRuntime): Promise<Session> {
+  /** Announces a new session to the other connections of the tenant, and has its worker clone its repository. */
+  async announceCreation(call: SessionCall, session: SessionRuntime, destination: Destination = "any"): Promise<Session> {
     const { id, repository, source } = session.record;
-    if (repository !== null || source !== null) this.#options.repositories.begin(call.membership.tenantId, id);
+    const runsHere = await this.#options.placement.settle(session, destination);
+    if (runsHere && (repository !== null || source !== null)) this.#options.repositories.begin(call.membership.tenantId, id);
     return (await this.#announced(call, serializeSessionCreated, toSession(session.record))).session;
   }
 

@@ -1,3 +1,4 @@
+import { LaterError } from "../../core/jobs/job.ts";
 import { backgroundRetries, followOwner } from "../../core/request/follow-owner.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Gateways, Peer } from "../../core/util/gateways.ts";
@@ -20,6 +21,13 @@ export type SessionOperation<Request, Result> = (request: SessionKey & Request, 
 
 const NEVER = new AbortController().signal;
 
+/** Failure of an operation whose session has moved to another gateway. */
+export class SessionMoved extends GatewayError {
+  constructor() {
+    super("SHUTTING_DOWN", "The session moves to another gateway.");
+  }
+}
+
 /** Runs the work that the gateway does in the background on the gateway that owns its session. */
 export class OwnerCalls {
   readonly #directory: Pick<SessionDirectory, "find">;
@@ -31,6 +39,11 @@ export class OwnerCalls {
   constructor(directory: Pick<SessionDirectory, "find">, gateways: Gateways) {
     this.#directory = directory;
     this.#gateways = gateways;
+  }
+
+  /** Whether sessions can move. */
+  get isCluster(): boolean {
+    return this.#gateways.isCluster;
   }
 
   /**
@@ -46,7 +59,7 @@ export class OwnerCalls {
       this.reach(
         request,
         signal,
-        async (session) => run(session, request, signal),
+        async (session, interrupted) => run(session, request, interrupted),
         (owner) => ask(owner, request, signal),
       );
   }
@@ -69,9 +82,9 @@ export class OwnerCalls {
     const moved = new AbortController();
     this.#served.set(moved, sessionId);
     try {
-      return await run(AbortSignal.any([signal, moved.signal]));
+      return await run(signal === NEVER ? moved.signal : AbortSignal.any([signal, moved.signal]));
     } catch (error) {
-      throw moved.signal.aborted ? shuttingDown() : error;
+      throw moved.signal.aborted ? new SessionMoved() : error;
     } finally {
       this.#served.delete(moved);
     }
@@ -79,7 +92,7 @@ export class OwnerCalls {
 
   /** Interrupts the calls that wait for a session which has moved. Their gateways ask the next owner. */
   evict(sessionId: string): void {
-    for (const [moved, id] of this.#served) if (id === sessionId) moved.abort();
+    for (const [moved, id] of this.#served) if (id === sessionId) moved.abort(new LaterError(0));
   }
 
   /** Rejects further calls of other gateways, so that none loads a session while this one shuts down. They ask the next owner. */
@@ -87,16 +100,28 @@ export class OwnerCalls {
     this.#isClosing = true;
   }
 
-  /** Calls one of two functions, depending on where a session is, and follows the session if it moves. Throws like a `SessionOperation`. */
+  /**
+   * Calls one of two functions, depending on where a session is, and follows the session if it moves. Throws like a `SessionOperation`.
+   *
+   * @param here gets `signal`, which is also aborted with a `LaterError` when the session moves
+   */
   reach<Result>(
     { tenantId, sessionId }: SessionKey,
     signal: AbortSignal,
-    here: (session: SessionRuntime) => Promise<Result>,
+    here: (session: SessionRuntime, interrupted: AbortSignal) => Promise<Result>,
     there: (owner: Peer) => Promise<Result>,
   ): Promise<Result> {
     const exhausted = () =>
       new GatewayError("OWNER_UNAVAILABLE", "The gateway that has the session does not answer. Retry later.", { sessionId });
-    return followOwner(async () => here(await this.#directory.find(tenantId, sessionId)), there, backgroundRetries(exhausted, signal));
+    const untilMoved = async (): Promise<Result> => {
+      const session = await this.#directory.find(tenantId, sessionId);
+      if (!this.isCluster) return here(session, signal);
+      return this.whileOwned(sessionId, signal, (interrupted) => here(session, interrupted)).catch((error: unknown) => {
+        if (error instanceof SessionMoved && !this.#isClosing) return untilMoved();
+        throw error;
+      });
+    };
+    return followOwner(untilMoved, there, backgroundRetries(exhausted, signal));
   }
 }
 

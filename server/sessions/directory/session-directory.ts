@@ -264,6 +264,11 @@ export class SessionDirectory {
     this.#memory.keepWhile(isBusy);
   }
 
+  /** See `SessionMemory.isKept`. */
+  isKept(sessionId: string): boolean {
+    return this.#memory.isKept(sessionId);
+  }
+
   /** See `SessionMemory.isUnused`. */
   isUnused(session: SessionRuntime): boolean {
     return this.#memory.isUnused(session);

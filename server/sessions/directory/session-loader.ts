@@ -6,7 +6,7 @@ import { needsSlot } from "../agent/limit/agent-limit.ts";
 import { sessionNotFound } from "../errors.ts";
 import type { Query } from "../history/history.ts";
 import { readOpenTurn } from "../history/read-open-turn.ts";
-import { readRunningTurn } from "../hosting/read-running-turn.ts";
+import { isTurnWaiting, readRunningTurn } from "../hosting/read-running-turn.ts";
 import { readUnloggedUsage } from "../hosting/usage-record.ts";
 import { SessionLog } from "../log/session-log.ts";
 import { SessionRuntime, type SessionRuntimeOptions } from "../runtime/session-runtime.ts";
@@ -37,12 +37,12 @@ export class SessionLoader {
    * @throws GatewayError SESSION_NOT_FOUND; OwnedElsewhereError
    */
   async load(tenantId: string, sessionId: string): Promise<SessionRuntime> {
-    const { storage, eventLog, catalogues, sandboxPolicy, hosts, owners } = this.#services;
+    const { storage, eventLog, catalogues, sandboxPolicy, hosts, owners, placement } = this.#services;
     const stored = await readSession(storage, tenantId, sessionId);
     if (stored === null) throw sessionNotFound(sessionId);
     const agents = await catalogues.of(tenantId, stored.agentType);
     const hydrated = await (owners ?? storage).hydrate(tenantId, sessionId);
-    if (hydrated !== null) await this.#finishRestore(tenantId, stored);
+    if (hydrated !== null && placement.heldFor(sessionId) === undefined) await this.#finishRestore(tenantId, stored);
     const row = await readSession(storage, tenantId, sessionId);
     if (hydrated === null || row === null) throw sessionNotFound(sessionId);
     // The end of the log may have changed the agent.
@@ -57,19 +57,20 @@ export class SessionLoader {
     const query: Query = (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
     const open = wasInterrupted ? await readOpenTurn(query) : null;
     // The entry of the agent may have changed since the former gateway started it.
-    const canContinue = LIVE_SESSION_STATUS.has(status) && entry !== null;
+    const canContinue = LIVE_SESSION_STATUS.has(status) && entry !== null && !runtime.isHeld;
     if (!canContinue) {
       if (hosts.has(sessionId)) await owners?.endInherited(sessionId);
       hosts.discard(sessionId);
     }
     const former = hosts.take(sessionId, entry, sandboxPolicy.isolationOf(record.agentType, record.restrictions?.hosts, tenantId));
-    // In a cluster, an agent on another machine may have received the prompt.
-    if (former !== null || (owners === undefined && canContinue && status === "activating")) {
+    // In a cluster, an agent on another machine may have received the prompt, unless the log says that the turn waits.
+    const waits = owners !== undefined && open !== null && status === "activating" && (await isTurnWaiting(query));
+    if (former !== null || waits || (owners === undefined && canContinue && status === "activating")) {
       if (former !== null && needsSlot(entry)) runtime.slot.adopt();
       try {
         const turn =
           open === null ? null : { ...(await readRunningTurn(query)), work: open.work, requests: open.requests as PendingRequest[] };
-        await runtime.continue(former, turn);
+        await runtime.continue(former, turn, waits);
       } catch (error) {
         runtime.slot.release();
         throw error;
@@ -77,7 +78,8 @@ export class SessionLoader {
     } else {
       runtime.recover(open && (await this.#withUnloggedUsage(runtime, open)));
     }
-    await this.#services.hooks.onLoaded(tenantId, runtime);
+    if (runtime.isHeld) placement.watch(runtime);
+    else await this.#services.hooks.onLoaded(tenantId, runtime);
     runtime.resume();
     return runtime;
   }

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
-import type { SessionServices } from "../session-services.ts";
+import type { DirectoryServices } from "../session-hooks.ts";
 
 /** Number of sessions kept in memory. Beyond it, idle sessions are dropped. Each takes about 14 KiB, which every full collection visits. */
 export const MAX_CACHED_SESSIONS = 1000;
@@ -13,7 +13,7 @@ const REQUESTS_MS = 15_000;
 
 /** The sessions in memory. In a cluster, they are those that this gateway owns. */
 export class SessionMemory {
-  readonly #services: SessionServices;
+  readonly #services: DirectoryServices;
   readonly #keepers: ((sessionId: string) => boolean)[] = [];
   /** Least recently used first. */
   readonly #sessions = new Map<string, Promise<SessionRuntime>>();
@@ -24,7 +24,7 @@ export class SessionMemory {
   /** Sessions that were added beyond the limit since idle ones were dropped. */
   #added = 0;
 
-  constructor(services: SessionServices) {
+  constructor(services: DirectoryServices) {
     this.#services = services;
   }
 
@@ -82,7 +82,7 @@ export class SessionMemory {
     if (this.#services.owners !== undefined) await this.change(tenantId, sessionId, () => this.#leave(tenantId, sessionId, loaded));
   }
 
-  /** Ends the agent and the terminals of a drained session in which no turn runs, and releases the session. */
+  /** Ends the agent and the terminals of a session in which no agent works, and releases the session. */
   async handOver(session: SessionRuntime): Promise<void> {
     const { tenantId, id } = session.log;
     const until = performance.now() + REQUESTS_MS;
@@ -90,8 +90,10 @@ export class SessionMemory {
     do await delay(SETTLE_MS, undefined, { ref: false });
     while (session.runningRequests > 0 && performance.now() < until);
     return this.change(tenantId, id, async () => {
+      // It may have been released meanwhile, and loaded again.
+      if ((await this.get(tenantId, id)?.catch(() => undefined)) !== session) return;
       await session.close(session.state.closing ?? "shutdown");
-      await session.endProcesses();
+      await Promise.all([session.endProcesses(), this.#services.hooks.onHandOver(id)]);
       // A request that found the session earlier may still write.
       while (!session.isSettled) await delay(SETTLE_MS, undefined, { ref: false });
       await this.#services.eventLog.flush();
@@ -113,6 +115,11 @@ export class SessionMemory {
   /** Keeps the sessions for which a function returns true. */
   keepWhile(isBusy: (sessionId: string) => boolean): void {
     this.#keepers.push(isBusy);
+  }
+
+  /** Whether a function of `keepWhile` keeps a session. */
+  isKept(sessionId: string): boolean {
+    return this.#keepers.some((isBusy) => isBusy(sessionId));
   }
 
   #take(tenantId: string, sessionId: string): Promise<SessionRuntime> | undefined {
@@ -141,7 +148,7 @@ export class SessionMemory {
   /** Whether no turn, agent, terminal, request or work in the background uses a session. */
   isUnused(session: SessionRuntime): boolean {
     const { tenantId, id } = session.log;
-    return session.canUnload && !this.#keepers.some((isBusy) => isBusy(id)) && !this.#changing.has(sessionKey(tenantId, id));
+    return session.canUnload && !this.isKept(id) && !this.#changing.has(sessionKey(tenantId, id));
   }
 
   /** Drops the least recently used sessions beyond the limit, of those without activity and subscribers. */

@@ -35,6 +35,8 @@ const MAX_KEPT = 8;
 const MAX_REPORTS = 10;
 
 export interface GitSandboxesOptions extends Pick<ModuleContext, "logger"> {
+  /** Throws if nothing may run for a session on this gateway. */
+  readonly admit?: (sessionId: string) => void;
   readonly layout: Layout;
   readonly policy: Pick<SandboxPolicy, "isolationOf">;
 }
@@ -184,6 +186,7 @@ export class GitSandboxes {
     const mirror = rules === undefined || mountsOtherFolders(rules.launcher) ? await existingMirror(layout, tenantId, session) : null;
     const ignoreRules = await globalIgnoreRules(session);
     const inode = (await stat(workspace).catch(nullIfAbsent))?.ino;
+    this.#options.admit?.(session.id);
     await this.workspaces.restore(tenantId, session);
     return { workspace, mirror, isolation, ignoreRules, inode };
   }

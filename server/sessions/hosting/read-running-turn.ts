@@ -76,6 +76,13 @@ export async function readRunningTurn(query: Query): Promise<RunningTurn> {
   };
 }
 
+/** Whether the turn at the end of a log waits for a worker or a slot, so that no agent has received it. */
+export async function isTurnWaiting(query: Query): Promise<boolean> {
+  const sql =
+    "SELECT json ->> '$.isWaiting' AS waits FROM events WHERE type IN ('agent.starting', 'session_state') ORDER BY seq DESC LIMIT 1";
+  return (await query<{ waits: number | null }>(sql, []))[0]?.waits === 1;
+}
+
 /** Returns the answer that an event records, with the ID of its request. */
 function answerIn(event: Later): [string, RequestAnswer][] {
   if (event.type === "question_answered") {

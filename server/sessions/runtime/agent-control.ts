@@ -16,6 +16,7 @@ export interface AgentControlOptions {
   /** Returns the driver of the current agent. */
   readonly driver: () => SessionDriver;
   readonly approvers: Approvers;
+  readonly assertPlaced: () => void;
 }
 
 /** Starts the agent of a session and changes its settings. */
@@ -40,6 +41,7 @@ export class AgentControl {
       if (closing !== null) throw closingError(closing);
       if (status === "ready" || status === "running" || status === "waiting") return;
       log.assertNotStalled();
+      this.#options.assertPlaced();
       loop.dispatch({ kind: "activate" });
       const failure = await loop.nextStatusChange();
       if (failure !== null) throw new GatewayError(failure.code, failure.message);

@@ -1,4 +1,7 @@
+import { isDeepStrictEqual } from "node:util";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { workerWith } from "../../core/request/on-worker.ts";
 import { type Claimant, NO_SLOT, needsSlot } from "../agent/limit/agent-limit.ts";
 import type { SlotUse } from "../agent/limit/slot-plan.ts";
 import type { SessionDriver } from "../agent/session-driver.ts";
@@ -7,6 +10,7 @@ import type { SessionServices } from "../session-services.ts";
 import { isDown } from "../state/agent-steps.ts";
 import type { SessionState } from "../state/session-state.ts";
 import type { SessionLoop } from "./session-loop.ts";
+import type { SessionRuntime } from "./session-runtime.ts";
 
 /** Time for which an agent keeps its slot after it had background work, or was started without a turn, in ms. */
 const KEEP_MS = 5000;
@@ -16,10 +20,13 @@ const UNANSWERED = {
   code: "AGENT_UNAVAILABLE",
   message: `The agent was stopped for other turns after ${UNANSWERED_MS / 60_000} minutes without an answer. Send a message to continue.`,
 } as const;
+const UNKNOWN_LABELS = { code: "AGENT_UNAVAILABLE", message: "The worker labels of the session could not be read. Try again." } as const;
+const MOVING = { code: "AGENT_UNAVAILABLE", message: "The session needs another worker. Try again." } as const;
 const WAITING = "waiting for another agent to finish";
 
 export interface AgentSlotOptions {
-  readonly services: Pick<SessionServices, "agentLimit" | "catalogues" | "now">;
+  readonly services: Pick<SessionServices, "agentLimit" | "catalogues" | "placement" | "logger" | "now">;
+  readonly session: SessionRuntime;
   readonly tenantId: string;
   readonly record: SessionRecord;
   readonly loop: SessionLoop;
@@ -34,8 +41,11 @@ export class AgentSlot implements Claimant {
   readonly #options: AgentSlotOptions;
   /** State at the last change of the status; null without a claim. */
   #seen: Pick<SessionState, "status" | "activations"> | null = null;
-  /** Turn for which the waiting was reported; undefined for none, null before any report. */
-  #reportedTurnId: string | undefined | null = null;
+  /** The last report that the start waits. */
+  #reported: { readonly activations: number; readonly turnId: string | undefined; readonly output: string } | null = null;
+  /** Number of the last activation that has reached the driver. */
+  #begun = -1;
+  #isWithdrawn = false;
   #keptUntil = 0;
   #hadWork = false;
   #isStopping = false;
@@ -63,19 +73,40 @@ export class AgentSlot implements Claimant {
     return status === "ready" ? "idle" : "working";
   }
 
-  /** Starts the agent as soon as the limit permits. */
-  async activate(): Promise<void> {
-    const { services, tenantId, record, loop, driver } = this.#options;
-    const { catalogues, agentLimit } = services;
+  /** Whether a turn has begun for which no agent was started yet, so that another gateway can continue it. */
+  get hasWaitingTurn(): boolean {
+    const { status, active, activations } = this.#options.loop.state;
+    return status === "activating" && active !== null && this.#begun !== activations;
+  }
+
+  /** Whether a turn has reported that it waits. */
+  get isBlocked(): boolean {
+    return this.hasWaitingTurn && this.#reported?.activations === this.#options.loop.state.activations;
+  }
+
+  /** Starts the agent as soon as the session has a worker, and the limit permits. @param hasWaited whether the log says that it waits */
+  async activate(hasWaited = false): Promise<void> {
+    const { services, session, tenantId, record, loop } = this.#options;
+    const { catalogues, agentLimit, placement, logger } = services;
     const { agentType } = record;
     const { activations } = loop.state;
+    if (hasWaited) this.#reported = { activations, turnId: undefined, output: "" };
     // If the catalogue cannot be read, the driver reports that.
     const agents = catalogues.operator.entries.has(agentType)
       ? catalogues.operator
       : await catalogues.of(tenantId, agentType).catch(() => null);
-    if (loop.state.status !== "activating" || loop.state.activations !== activations) return;
-    if (agents !== null && !needsSlot(agents.entries.get(agentType))) return driver().activate();
-    this.#reportedTurnId = null;
+    const failure = await placement.review(session).catch((error: unknown) => {
+      if (error instanceof GatewayError) return error;
+      logger.warn({ tenantId, sessionId: record.id, error }, "reading the labels of a session failed");
+      return UNKNOWN_LABELS;
+    });
+    if (!this.#isCurrent(activations)) return;
+    if (failure) return loop.dispatch({ kind: "activation_failed", code: failure.code, message: failure.message });
+    if (session.isHeld || this.#isWithdrawn) {
+      // Only a turn can wait for another gateway.
+      return loop.state.active === null ? loop.dispatch({ kind: "activation_failed", ...MOVING }) : this.blocked();
+    }
+    if (agents !== null && !needsSlot(agents.entries.get(agentType))) return this.start();
     this.#noteStatus();
     agentLimit.request(this);
   }
@@ -84,6 +115,17 @@ export class AgentSlot implements Claimant {
   adopt(): void {
     this.#noteStatus();
     this.#options.services.agentLimit.adopt(this);
+  }
+
+  /** Records that a former gateway has started the agent. */
+  inherit(): void {
+    this.#begun = this.#options.loop.state.activations;
+  }
+
+  /** Starts no further agent, because the session moves. */
+  withdraw(): void {
+    this.#isWithdrawn = true;
+    if (this.hasWaitingTurn) this.release();
   }
 
   release(): void {
@@ -108,17 +150,26 @@ export class AgentSlot implements Claimant {
   }
 
   start(): void {
-    const { loop, driver } = this.#options;
-    if (this.#reportedTurnId !== null) loop.dispatch({ kind: "starting", elapsedMs: 0 });
-    void driver().activate();
+    const { session, loop, driver } = this.#options;
+    const { activations } = loop.state;
+    this.#begun = activations;
+    if (this.#reported?.activations !== activations) return void driver().activate();
+    loop.dispatch({ kind: "starting", elapsedMs: 0 });
+    // As long as the log says that the turn waits, the next owner would run it, too.
+    void session.log.whenCommitted(session.log.lastSeq).then(() => (this.#isCurrent(activations) ? driver().activate() : undefined));
   }
 
+  /** Reports what the start waits for, if that has changed. */
   blocked(): void {
-    const { loop } = this.#options;
-    const turnId = loop.state.active?.turn.turnId;
-    if (turnId === this.#reportedTurnId) return;
-    this.#reportedTurnId = turnId;
-    loop.dispatch({ kind: "starting", elapsedMs: 0, output: WAITING, isWaiting: true });
+    const { services, session, record, loop } = this.#options;
+    const { active, activations } = loop.state;
+    const labels = services.placement.heldFor(record.id) ?? (this.#isWithdrawn ? [] : undefined);
+    const output = labels === undefined ? WAITING : `waiting for a ${workerWith(labels)}`;
+    const report = { activations, turnId: active?.turn.turnId, output };
+    if (isDeepStrictEqual(report, this.#reported)) return;
+    this.#reported = report;
+    loop.dispatch({ kind: "starting", elapsedMs: 0, output, isWaiting: true, ...(labels && { workerLabels: [...labels] }) });
+    services.placement.watch(session);
   }
 
   setYielding(isWanted: boolean): void {
@@ -163,6 +214,11 @@ export class AgentSlot implements Claimant {
     this.#keptUntil = services.now() + KEEP_MS;
     const { active } = loop.state;
     if (!isKept) loop.dispatch(active === null ? { kind: "idle" } : { kind: "revoke", turnId: active.turn.turnId, ...UNANSWERED });
+  }
+
+  #isCurrent(activations: number): boolean {
+    const { state } = this.#options.loop;
+    return state.status === "activating" && state.activations === activations;
   }
 
   #noteStatus(): void {

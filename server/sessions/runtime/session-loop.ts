@@ -46,6 +46,12 @@ export class SessionLoop {
     this.#state = state;
   }
 
+  /** Forgets the turn and the start of its agent. Appends no event. */
+  abandon(): void {
+    this.#state = { ...this.#state, status: "inactive", active: null, closing: "shutdown" };
+    for (const resolve of [...this.#statusListeners.splice(0), ...this.#answerListeners.splice(0)]) resolve(null);
+  }
+
   dispatch(input: Input): void {
     const next = step(this.#state, input, this.#options.now());
     this.apply(next);

@@ -18,7 +18,7 @@ import type { SessionDriver } from "../agent/session-driver.ts";
 import { LastSettings } from "../agent/settings/last-settings.ts";
 import { TurnHosts } from "../agent/turn-hosts.ts";
 import { CredentialScopeGuard } from "../credential-scope.ts";
-import { sessionArchived, sessionChanging, sessionNotFound, turnInProgress } from "../errors.ts";
+import { assertPlaced, sessionArchived, sessionChanging, sessionNotFound, turnInProgress } from "../errors.ts";
 import type { TakenCheckpoint } from "../git/checkpoint.ts";
 import { CheckpointFiles, readingOf } from "../git/checkpoint-files.ts";
 import type { FormerAgent } from "../hosting/agent-hosts.ts";
@@ -89,6 +89,8 @@ export class SessionRuntime {
   readonly lastSettings: LastSettings;
   /** Number of requests that have found the session and may still change it. It stays in memory, and with this gateway, meanwhile. */
   runningRequests = 0;
+  /** MCP servers for the next start of the agent. Kept in memory only, as they may contain secrets. */
+  mcpServers: readonly McpServer[] = [];
   /** Resolves when the session is deleted. Null if nobody deletes it. */
   deletion: Promise<void> | null = null;
   /** Resolves when the events of `recover` are committed, or delayed by a full disk. Null from then on, and if there are none. */
@@ -113,7 +115,8 @@ export class SessionRuntime {
   readonly #loop: SessionLoop;
   readonly #effects: EffectRunner;
   readonly #charges: TurnCharges;
-  #mcpServers: readonly McpServer[] = [];
+  /** Whether a waiting turn was left open for the next owner. */
+  #hasLeftTurn = false;
   readonly #hosts = new TurnHosts((turnId) => this.#driver.clientChanged?.(turnId));
   /** Resolves when a change between two turns is complete; null if there is none. */
   #change: Promise<void> | null = null;
@@ -167,8 +170,8 @@ export class SessionRuntime {
     this.#workspace = workspace;
     this.#driver = this.#createDriver();
     const driver = () => this.#driver;
-    this.agent = new AgentControl({ record, loop, log, driver, approvers });
-    const slot = new AgentSlot({ services, tenantId, record, loop, driver });
+    this.agent = new AgentControl({ record, loop, log, driver, approvers, assertPlaced: () => this.assertPlaced() });
+    const slot = new AgentSlot({ services, session: this, tenantId, record, loop, driver });
     this.slot = slot;
     const onTitle = (title: string) => hooks.onTitle(title, this, log.tenantId);
     this.#effects = new EffectRunner({ storage, loop, log, driver, slot, charges, hosts, workspace, access: record, onTitle, logger });
@@ -192,7 +195,7 @@ export class SessionRuntime {
       turnHosts: this.#hosts,
       turn: this.turn,
       logger: this.#logger,
-      mcpServers: () => this.#mcpServers,
+      mcpServers: () => this.mcpServers,
       mcpToken: (request) => this.#mcpToken(request),
       readConfig: (key) => this.#readConfig(key),
       startInBackground: (processId, command) => services.hooks.startInBackground(this, processId, command),
@@ -220,7 +223,7 @@ export class SessionRuntime {
       pathOf: (hash) => this.#services.storage.layout.blob(this.record.id, hash),
       report: (input) => this.#loop.dispatch(input),
       state: () => this.#loop.state,
-      mcpServers: () => this.#mcpServers,
+      mcpServers: () => this.mcpServers,
       hostOf: (turnId) => this.#hosts.of(turnId),
       whenFunded: (turnId, next) => this.#charges.whenFunded(turnId, next),
       cover: (turnId, need) => this.#charges.cover(turnId, need),
@@ -261,9 +264,14 @@ export class SessionRuntime {
     return this.#loop.state.commands;
   }
 
-  /** MCP servers for the next start of the agent. Kept in memory only, as they may contain secrets. */
-  set mcpServers(servers: readonly McpServer[]) {
-    this.#mcpServers = servers;
+  /** Whether this gateway only writes the log, until the session has a worker. */
+  get isHeld(): boolean {
+    return this.#services.placement.heldFor(this.record.id) !== undefined;
+  }
+
+  /** @throws GatewayError OWNER_UNAVAILABLE if `isHeld` */
+  assertPlaced(): void {
+    assertPlaced(this.#services.placement.heldFor(this.record.id));
   }
 
   /** Whether the agent runs in a process that outlives the gateway. */
@@ -285,7 +293,7 @@ export class SessionRuntime {
 
   /** Whether the session can be dropped from memory without losing state. */
   get canUnload(): boolean {
-    return this.#loop.state.queue.length === 0 && this.runningRequests === 0 && this.isSettled;
+    return this.#loop.state.queue.length === 0 && this.runningRequests === 0 && !this.#hasLeftTurn && this.isSettled;
   }
 
   /** Whether nothing runs, and everything is committed, including the queued turns. */
@@ -314,8 +322,9 @@ export class SessionRuntime {
    * Continues with the agent of a former gateway, and with the turn that it was running.
    *
    * @param former null if the gateway ended before it had started the agent
+   * @param hasWaited whether the log says that the turn waits
    */
-  async continue(former: FormerAgent | null, turn: ContinuedTurn | null): Promise<void> {
+  async continue(former: FormerAgent | null, turn: ContinuedTurn | null, hasWaited = false): Promise<void> {
     await this.lastSettings.load();
     this.#loop.continueFrom(continuedState(this.#loop.state, former?.agent ?? null, turn, this.lastSettings.current));
     if (turn !== null) {
@@ -329,8 +338,9 @@ export class SessionRuntime {
       if (this.#loop.state.active?.phase !== "starting") this.#charges.prompted(turnId, turn.turn.startedBy === "agent");
     }
     if (former === null) {
-      void this.slot.activate();
+      void this.slot.activate(hasWaited);
     } else if (this.#driver instanceof RemoteDriver) {
+      this.slot.inherit();
       this.#driver.resume(former);
       passOn(this.#driver, this.#loop.state, former.agent, turn);
     }
@@ -444,7 +454,8 @@ export class SessionRuntime {
   }
 
   /** See `ReducedWorkspaces.restore`. */
-  restoreWorkspace(): Promise<void> {
+  async restoreWorkspace(): Promise<void> {
+    this.assertPlaced();
     return this.#services.workspaces.restore(this.log.tenantId, this.record);
   }
 
@@ -492,11 +503,21 @@ export class SessionRuntime {
     // Only a shutdown lets the turn continue.
     const flushing = this.#driver.flush(reason !== "shutdown");
     if (flushing !== undefined) await flushing;
+    if (reason === "shutdown" && this.#services.owners !== undefined && this.slot.hasWaitingTurn) this.#leaveTurn();
     this.#loop.dispatch({ kind: "close", reason });
     while (!isDown(this.#loop.state)) await this.#loop.nextStatusChange();
     if (reason !== "rewound") await this.#services.checkpoints.stop(this);
     // A change of settings closes the session as a rewind does, and the next gateway may continue after a shutdown.
     if (reason !== "rewound" && reason !== "shutdown") await this.endProcesses();
+  }
+
+  /** Drops a waiting turn from memory. It stays open in the log, from which the next owner continues it. */
+  #leaveTurn(): void {
+    this.slot.withdraw();
+    if (!this.slot.isBlocked) this.slot.blocked();
+    this.#hasLeftTurn = true;
+    this.#telemetry.turnLeft();
+    this.#loop.abandon();
   }
 
   /** Ends the terminals of the session. Never rejects. */

@@ -53,6 +53,14 @@ export class SessionTelemetry {
     this.#running = { turnId, span };
   }
 
+  /** Reports that another gateway continues the turn. */
+  turnLeft(): void {
+    if (this.#running === undefined) return;
+    this.#services.metrics.runningTurns.dec();
+    this.#running.span.end();
+    this.#running = undefined;
+  }
+
   /** @param outcome `ok`, `stopped` or an error code */
   #turnEnded(outcome: string, usage: TurnUsage | undefined): void {
     // The turn that a recovery ends has started in another process.

@@ -52,14 +52,14 @@ export function activate(builder: StepBuilder): void {
 }
 
 /** Progress of the start of an agent. */
-export type StartReport = Readonly<Pick<AgentStarting, "elapsedMs" | "output" | "isWaiting">>;
+export type StartReport = Readonly<Pick<AgentStarting, "elapsedMs" | "output" | "isWaiting" | "workerLabels">>;
 
 /** Reports that the agent is still starting, with the output of its program. */
-export function reportStart(builder: StepBuilder, { elapsedMs, output, isWaiting }: StartReport): void {
+export function reportStart(builder: StepBuilder, { elapsedMs, output, isWaiting, workerLabels }: StartReport): void {
   const { status, active } = builder.state;
   if (status !== "activating") return;
   const turn = active === null ? {} : { turnId: active.turn.turnId };
-  builder.emit({ type: "agent.starting", ...turn, elapsedMs, ...omitUndefined({ output, isWaiting }) });
+  builder.emit({ type: "agent.starting", ...turn, elapsedMs, ...omitUndefined({ output, isWaiting, workerLabels }) });
 }
 
 /** Handles a failed start of the agent. The turn that it was started for fails, too. */

@@ -8,6 +8,7 @@ import { testLog } from "../../core/observability/testing/test-log.ts";
 import { NO_TRACING } from "../../core/observability/tracing.ts";
 import { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { openTestStorage, storedEvents, type TestStorage } from "../../core/storage/testing/test-storage.ts";
+import { ALONE } from "../../core/util/gateways.ts";
 import { Uploads } from "../../files/uploads/uploads.ts";
 import { LaunchSettings } from "../agent/launch-settings.ts";
 import { AgentLimit } from "../agent/limit/agent-limit.ts";
@@ -15,6 +16,7 @@ import { Approvers } from "../approvers.ts";
 import { SessionDirectory } from "../directory/session-directory.ts";
 import { AgentHosts } from "../hosting/agent-hosts.ts";
 import { Broadcaster } from "../log/broadcaster.ts";
+import { lonePlacement } from "../placement.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { TurnAcceptance } from "../runtime/turn-intake.ts";
 import type { SessionHooks } from "../session-hooks.ts";
@@ -34,6 +36,8 @@ export const NO_HOOKS: SessionHooks = {
   readConfig: async () => ({ json: "{}" }),
   mcpToken: async () => ({ reason: "These sessions have no connections." }),
   startInBackground: () => Promise.reject(new Error("These sessions have no terminals.")),
+  onHandOver: async () => undefined,
+  repositoryLabels: async () => [],
   permitsProject: async () => false,
   remoteSessions: () => null,
 };
@@ -63,6 +67,7 @@ export async function openTestSessions(): Promise<TestSessions> {
     hooks: NO_HOOKS,
     approvers: new Approvers(NO_HOOKS),
     agentLimit: new AgentLimit({ config: { maxRunningAgents: null }, hosts: { untakenAgents: 0 }, metrics: new Metrics(), now: Date.now }),
+    placement: lonePlacement(ALONE, async () => ({ labels: [], needsSlot: false })),
     gate: new TenantGate(),
     storage: stored.storage,
     uploads,

@@ -72,6 +72,14 @@ export class AcpAdmission {
     if (this.#connections.size === 0) for (const resolve of this.#whenEmpty.splice(0)) resolve();
   }
 
+  /** Closes the connections that have opened a session which has moved. */
+  closeSession(sessionId: string): void {
+    for (const connection of this.#connections.keys()) {
+      const close = () => connection.channel.close(CLOSE_CODES.SHUTDOWN, "A session moves to another gateway. Reconnect and resume it.");
+      if (connection.sessions.has(sessionId)) void connection.answered().then(close);
+    }
+  }
+
   /** Closes all connections once their open calls are answered. Resolves when they have closed. */
   async closeAll(): Promise<void> {
     const connections = [...this.#connections.keys()];

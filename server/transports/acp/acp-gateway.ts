@@ -84,4 +84,8 @@ export class AcpGateway {
   closeAll(): Promise<void> {
     return this.#admission.closeAll();
   }
+
+  closeSession(sessionId: string): void {
+    this.#admission.closeSession(sessionId);
+  }
 }

@@ -101,7 +101,7 @@ export class SessionMethods {
     const session = await this.find(caller, created.id);
     try {
       session.mcpServers = params.mcpServers ?? [];
-      await session.agent.activate();
+      if (!session.isHeld) await session.agent.activate();
       const opened = await this.#open(session, caller, { cwd: params.cwd, cursor: {}, isLoad: false, notice });
       return { sessionId: created.id, ...settingsFields(session, caller), _meta: openResultMeta(session, opened) };
     } catch (error) {
@@ -222,7 +222,7 @@ export class SessionMethods {
         session.mcpServers = mcpServers;
       }
       if (isDown(session)) caller.client.countSessionCall();
-      await session.agent.activate();
+      if (!session.isHeld && !session.slot.hasWaitingTurn) await session.agent.activate();
     } catch (error) {
       this.#logOf(caller, session).warn({ error }, "failed to start the agent of an opened session");
     }

@@ -18,6 +18,7 @@ import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { type DecodedMessage, decode, decodeLarge, type Undecodable } from "./decode.ts";
 import type { Lifecycle } from "./lifecycle.ts";
 import type { RateLimitResult } from "./message-rate.ts";
+import { needsWorker } from "./needs-worker.ts";
 
 /** The connection of a client, as the pipeline uses it. */
 export interface MessageConnection extends Subscriber {
@@ -115,6 +116,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
       }
       checkLimit(rateLimit);
       const session = membership === null ? null : await authorize(row, message, membership, this.#options.sessions);
+      if (session?.isHeld && needsWorker(row.type)) session.assertPlaced();
       // Drop queued messages if the gateway has closed the connection. If the client has closed it, handle them.
       if (connection.wasClosed) throw new GatewayError("INVALID_STATE", "The connection is closed.");
       const { address, clientId: correlationId } = connection;

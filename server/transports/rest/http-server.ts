@@ -48,6 +48,8 @@ export interface HttpServerOptions extends Pick<ModuleContext, "gateways" | "met
   /** Accepts the connections. */
   server: Server;
   pipeline: Pick<OperationPipeline, "authenticate" | "handle">;
+  /** False for a worker, which answers only probes. */
+  servesClients: boolean;
   acp: AcpRequests;
   access: OpenAccess;
   limits: RequestLimits;
@@ -87,6 +89,12 @@ interface RequestState {
 /** State of each request that is being handled. */
 type RequestStates = WeakMap<FastifyRequest, RequestState>;
 
+const PROBE = /^\/(?:health|ready|metrics)(?:\?|$)/;
+
+function notForClients(): GatewayError {
+  return new GatewayError("NOT_FOUND", "This gateway is a worker, and serves no clients. Use the URL of a front.");
+}
+
 /** Creates the HTTP server with a route for every endpoint of the spec. */
 export function createHttpServer(options: HttpServerOptions): FastifyInstance {
   const { origins, proxies } = options;
@@ -98,9 +106,10 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
   };
   const app = Fastify({
     serverFactory: (handler) => {
-      const { server, socketIo, previews, owner } = options;
+      const { server, socketIo, previews, owner, servesClients } = options;
       // Previews have their own cookies.
       const arrive = (handle: typeof handler) => (request: IncomingMessage, response: ServerResponse) => {
+        if (!servesClients && !PROBE.test(proxies.localUrl(request.url ?? "/"))) return rejectRequest(request, response, notForClients());
         if (previews.request(request, response)) return;
         if (owner === null) serve(handle, request, response);
         else void owner.admitRequest(request, response).then((isAdmitted) => isAdmitted && serve(handle, request, response));
@@ -118,6 +127,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
         else handle(request, response);
       };
       const upgrade = (request: IncomingMessage, socket: Socket, head: Buffer) => {
+        if (!servesClients) return rejectSocket(request, socket, notForClients());
         if (previews.upgrade(request, socket, head)) return;
         if (owner === null) serveUpgrade(request, socket, head);
         else void owner.admitUpgrade(request, socket).then((isAdmitted) => isAdmitted && serveUpgrade(request, socket, head));

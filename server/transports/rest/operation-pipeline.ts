@@ -24,6 +24,7 @@ import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { STREAM_HEADERS } from "../http/headers.ts";
 import type { Lifecycle } from "../pipeline/lifecycle.ts";
+import { needsWorker } from "../pipeline/needs-worker.ts";
 import type { Answer, HttpReply } from "./http-reply.ts";
 import { conditionalRead } from "./http-reply.ts";
 import type { Idempotency, IdempotentRequest } from "./idempotency.ts";
@@ -145,6 +146,7 @@ export class OperationPipeline {
   async #run(row: RouteRow, request: HttpRequest, membership: Membership | null, logger: () => Logger): Promise<HandledRequest> {
     const input = decodeInput(row, request);
     const session = membership === null ? null : await authorize(row, input, membership, this.#options.sessions);
+    if (session?.isHeld && needsWorker(row.operation)) session.assertPlaced();
     // Errors would reveal to a visitor which addresses belong to members.
     if (membership !== null && !row.forOperators && !(membership instanceof VisitorAccess)) {
       await replaceAddresses(row.operation, input, (reference) => this.#options.members.userIdOf(membership.tenantId, reference));

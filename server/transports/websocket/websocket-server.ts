@@ -63,6 +63,15 @@ export class GatewayWebSocketServer implements SocketOwner, WebSocketEndpoint {
     for (const connection of this.#connections) connection.sendFrame(frame);
   }
 
+  /** Closes the connections that have joined a session which has moved. */
+  closeSession(sessionId: string): void {
+    for (const connection of this.#connections) {
+      if (!connection.hasJoined(sessionId)) continue;
+      connection.flush();
+      connection.close(CLOSE_CODES.SHUTDOWN, "A session moves to another gateway. Reconnect.");
+    }
+  }
+
   /** Closes every connection. Resolves when all sockets have closed. */
   async closeAll(): Promise<void> {
     for (const connection of this.#connections) connection.close(CLOSE_CODES.SHUTDOWN, "The gateway shuts down.");

@@ -303,7 +303,8 @@ function RetryNote({ retry: { reason, retryAt, message } }: { retry: ModelRetry 
   );
 }
 
-function startText({ isWaiting, output }: AgentStarting): string {
+function startText({ isWaiting, workerLabels, output }: AgentStarting): string {
+  if (workerLabels) return `The turn is ${output}.`;
   if (isWaiting) return "Waiting for another agent to finish: the gateway is at its limit.";
   return output === undefined ? "The agent is starting …" : `The agent is starting: ${output}`;
 }

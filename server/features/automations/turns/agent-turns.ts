@@ -92,7 +92,7 @@ export class AgentTurns {
     return this.#options.owners.reach(
       { tenantId: turn.owner.tenantId, sessionId },
       turn.signal,
-      (session) => runLocalTurn(this.#options, session, turn),
+      (session, signal) => runLocalTurn(this.#options, session, { ...turn, signal }),
       (owner) => this.#remote.run(owner, sessionId, turn),
     );
   }

@@ -18,7 +18,7 @@ export interface ThreadFollowersOptions {
   readonly channel: Channel;
   readonly store: ConversationStore;
   readonly participants: Pick<Participants, "nameOf" | "mayShowTo">;
-  readonly owners: Pick<OwnerCalls, "reach">;
+  readonly owners: Pick<OwnerCalls, "reach" | "isCluster">;
   readonly background: Pick<BackgroundSessions, "summary" | "awaitEvents">;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
   readonly events: EventSource;
@@ -124,16 +124,13 @@ export class ThreadFollowers {
     const { signal } = this.#closing;
     const key = { tenantId, sessionId };
     const logger = this.#options.logger.child({ sessionId });
-    return owners.reach<FollowedLog>(
-      key,
-      signal,
-      async ({ log }) => ({ log, broadcaster }),
-      async () => {
-        const { committedSeq } = await sessions.summary(key, signal);
-        const log = new RemoteLog({ key, committedSeq, sessions, events, logger });
-        return { log, broadcaster: log };
-      },
-    );
+    const remote = async () => {
+      const { committedSeq } = await sessions.summary(key, signal);
+      const log = new RemoteLog({ key, committedSeq, sessions, events, logger });
+      return { log, broadcaster: log };
+    };
+    // In a cluster, the session may move while it is followed.
+    return owners.reach<FollowedLog>(key, signal, async ({ log }) => (owners.isCluster ? remote() : { log, broadcaster }), remote);
   }
 
   /** Returns the name of the member who has sent a prompt or answered a request; null if nobody has. */

@@ -6,6 +6,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
+import { OwnedElsewhereError } from "../../../core/util/gateways.ts";
 import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import type { SessionGit } from "../../../sessions/session-git.ts";
@@ -113,6 +114,7 @@ export class CloneQueue {
     try {
       const session = await directory.find(tenantId, sessionId);
       const { record } = session;
+      if (session.isHeld) return CANCELLED;
       if (!(await needsClone(layout, record))) return null;
       report = (next) => git.setFields(tenantId, sessionId, withState(record, next));
       if ((record.source ?? record.repository)?.state !== "cloning") await report({ state: "cloning" });
@@ -134,7 +136,7 @@ export class CloneQueue {
       return null;
     } catch (error) {
       // A session that is deleted has no state, and one that the gateway interrupts continues after its restart.
-      if (signal.aborted) return CANCELLED;
+      if (signal.aborted || error instanceof OwnedElsewhereError) return CANCELLED;
       const isSafe = error instanceof GitError || error instanceof GatewayError;
       if (!isSafe) warn("cloning a repository failed")(error);
       const reason = isSafe ? error.message : "The gateway's log has the reason.";

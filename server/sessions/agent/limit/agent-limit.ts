@@ -49,6 +49,19 @@ export function defaultAgentLimit(machineBytes: number, cgroupBytes: number): nu
   return Math.max(2, Math.floor((Math.min(machineBytes, cgroupBytes || machineBytes) - GATEWAY_BYTES) / AGENT_BYTES));
 }
 
+/** Returns the limit of this gateway. */
+export function slotsOf({ maxRunningAgents }: AgentLimitOptions["config"]): number {
+  return maxRunningAgents ?? defaultAgentLimit(totalmem(), process.constrainedMemory());
+}
+
+/** Use of the slots of a gateway. */
+export interface SlotLoad {
+  /** Agents that work or wait for a slot. Idle ones give way, and do not count. */
+  readonly busy: number;
+  /** Those of them for which no person waits. */
+  readonly background: number;
+}
+
 /** Limits the agent programs that run on this gateway. `planSlots` has the rules. */
 export class AgentLimit {
   readonly #options: AgentLimitOptions;
@@ -65,7 +78,7 @@ export class AgentLimit {
   constructor(options: AgentLimitOptions) {
     const { config, metrics } = options;
     this.#options = options;
-    this.#limit = config.maxRunningAgents ?? defaultAgentLimit(totalmem(), process.constrainedMemory());
+    this.#limit = slotsOf(config);
     metrics.addGauge("diminuendo_running_agents", "Agent programs that run, including idle ones.", () => this.#running.size);
     metrics.addGauge("diminuendo_waiting_agents", "Agent programs that wait to start because of the limit.", () => this.#waiting.size);
     metrics.addGauge("diminuendo_agent_limit", "Maximum number of running agent programs.", () => this.#limit);
@@ -74,6 +87,11 @@ export class AgentLimit {
   /** Whether a further agent would neither wait nor displace another one. */
   get hasRoom(): boolean {
     return this.#running.size + this.#waiting.size < this.#limit;
+  }
+
+  get load(): SlotLoad {
+    const busy = [...this.#running.values().filter(({ use }) => use === "working" || use === "unanswered"), ...this.#waiting];
+    return { busy: busy.length + this.#options.hosts.untakenAgents, background: busy.filter(({ kind }) => kind === "background").length };
   }
 
   /** Queues an agent for a slot. */

@@ -28,8 +28,7 @@ export interface Slots<C extends Claim> {
 
 /** Decides which waiting agents start, which running ones stop for others, and which waiting ones have no slot in sight. Pure. */
 export function planSlots<C extends Claim>({ limit, running, waiting, served }: Slots<C>): Record<"start" | "stop" | "blocked", C[]> {
-  // A quarter is reserved for people.
-  const maxBackground = Math.max(1, Math.floor(limit * 0.75));
+  const maxBackground = maxBackgroundAgents(limit);
   const yielding = running
     .filter(({ use }) => use !== "working")
     .sort((left, right) => YIELDING.indexOf(left.use) - YIELDING.indexOf(right.use) || left.since - right.since);
@@ -62,6 +61,11 @@ export function planSlots<C extends Claim>({ limit, running, waiting, served }: 
     candidates = candidates.filter((claim) => claim !== next);
   }
   return { start, stop: stop.filter(({ use }) => use !== "ending"), blocked: [...blocked] };
+}
+
+/** Returns the number of slots that work in the background may use. A quarter is reserved for people. */
+export function maxBackgroundAgents(limit: number): number {
+  return Math.max(1, Math.floor(limit * 0.75));
 }
 
 /** Returns the tenants that owe a slot to a blocked one, which has no agent, or at least two fewer. Pure. */

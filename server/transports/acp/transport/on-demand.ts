@@ -21,4 +21,8 @@ export class AcpOnDemand {
   async closeAll(): Promise<void> {
     await (await this.#gateway)?.closeAll();
   }
+
+  async closeSession(sessionId: string): Promise<void> {
+    (await this.#gateway)?.closeSession(sessionId);
+  }
 }

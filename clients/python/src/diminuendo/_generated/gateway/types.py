@@ -1763,8 +1763,12 @@ class AgentStarting(TypedDict):
     and paths. Absent if it has written none. While the gateway installs the program, the progress of that.
     """
     isWaiting: NotRequired[bool]
-    """True if the start has not begun, because the gateway runs its maximum number of agents. `output` then says so. Another event of this
-    type follows when the start begins.
+    """True if the start has not begun, because the gateway runs its maximum number of agents, or because the session has no worker.
+    `output` then says so. Another event of this type follows when the reason changes, and when the start begins.
+    """
+    workerLabels: NotRequired[list[str]]
+    """Labels of the worker for which the turn waits, because the cluster has no such worker; empty if any would do. Absent if it waits for
+    another agent to finish, or does not wait.
     """
 
 

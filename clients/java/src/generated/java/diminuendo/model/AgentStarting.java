@@ -3,6 +3,7 @@
 package diminuendo.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 
 /**
  * The agent is still starting. Sent about once a second while the agent's program writes to its standard error, less
@@ -14,8 +15,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param elapsedMs Time since the start began, in milliseconds.
  * @param output Newest lines that the program has written to its standard error since the last event of this type, without secrets
  * and paths. Absent if it has written none. While the gateway installs the program, the progress of that. Optional.
- * @param isWaiting True if the start has not begun, because the gateway runs its maximum number of agents. {@code output} then says so. Another event of this
- * type follows when the start begins. Optional.
+ * @param isWaiting True if the start has not begun, because the gateway runs its maximum number of agents, or because the session has no worker.
+ * {@code output} then says so. Another event of this type follows when the reason changes, and when the start begins. Optional.
+ * @param workerLabels Labels of the worker for which the turn waits, because the cluster has no such worker; empty if any would do. Absent if it waits for
+ * another agent to finish, or does not wait. Optional.
  */
 public record AgentStarting(
     String sessionId,
@@ -24,7 +27,8 @@ public record AgentStarting(
     String turnId,
     long elapsedMs,
     String output,
-    Boolean isWaiting) implements DurableEvent, SessionStreamEvent {
+    Boolean isWaiting,
+    List<String> workerLabels) implements DurableEvent, SessionStreamEvent {
   /** Always {@code agent.starting}. */
   @JsonProperty("type") public String type() { return "agent.starting"; }
 }

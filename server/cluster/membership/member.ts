@@ -1,0 +1,41 @@
+import type { RoleConfig } from "../../core/config/role.ts";
+import type { Peer } from "../../core/util/gateways.ts";
+import type { SlotLoad } from "../../sessions/agent/limit/agent-limit.ts";
+
+/** A gateway that is not gone. */
+export interface Member extends Peer {
+  readonly draining: boolean;
+  readonly role: RoleConfig["role"];
+  readonly labels: readonly string[];
+  /** Null for version 0.2, which reports no load and cannot continue a waiting turn. */
+  readonly slots: number | null;
+  /** Identifies its data folder. */
+  readonly disk: string;
+  /** As of its last heartbeat; null until it serves. */
+  readonly load: Load | null;
+}
+
+/** The work that a gateway has. */
+export interface Load extends SlotLoad {
+  /** New sessions that are expected to need a slot soon. */
+  readonly reserved: number;
+  /** Sessions and other things that it owns. */
+  readonly claims: number;
+  /** Whether its disk has room. */
+  readonly hasRoom: boolean;
+  readonly waiting: readonly WaitingTurns[];
+}
+
+/** Turns of one gateway that a further worker with the same labels would help. */
+export interface WaitingTurns {
+  readonly labels: readonly string[];
+  readonly isBackground: boolean;
+  readonly count: number;
+  /** Times at which the oldest ones began, in Unix milliseconds. */
+  readonly oldest: readonly number[];
+}
+
+/** Completes the announcement of a gateway. Version 0.2 sends only its ID and address. */
+export function toMember(announced: Peer & Partial<Member>): Member {
+  return { draining: false, role: "all", labels: [], slots: null, disk: announced.id, load: null, ...announced };
+}
