@@ -81,10 +81,13 @@ export async function startApp({ listener, onBuilt, metrics = new Metrics(), now
   const { identity = null, platform, unlessFenced } = core;
   const accounts = identity && (await import("../identity/builtin/start-accounts.ts"));
   const notice = identity && accounts && (await accounts.startAccounts(identity, modules.contextOf("accounts"), people, parts));
-  const sweep = async () => {
+  const sweeper = (hooks: readonly ("sweep" | "sweepFolder")[]) => async () => {
     const tenantIds = await parts.directory.tenants();
-    for (const module of all) await module.sweep?.(tenantIds);
+    for (const module of all) for (const hook of hooks) await module[hook]?.(tenantIds);
   };
+  const { hasFileCopies } = core.storage.layout;
+  const sweep = sweeper(hasFileCopies ? ["sweep"] : ["sweep", "sweepFolder"]);
+  const sweepCopies = hasFileCopies ? sweeper(["sweepFolder"]) : async () => undefined;
   const daily = new DailySweep({ gateways: core.gateways, platform, sweep, now });
   // For commands on the same host.
   writeFact(platform, "publicUrl", identity?.publicUrl ?? null).catch((error: unknown) => {
@@ -103,9 +106,11 @@ export async function startApp({ listener, onBuilt, metrics = new Metrics(), now
     .then(() => startTenants(all, parts.directory, core.logger, closing.signal))
     // The registries of a cluster are never restored without the index.
     .then(async () => void (await (core.gateways.isCluster ? people.memberships.complete() : people.memberships.fill())))
+    .then(sweepCopies)
     .then(() => daily.run());
   logged(opening);
   const sweeping = setInterval(() => logged(daily.run()), daily.intervalMs).unref();
+  const sweepingCopies = setInterval(() => logged(sweepCopies()), DAY_MS).unref();
   if (listener.isInherited) {
     // Requests with a token would fail until then.
     if (identity !== null) await waitAtMost(identity.settled(), ACCOUNTS_MS);
@@ -121,6 +126,7 @@ export async function startApp({ listener, onBuilt, metrics = new Metrics(), now
     async close(reason, isHandedOver = false) {
       closing.abort();
       clearInterval(sweeping);
+      clearInterval(sweepingCopies);
       parts.owners.close();
       parts.directory.recovery.close();
       core.cluster?.adoption.stop();

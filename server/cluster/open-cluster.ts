@@ -119,7 +119,7 @@ export async function openCluster({
     fence.onClose(() => void inheritance.hosts.end());
     undo.push(() => inheritance.hosts.end());
 
-    const layout = new Layout({ root: join(dataDir, "copies"), shared: { root: filesDir, gatewayId: id } });
+    const layout = new Layout({ root: join(dataDir, "copies"), shared: { root: filesDir, gatewayId: id, isCopy: bucket !== null } });
     await emptyFolder(layout.root);
     // Older versions kept their search indexes there.
     await removeTree(join(dataDir, "search"));

@@ -76,6 +76,8 @@ export interface Module {
   onMemberErasure?(tenantId: string, userId: string): Promise<readonly Statement[]>;
   /** Removes old data, once a day. Must log its failures instead of rejecting. */
   sweep?(tenantIds: readonly string[]): Promise<void>;
+  /** Like `sweep`, for `Layout.files`. If each gateway has its own folder, each one runs it, also at its start. */
+  sweepFolder?(tenantIds: readonly string[]): Promise<void>;
 
   /** Runs before the gateway serves requests. */
   start?(): Promise<void>;

@@ -40,7 +40,7 @@ export function diskMonitorModule({ config, storage, platform, metrics, logger, 
       const space = { size: blocks * bsize, free: bavail * bsize };
       metrics.diskSize.set({ folder }, space.size);
       metrics.diskFree.set({ folder }, space.free);
-      if (folder === "files" || config.cluster === null) {
+      if (folder === "files" || storage.layout.hasLocalFiles) {
         workspaceDisk = { sizeBytes: space.size, freeBytes: space.free };
         sessions.reducer.diskMeasured(diskLevel(space.size, space.free) !== null);
       }
@@ -53,7 +53,7 @@ export function diskMonitorModule({ config, storage, platform, metrics, logger, 
   }
 
   const checks = [checkOf("data", config.dataDir, `DATA_DIR on ${hostname()}`)];
-  if (config.cluster !== null) checks.push(checkOf("files", config.cluster.filesDir, "FILES_DIR"));
+  if (!storage.layout.hasLocalFiles) checks.push(checkOf("files", storage.layout.files, "FILES_DIR"));
   const measure = () => {
     for (const check of checks) check.run().catch((error: unknown) => logger.warn({ error }, "checking the disk space failed"));
   };

@@ -35,7 +35,7 @@ export function storageModule({ storage, gate, gateways, logger, now }: ModuleCo
   const timer = setInterval(limitIfLow, LIMITS.workspaceIdleOnLowDisk).unref();
   return {
     operations: { storage: new StorageOperations({ storage, gate, records, reducer, meter, threads, disk, warn }) },
-    sweep: limitCaches,
+    sweepFolder: limitCaches,
     stop() {
       clearInterval(timer);
       closing.abort();

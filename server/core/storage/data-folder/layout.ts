@@ -3,7 +3,9 @@ import { existsSync, lstatSync, realpathSync } from "node:fs";
 import { join, resolve } from "node:path";
 
 /** The data folder; for a gateway of a cluster, the folder of its databases and the folder that all gateways share. */
-export type Folders = string | { readonly root: string; readonly shared: { readonly root: string; readonly gatewayId: string } };
+export type Folders =
+  | string
+  | { readonly root: string; readonly shared: { readonly root: string; readonly gatewayId: string; readonly isCopy?: boolean } };
 
 /** Paths of all files of a gateway. */
 export class Layout {
@@ -28,9 +30,14 @@ export class Layout {
     return typeof this.folders !== "string";
   }
 
+  /** Whether `files` has copies of what a bucket holds. Each gateway then has its own. */
+  get hasFileCopies(): boolean {
+    return typeof this.folders !== "string" && this.folders.shared.isCopy === true;
+  }
+
   /** Whether `files` is beside the databases, and therefore not on a network file system. */
   get hasLocalFiles(): boolean {
-    return !this.hasCopies;
+    return !this.hasCopies || this.hasFileCopies;
   }
 
   get journal(): string {
