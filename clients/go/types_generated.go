@@ -9259,13 +9259,15 @@ type StorageUsage struct {
 	Measuring bool `json:"measuring"`
 	// Sum of `bytes`.
 	TotalBytes int64 `json:"totalBytes"`
-	// Bytes on the disk, by kind. A file with several hard links is divided among them. Data in PostgreSQL and S3 is not counted.
+	// Bytes on the disks, by kind. A file with several hard links is divided among them. Data in PostgreSQL is not counted, and of a bucket
+	// only the files of sessions, as `history`.
 	Bytes StorageKinds `json:"bytes"`
 	// The sessions that take the most space, largest first.
 	Sessions []SessionSize `json:"sessions" zero:"[]"`
 }
 
-// StorageKinds: Bytes on the disk, by kind. A file with several hard links is divided among them. Data in PostgreSQL and S3 is not counted.
+// StorageKinds: Bytes on the disks, by kind. A file with several hard links is divided among them. Data in PostgreSQL is not counted, and of a bucket
+// only the files of sessions, as `history`.
 type StorageKinds struct {
 	// Working files of sessions, with their dependencies and repositories.
 	Workspaces int64 `json:"workspaces"`
@@ -9332,7 +9334,7 @@ type StorageOverviewParams struct {
 type StorageOverview struct {
 	// Whether sizes are still being measured, and may be missing or old. Repeat the request until it is false.
 	Measuring bool `json:"measuring"`
-	// Null if the file system has not answered yet.
+	// The disk of the workspaces; the fullest one if there are several. Null if the file system has not answered yet.
 	Disk *DiskSpace `json:"disk"`
 	// The tenants that take the most space, largest first.
 	Tenants []TenantSize `json:"tenants" zero:"[]"`

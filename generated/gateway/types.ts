@@ -10066,7 +10066,10 @@ export interface StopTurn {
   sessionId: SessionId;
 }
 
-/** Bytes on the disk, by kind. A file with several hard links is divided among them. Data in PostgreSQL and S3 is not counted. */
+/**
+ * Bytes on the disks, by kind. A file with several hard links is divided among them. Data in PostgreSQL is not counted, and of a bucket
+ * only the files of sessions, as `history`.
+ */
 export interface StorageKinds {
   /** Working files of sessions, with their dependencies and repositories. */
   workspaces: Count;
@@ -10084,7 +10087,7 @@ export interface StorageKinds {
 export interface StorageOverview {
   /** Whether sizes are still being measured, and may be missing or old. Repeat the request until it is false. */
   measuring: boolean;
-  /** Null if the file system has not answered yet. */
+  /** The disk of the workspaces; the fullest one if there are several. Null if the file system has not answered yet. */
   disk: DiskSpace | null;
   /** The tenants that take the most space, largest first. */
   tenants: TenantSize[];

@@ -116,7 +116,7 @@ interface Skills {
    */
   @post
   @permission(Permission.skillWrite)
-  @raises(ErrorCode.FILE_TOO_LARGE, ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE)
+  @raises(ErrorCode.FILE_TOO_LARGE, ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.OBJECTS_UNAVAILABLE)
   create(
     ...IdempotentRequest,
     @header contentType: "multipart/form-data",
@@ -131,7 +131,7 @@ interface Skills {
   @get
   @route("/{skillId}")
   @permission(Permission.skillRead)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.OBJECTS_UNAVAILABLE)
   read(@path skillId: SkillId): Versioned<SkillContent> | NotModified | Problem;
 
   /**
@@ -143,7 +143,7 @@ interface Skills {
   @permission(Permission.skillWrite)
   @raises(
     ErrorCode.NOT_FOUND, ErrorCode.FILE_TOO_LARGE, ErrorCode.CONFLICT, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
-    ErrorCode.CONFIG_UNAVAILABLE
+    ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.OBJECTS_UNAVAILABLE
   )
   replace(
     @path skillId: SkillId,
@@ -160,7 +160,7 @@ interface Skills {
   @delete
   @route("/{skillId}")
   @permission(Permission.skillManage)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.OBJECTS_UNAVAILABLE)
   delete(@path skillId: SkillId, ...VersionedRequest): Deleted | Problem;
 
   /** Downloads a skill as a ZIP archive with its folder. */
@@ -168,7 +168,7 @@ interface Skills {
   @get
   @route("/{skillId}/content")
   @permission(Permission.skillRead)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.OBJECTS_UNAVAILABLE)
   content(@path skillId: SkillId): SkillArchive | Problem;
 
   /**

@@ -28,7 +28,10 @@ enum WorkspaceState {
   failed,
 }
 
-/** Bytes on the disk, by kind. A file with several hard links is divided among them. Data in PostgreSQL and S3 is not counted. */
+/**
+ * Bytes on the disks, by kind. A file with several hard links is divided among them. Data in PostgreSQL is not counted, and of a bucket
+ * only the files of sessions, as `history`.
+ */
 model StorageKinds {
   /** Working files of sessions, with their dependencies and repositories. */
   workspaces: Count;
@@ -97,7 +100,7 @@ model DiskSpace {
 model StorageOverview {
   ...PickProperties<StorageUsage, "measuring">;
 
-  /** Null if the file system has not answered yet. */
+  /** The disk of the workspaces; the fullest one if there are several. Null if the file system has not answered yet. */
   disk: DiskSpace | null;
 
   /** The tenants that take the most space, largest first. */

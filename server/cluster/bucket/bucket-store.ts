@@ -3,6 +3,7 @@ import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { type FileStore, folderStore } from "../../core/storage/file-store/file-store.ts";
 import type { S3Store } from "../../files/uploads/objects/s3-store.ts";
 import type { Database } from "../database/database.ts";
+import { UploadPieces } from "./content/upload-pieces.ts";
 
 export interface BucketStoreOptions {
   /** ID of the gateway. */
@@ -19,6 +20,8 @@ export function bucketStore(options: BucketStoreOptions): FileStore {
   const local = folderStore(options.layout);
   return {
     objectsIn: (folder) => options.bucket.in(folder),
+    uploads: new UploadPieces(options),
+    removeTenant: (tenantId) => options.bucket.removeTenant(tenantId),
 
     sessions: local.sessions,
 

@@ -20,6 +20,7 @@ import { BRANCH_PATTERN_COLUMN, REPOSITORY_SETUP_COLUMNS, WORKER_LABELS_COLUMN }
 import { ROOM_TABLES, VISITOR_USE_COLUMN } from "./tables/rooms.ts";
 import { SEARCH_TABLES } from "./tables/search.ts";
 import { SQLITE_FUNCTIONS } from "./tables/sqlite-functions.ts";
+import { UPLOAD_PIECE_TABLE } from "./tables/upload-pieces.ts";
 
 /**
  * Migrations of the database in PostgreSQL. Never change a released one. Gateways of the version before must work with each, because
@@ -46,7 +47,7 @@ export const MIGRATIONS: readonly string[] = [
   BRANCH_PATTERN_COLUMN,
   REVIEW_TABLE,
   VISITOR_USE_COLUMN,
-  [BUCKET_COLUMN, PLACEMENT_TABLES, KEY_FILE_TABLE, WORKER_LABELS_COLUMN].join("\n"),
+  [BUCKET_COLUMN, UPLOAD_PIECE_TABLE, PLACEMENT_TABLES, KEY_FILE_TABLE, WORKER_LABELS_COLUMN].join("\n"),
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

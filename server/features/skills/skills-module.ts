@@ -10,14 +10,23 @@ interface Needs {
   readonly settings: Settings;
 }
 
-export function skillsModule({ storage: { layout }, gateways, logger, now }: ModuleContext, needs: Needs) {
+export function skillsModule({ storage: { layout, files }, gateways, logger, now }: ModuleContext, needs: Needs) {
   const { records, catalogues, launchSettings } = needs.parts;
   const { settings } = needs;
-  const skills = new SkillsService({ store: settings.configStore, changes: gateways.queue("skills"), layout, logger, now });
+  const skills = new SkillsService({
+    store: settings.configStore,
+    changes: gateways.queue("skills"),
+    layout,
+    files,
+    gateways,
+    logger,
+    now,
+  });
   launchSettings.add(skillsProvision({ skills, layout, catalogue: catalogues.operator, logger }));
   return {
     skills,
     operations: { skills: new SkillsOperations({ skills, sessions: records, settings }) },
     sweep: (tenantIds) => skills.sweepAll(tenantIds),
+    sweepFolder: (tenantIds) => skills.sweepCopies(tenantIds),
   } satisfies Module & { skills: SkillsService };
 }

@@ -53,7 +53,7 @@ export class SkillsOperations implements rest.SkillsOperations<Call> {
   async read({ skillId }: rest.SkillsReadInput, { membership: { tenantId } }: Call) {
     const { skills } = this.#options;
     const { skill, version } = await skills.find(tenantId, skillId);
-    const archive = skills.archiveOf(tenantId, skill);
+    const archive = await skills.archiveOf(tenantId, skill);
     const [instructions] = await readPacked(archive, (path) => path === SKILL_FILE);
     const body = { ...seenFromTenant(skill), text: instructions?.content.toString() ?? "", files: await listPacked(archive) };
     return versioned(version, body);
@@ -76,7 +76,7 @@ export class SkillsOperations implements rest.SkillsOperations<Call> {
   async content({ skillId }: rest.SkillsContentInput, { membership: { tenantId } }: Call) {
     const { skills } = this.#options;
     const { skill } = await skills.find(tenantId, skillId);
-    const archive = skills.archiveOf(tenantId, skill);
+    const archive = await skills.archiveOf(tenantId, skill);
     const headers = {
       "content-disposition": contentDisposition("attachment", `${skill.name}.zip`),
       "content-length": String((await stat(archive)).size),

@@ -8,7 +8,7 @@ import { placeSkills } from "./placement.ts";
 import type { SkillsService } from "./skills-service.ts";
 
 export interface SkillsProvisionOptions extends Pick<ModuleContext, "logger"> {
-  readonly skills: Pick<SkillsService, "enabledIn">;
+  readonly skills: Pick<SkillsService, "enabledIn" | "archiveOf">;
   readonly layout: Layout;
   readonly catalogue: Pick<AgentCatalogue, "skillsFolder">;
 }
@@ -26,6 +26,8 @@ export function skillsProvision({ skills, layout, catalogue, logger }: SkillsPro
     let known: readonly { name: string; description: string; folder: string }[];
     try {
       const enabled = await skills.enabledIn(tenantId, { sessionId, ...(projectId === null ? {} : { projectId }) });
+      // Fetch all archives first, so that an outage removes no skill.
+      for (const skill of enabled) await skills.archiveOf(tenantId, skill);
       await placeSkills(enabled, { layout, tenantId, sessionId, folder: path, logger: sessionLog });
       known = enabled.map(({ name, description }) => ({ name, description, folder: `${path}/${name}` }));
     } catch (error) {

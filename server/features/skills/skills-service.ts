@@ -1,21 +1,19 @@
 import type { Skill } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { checkPreconditions, found, isWriteConflict, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
-import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { Queue } from "../../core/util/queues.ts";
 import { isMissing } from "../../files/workspace/direct-call.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import type { TenantConfiguration } from "../settings/tenant-configuration.ts";
-import { SkillArchives } from "./skill-archives.ts";
+import { SkillArchives, type SkillArchivesOptions } from "./skill-archives.ts";
 import type { SkillFiles } from "./skill-files.ts";
 import { changeSetting, type Scope, seenFrom } from "./skill-settings.ts";
 import { type SkillRecord, SkillStore, type StoredSkill } from "./skill-store.ts";
 
-export interface SkillsServiceOptions extends Pick<ModuleContext, "logger" | "now"> {
+export interface SkillsServiceOptions extends Omit<SkillArchivesOptions, "usedHashes">, Pick<ModuleContext, "now"> {
   readonly store: ConfigStore;
   /** Runs changes of a tenant one after the other: an archive must not be removed while another skill with the same files is added. */
   readonly changes: Queue;
-  readonly layout: Layout;
 }
 
 /** Maker of a change. */
@@ -38,7 +36,7 @@ export class SkillsService {
     this.#options = options;
     this.#changes = options.changes;
     const usedHashes = async (tenantId: string) => new Set((await (await this.#skills(tenantId)).all()).map(({ hash }) => hash));
-    this.#archives = new SkillArchives({ layout: options.layout, usedHashes, logger: options.logger });
+    this.#archives = new SkillArchives({ ...options, usedHashes });
   }
 
   /** Returns a page of skills as a scope sees them. @throws GatewayError INVALID_MESSAGE for an invalid cursor */
@@ -58,9 +56,9 @@ export class SkillsService {
     return found(await (await this.#skills(tenantId)).find(id), "skill");
   }
 
-  /** Returns the path of the archive with the files of a skill. */
-  archiveOf(tenantId: string, { hash }: Pick<SkillRecord, "hash">): string {
-    return this.#options.layout.skill(tenantId, hash);
+  /** Returns the path of the archive with the files of a skill. @throws GatewayError OBJECTS_UNAVAILABLE */
+  archiveOf(tenantId: string, { hash }: Pick<SkillRecord, "hash">): Promise<string> {
+    return this.#archives.pathOf(tenantId, hash);
   }
 
   /**
@@ -137,10 +135,10 @@ export class SkillsService {
     return seen;
   }
 
-  /** Returns the skills that are enabled in a scope. Does not need the configuration store if the tenant has no skills. */
+  /** Returns the skills that are enabled in a scope. Does not need the configuration store if the folder shows that there are none. */
   async enabledIn(tenantId: string, scope: Scope): Promise<readonly SkillRecord[]> {
     const { layout } = this.#options;
-    if (await isMissing(layout.hasLocalFiles, layout.skills(tenantId))) return [];
+    if (!layout.hasFileCopies && (await isMissing(layout.hasLocalFiles, layout.skills(tenantId)))) return [];
     const tenant = await this.#tenant(tenantId);
     const skills = await new SkillStore(tenant, tenantId).all();
     return (await seenFrom(tenant, tenantId, scope, skills)).filter(({ enabled }) => enabled);
@@ -148,12 +146,18 @@ export class SkillsService {
 
   /** Removes files of skills that killed gateways have left. Logs failures. */
   async sweepAll(tenantIds: readonly string[]): Promise<void> {
-    const { logger } = this.#options;
     for (const tenantId of tenantIds) {
-      await this.#changes
-        .run(tenantId, () => this.#archives.sweep(tenantId))
-        .catch((error: unknown) => logger.warn({ tenantId, error }, "failed to remove unused archives of skills"));
+      await this.#changes.run(tenantId, () => this.#archives.sweep(tenantId)).catch(this.#warning(tenantId));
     }
+  }
+
+  /** See `SkillArchives.sweepCopies`. Logs failures. */
+  async sweepCopies(tenantIds: readonly string[]): Promise<void> {
+    for (const tenantId of tenantIds) await this.#archives.sweepCopies(tenantId).catch(this.#warning(tenantId));
+  }
+
+  #warning(tenantId: string): (error: unknown) => void {
+    return (error) => this.#options.logger.warn({ tenantId, error }, "failed to remove unused archives of skills");
   }
 
   async #update(

@@ -30,10 +30,9 @@ export class ContentSummary {
     this.#hash.update(piece);
   }
 
-  /** Writes a piece to a file, and adds it. @param start position in the file at which the summarized content begins */
-  async write(file: FileHandle, piece: Uint8Array, start = 0): Promise<void> {
-    // A write to an almost full disk may stop early.
-    for (let at = 0; at < piece.length; ) at += (await file.write(piece, at, piece.length - at, start + this.size + at)).bytesWritten;
+  /** Writes a piece to a file, and adds it. */
+  async write(file: FileHandle, piece: Uint8Array): Promise<void> {
+    await writeAt(file, piece, this.size);
     this.add(piece);
   }
 
@@ -41,4 +40,9 @@ export class ContentSummary {
   facts(declared: string | undefined): ContentFacts {
     return { mimeType: detectMediaType(this.#head, declared), size: this.size, hash: this.#hash.copy().digest("hex") };
   }
+}
+
+/** Writes all of a piece. One write to an almost full disk may stop early. */
+export async function writeAt(file: FileHandle, piece: Uint8Array, position: number): Promise<void> {
+  for (let at = 0; at < piece.length; ) at += (await file.write(piece, at, piece.length - at, position + at)).bytesWritten;
 }

@@ -57,7 +57,7 @@ export class FileSweep {
         for (const { hash } of batch) if (this.#mayRun(tenantId)) await uploads.objects.release(tenantId, hash);
       }
       if (!this.#mayRun(tenantId)) return;
-      await resumable.sweep(tenantId);
+      await resumable.sweep(tenantId, now - ORPHANED_MS);
       const used = await storage.query<{ hash: string }>({ kind: "registry", tenantId }, "SELECT hash FROM objects", []);
       await uploads.objects.sweep(tenantId, new Set(used.map(({ hash }) => hash)), now - ORPHANED_MS, this.#closed.signal);
     });

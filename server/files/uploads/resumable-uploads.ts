@@ -1,22 +1,21 @@
 import { randomUUID } from "node:crypto";
-import { constants } from "node:fs";
-import { mkdir, open, rm, stat } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { Readable } from "node:stream";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ResumableUpload } from "../../../generated/gateway/types.ts";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { UploadBytes, UploadKey } from "../../core/storage/file-store/upload-bytes.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
-import { namesIn, nullIfAbsent, syncUpTo } from "../../core/util/files.ts";
 import { ALONE, type Gateways } from "../../core/util/gateways.ts";
 import type { Queue } from "../../core/util/queues.ts";
 import { withIdleTimeout } from "../../core/util/streams.ts";
 import { ContentSummary } from "./content-summary.ts";
 import type { Condition } from "./file-rows.ts";
 import { PAUSE_MS } from "./form-receiver.ts";
+import { PartialFiles } from "./partial-files.ts";
 import type { UploadMetadata, UploadPurpose } from "./tus-protocol.ts";
 import type { LocalFile, Uploads } from "./uploads.ts";
 
@@ -52,7 +51,9 @@ export class ResumableUploads {
   readonly #uploads: Uploads;
   readonly #now: () => number;
   readonly #gateways: Gateways;
-  readonly #partial: PartialFiles;
+  readonly #partial: UploadBytes;
+  /** By the ID of the upload. */
+  readonly #summaries = new BoundedMap<string, ContentSummary>(KEPT_SUMMARIES);
   /** Changes, by `uploadKey`. */
   readonly #changes: Queue;
   /** Interrupts the latest request of an upload at this gateway, by `uploadKey`. */
@@ -64,7 +65,7 @@ export class ResumableUploads {
     this.#uploads = uploads;
     this.#now = now;
     this.#gateways = gateways;
-    this.#partial = new PartialFiles({ isShared: gateways.isCluster });
+    this.#partial = storage.files.uploads ?? new PartialFiles(storage.layout);
     this.#changes = gateways.queue("uploads");
     gateways.subscribe(TAKEN_OVER, (key: string) => this.#interrupt(key));
   }
@@ -93,9 +94,9 @@ export class ResumableUploads {
     if (size > 0) await commit(statements);
     else {
       // No request follows for an empty file.
-      await this.#change(tenantId, row.id, async (path) => {
-        await this.#partial.append(path, [], 0);
-        await this.#finish(call, row, path, statements);
+      await this.#change(tenantId, row.id, async (empty) => {
+        await this.#partial.append(empty, Readable.from([]));
+        await this.#finish(call, row, empty, statements);
       });
     }
     return upload;
@@ -104,7 +105,7 @@ export class ResumableUploads {
   /** Returns an upload of the caller, and its `Upload-Metadata`. @throws GatewayError NOT_FOUND */
   async read(call: Call, uploadId: string): Promise<{ upload: ResumableUpload; metadata: string }> {
     // The length comes first: the file is removed once the row says that the upload is finished.
-    const length = await this.#partial.lengthOf(this.#pathOf(call.membership.tenantId, uploadId));
+    const length = await this.#partial.lengthOf({ tenantId: call.membership.tenantId, id: uploadId });
     const row = await this.#find(call, uploadId);
     return { upload: present(row, length), metadata: row.metadata };
   }
@@ -117,7 +118,7 @@ export class ResumableUploads {
    */
   async list(call: Call, ofAll: boolean, before: number, limit: number): Promise<{ number: number; upload: ResumableUpload }[]> {
     const found = await this.#own(call, ["is_finished = 0 AND number < ?", before], limit, ofAll);
-    const lengthOf = (id: string) => this.#partial.lengthOf(this.#pathOf(call.membership.tenantId, id));
+    const lengthOf = (id: string) => this.#partial.lengthOf({ tenantId: call.membership.tenantId, id });
     return Promise.all(found.map(async (row) => ({ number: row.number, upload: present(row, await lengthOf(row.id)) })));
   }
 
@@ -129,18 +130,18 @@ export class ResumableUploads {
    */
   append(call: Call, uploadId: string, offset: number, body: AsyncIterable<Uint8Array>): Promise<ResumableUpload> {
     const { tenantId } = call.membership;
-    return this.#change(tenantId, uploadId, async (path, interrupted) => {
+    return this.#change(tenantId, uploadId, async (upload, interrupted) => {
       const row = await this.#find(call, uploadId);
-      const length = await this.#partial.lengthOf(path);
+      const length = await this.#partial.lengthOf(upload);
       const current = present(row, length).offset;
       if (offset !== current) throw new GatewayError("CONFLICT", `The upload is at offset ${current}, not ${offset}. Continue from there.`);
       const paused = () => new GatewayError("INVALID_MESSAGE", `The body must not pause for more than ${PAUSE_MS / 1000} s.`);
       const bytes = this.#renewing(tenantId, row, withIdleTimeout(body, PAUSE_MS, paused, interrupted));
       if (row.is_finished || length === row.size) await discard(bytes, row.size - offset, row.size);
-      else await this.#partial.append(path, bytes, row.size);
-      const received = await this.#partial.lengthOf(path);
+      else await this.#store(upload, bytes, length, row.size);
+      const received = await this.#partial.lengthOf(upload);
       if (row.is_finished || received < row.size) return present(row, received);
-      await this.#finish(call, row, path, [{ sql: "UPDATE uploads SET is_finished = 1 WHERE id = ?", params: [row.id] }]);
+      await this.#finish(call, row, upload, [{ sql: "UPDATE uploads SET is_finished = 1 WHERE id = ?", params: [row.id] }]);
       return present({ ...row, is_finished: 1 }, received);
     });
   }
@@ -149,21 +150,21 @@ export class ResumableUploads {
   async delete(call: Call, uploadId: string): Promise<void> {
     const { tenantId } = call.membership;
     const { id } = await this.#find(call, uploadId, call.membership.may("file:manage"));
-    await this.#change(tenantId, id, async (path) => {
+    await this.#change(tenantId, id, async (upload) => {
       await this.#uploads.transact(tenantId, [{ sql: "DELETE FROM uploads WHERE id = ?", params: [id] }]);
-      await this.#partial.remove(path);
+      await this.#partial.remove(upload);
     });
   }
 
-  /** Removes expired uploads, and bytes that belong to no unfinished upload. */
-  async sweep(tenantId: string): Promise<void> {
+  /** Removes expired uploads, and bytes that belong to no unfinished upload. @param before see `UploadBytes.sweep` */
+  async sweep(tenantId: string, before: number): Promise<void> {
     await this.#uploads.transact(tenantId, [{ sql: "DELETE FROM uploads WHERE expires_at <= ?", params: [this.#now()] }]);
-    for (const id of await namesIn(this.#storage.layout.uploads(tenantId))) {
+    for (const id of await this.#partial.sweep(tenantId, before)) {
       const isUnfinished = async () => (await this.#query(tenantId, ["id = ? AND is_finished = 0", id], 1)).length > 0;
       // A request may take long, also at another gateway.
       if (this.#receiving.has(uploadKey(tenantId, id)) || (await isUnfinished())) continue;
       await this.#changes.run(uploadKey(tenantId, id), async () => {
-        if (!(await isUnfinished())) await this.#partial.remove(this.#pathOf(tenantId, id));
+        if (!(await isUnfinished())) await this.#partial.remove({ tenantId, id });
       });
     }
   }
@@ -180,21 +181,51 @@ export class ResumableUploads {
     }
   }
 
+  /** Stores bytes after those so far. @throws GatewayError FILE_TOO_LARGE if they exceed the size; none of them stays then */
+  async #store(upload: UploadKey, bytes: AsyncIterable<Uint8Array>, length: number, size: number): Promise<void> {
+    const summary = length === 0 ? new ContentSummary() : this.#summaryOf(upload, length);
+    let room = size - length;
+    async function* fitting(): AsyncGenerator<Uint8Array> {
+      for await (const piece of bytes) {
+        room -= piece.length;
+        if (room < 0) return;
+        summary?.add(piece);
+        yield piece;
+      }
+    }
+    // After a failure, it may cover bytes that are not stored.
+    this.#summaries.delete(upload.id);
+    await this.#partial.append(upload, fitting());
+    if (room < 0) {
+      await this.#partial.truncate(upload, length);
+      throw uploadTooLong(size);
+    }
+    if (summary !== undefined) this.#summaries.set(upload.id, summary);
+  }
+
+  /** Returns the kept summary of an upload if it covers all of its bytes. */
+  #summaryOf({ id }: UploadKey, length: number): ContentSummary | undefined {
+    const summary = this.#summaries.get(id);
+    return summary?.size === length ? summary : undefined;
+  }
+
   /** Records the file of a complete upload. The bytes are removed only afterwards, so that a kill loses nothing. */
-  async #finish({ membership: { tenantId }, actor }: Call, row: UploadRow, path: string, also: Statement[]): Promise<void> {
+  async #finish({ actor }: Call, row: UploadRow, upload: UploadKey, also: Statement[]): Promise<void> {
     const { id, name, mime_type, size, purpose, created_by: createdBy } = row;
-    const facts = (await this.#partial.summaryOf(path, size)).facts(mime_type ?? undefined);
     const forImport = purpose === "import" && { privacy: "sessions" as const, expiresAt: this.#now() + LIMITS.unusedUploadTime };
     const privacy = purpose === "draft" ? "draft" : "none";
     const isKept = purpose === "keep" || purpose === "import";
-    const file: LocalFile = { id, name, createdBy, privacy, ...facts, ...forImport, path, isKept, quota: "reserved" };
-    await this.#uploads.add(tenantId, actor, [file], () => also);
-    await this.#partial.remove(path);
+    await this.#partial.withFile(upload, async (path) => {
+      const facts = (this.#summaryOf(upload, size) ?? (await ContentSummary.ofFile(path))).facts(mime_type ?? undefined);
+      const file: LocalFile = { id, name, createdBy, privacy, ...facts, ...forImport, path, isKept, quota: "reserved" };
+      await this.#uploads.add(upload.tenantId, actor, [file], () => also);
+    });
+    this.#summaries.delete(id);
+    await this.#partial.remove(upload);
   }
 
   /** Runs a change of an upload after interrupting the earlier ones. */
-  async #change<T>(tenantId: string, uploadId: string, change: (path: string, interrupted: AbortSignal) => Promise<T>): Promise<T> {
-    const path = this.#pathOf(tenantId, uploadId);
+  async #change<T>(tenantId: string, uploadId: string, change: (upload: UploadKey, interrupted: AbortSignal) => Promise<T>): Promise<T> {
     const key = uploadKey(tenantId, uploadId);
     const latest = new AbortController();
     this.#interrupt(key);
@@ -202,7 +233,7 @@ export class ResumableUploads {
     try {
       // News that came after the answer would interrupt the next request.
       if (this.#gateways.isCluster) await this.#gateways.publish(TAKEN_OVER, key);
-      return await this.#changes.run(key, () => change(path, latest.signal));
+      return await this.#changes.run(key, () => change({ tenantId, id: uploadId }, latest.signal));
     } catch (error) {
       if (error instanceof GatewayError) throw error;
       // The connection was lost. Nobody receives the error.
@@ -232,10 +263,6 @@ export class ResumableUploads {
     const sql = `SELECT * FROM uploads WHERE ${condition} ORDER BY number DESC LIMIT ?`;
     return this.#storage.query<UploadRow & { number: number }>({ kind: "registry", tenantId }, sql, [...params, limit]);
   }
-
-  #pathOf(tenantId: string, uploadId: string): string {
-    return join(this.#storage.layout.uploads(tenantId), uploadId);
-  }
 }
 
 function uploadKey(tenantId: string, uploadId: string): string {
@@ -251,7 +278,7 @@ async function discard(bytes: AsyncIterable<Uint8Array>, max: number, size: numb
   }
 }
 
-/** @param length number of bytes on the disk */
+/** @param length number of stored bytes */
 function present(
   { id, name, size, fingerprint, created_by, created_at, expires_at, is_finished }: UploadRow,
   length: number,
@@ -261,79 +288,6 @@ function present(
     ...(fingerprint !== null && { fingerprint }),
     ...{ createdBy: created_by, createdAt: new Date(created_at).toISOString(), expiresAt: new Date(expires_at).toISOString() },
   };
-}
-
-/**
- * Files with the bytes of unfinished uploads. Bytes are only appended, and a complete file never changes: it may be an object already, by a
- * second name. Callers use each file one after the other.
- */
-class PartialFiles {
-  /** By path. */
-  readonly #summaries = new BoundedMap<string, ContentSummary>(KEPT_SUMMARIES);
-  readonly #isShared: boolean;
-
-  /** @param isShared whether other machines write to the files, too */
-  constructor({ isShared }: { readonly isShared: boolean }) {
-    this.#isShared = isShared;
-  }
-
-  /** Returns the number of bytes in a file. */
-  async lengthOf(path: string): Promise<number> {
-    if (!this.#isShared) return (await stat(path).catch(nullIfAbsent))?.size ?? 0;
-    // Network file systems answer from their cache, unless the file is opened.
-    const file = await open(path).catch(nullIfAbsent);
-    return file === null ? 0 : (await file.stat().finally(() => file.close())).size;
-  }
-
-  /**
-   * Appends bytes. Those that were written stay if the source fails.
-   *
-   * @param size size of the complete file
-   * @throws GatewayError FILE_TOO_LARGE if there are more bytes; none of them stays then
-   */
-  async append(path: string, bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, size: number): Promise<void> {
-    await mkdir(dirname(path), { recursive: true });
-    // Each byte is written to its own position, so that a gateway that wakes after a takeover adds nothing twice.
-    const file = await open(path, constants.O_WRONLY | constants.O_CREAT);
-    try {
-      const { size: before } = await file.stat();
-      const summary = this.#take(path, before) ?? new ContentSummary();
-      // Without the earlier bytes, the summary only counts.
-      const start = before - summary.size;
-      if (start === 0) this.#summaries.set(path, summary);
-      for await (const piece of bytes) {
-        if (start + summary.size + piece.length > size) {
-          this.#summaries.delete(path);
-          await file.truncate(before);
-          throw uploadTooLong(size);
-        }
-        await summary.write(file, piece, start);
-      }
-    } finally {
-      // The client continues at the length of the file.
-      await file.datasync().finally(() => file.close());
-    }
-    await syncUpTo(dirname(path), dirname(dirname(path)));
-  }
-
-  /** Returns the summary of a complete file. */
-  async summaryOf(path: string, size: number): Promise<ContentSummary> {
-    const summary = this.#take(path, size) ?? (await ContentSummary.ofFile(path));
-    this.#summaries.set(path, summary);
-    return summary;
-  }
-
-  async remove(path: string): Promise<void> {
-    this.#summaries.delete(path);
-    await rm(path, { force: true });
-  }
-
-  /** Returns the kept summary of a file if it covers all of its bytes, which it does not after a failed write. */
-  #take(path: string, length: number): ContentSummary | undefined {
-    const summary = this.#summaries.get(path);
-    this.#summaries.delete(path);
-    return summary?.size === length ? summary : undefined;
-  }
 }
 
 /** Returns the error for bytes beyond the end of an upload. */

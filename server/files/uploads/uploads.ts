@@ -7,6 +7,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { cleanFileName } from "../../core/request/file-name.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { withTemporaryPath } from "../../core/storage/data-folder/temporary-path.ts";
 import type { ByteRange } from "../../core/storage/file-store/object-store.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
@@ -111,7 +112,7 @@ export class Uploads {
     };
     if (Symbol.asyncIterator in content) {
       if (existing !== undefined) return rows.toUploadedFile(existing);
-      return this.objects.withTemporaryPath(async (path) => add(path, await writeFile(path, content)));
+      return withTemporaryPath(this.#storage.layout, async (path) => add(path, await writeFile(path, content)));
     }
     const stored = existing ? rows.toUploadedFile(existing) : await add(content.path, await ContentSummary.ofFile(content.path));
     await rm(content.path, { force: true });

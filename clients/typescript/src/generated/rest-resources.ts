@@ -3615,8 +3615,8 @@ export class SessionPreviewsRest {
 
   /**
    * Creates a link that shows a server or a file of the session in a browser, on a separate origin. The link is valid once, within
-   * `previewLink`. The browser then has access for `previewAccess`, as long as the caller keeps the permission. Fails with `INVALID_STATE` in
-   * a cluster, and outside of development mode if the gateway has no `PREVIEW_DOMAIN`.
+   * `previewLink`. The browser then has access for `previewAccess`, as long as the caller keeps the permission. Fails with `INVALID_STATE`
+   * outside of development mode if the gateway has no `PREVIEW_DOMAIN`.
    *
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/previews`.
    */

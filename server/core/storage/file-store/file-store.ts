@@ -2,6 +2,7 @@ import type { SealedRecords } from "../../security/sealed-secrets.ts";
 import { ON_DISK, type SmallFiles } from "../../util/small-files.ts";
 import type { Layout } from "../data-folder/layout.ts";
 import type { ObjectStore } from "./object-store.ts";
+import type { UploadBytes } from "./upload-bytes.ts";
 
 /**
  * Keeps the files of `Layout.files` for all gateways. Services work on that folder, and tell the store before they read and after they
@@ -10,6 +11,10 @@ import type { ObjectStore } from "./object-store.ts";
 export interface FileStore {
   /** Returns the objects below a folder of each tenant, such as `skills`; null in a folder store. */
   objectsIn(folder: string): ObjectStore | null;
+  /** Null in a folder store, in which they are in `Layout.uploads`. */
+  readonly uploads: UploadBytes | null;
+  /** Removes all that a tenant has outside of the folder. */
+  removeTenant(tenantId: string): Promise<void>;
 
   readonly sessions: SessionFiles;
 
@@ -52,6 +57,8 @@ const done = () => Promise.resolve();
 export function folderStore(layout: Layout): FileStore {
   return {
     objectsIn: () => null,
+    uploads: null,
+    removeTenant: done,
 
     sessions: { restore: done, store: done, read: (_tenantId, _sessionId, use) => use(layout) },
 

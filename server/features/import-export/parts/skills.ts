@@ -19,7 +19,7 @@ export const skills: ArchivePart<"skills"> = {
     for (const skill of await allSkills(context)) {
       const { id, name, enabled, createdBy, warnings } = skill;
       const item = { id, name, enabled, createdBy, ...(warnings === undefined ? {} : { warnings }) };
-      if (await call("addFile", entryName(id), context.skills.archiveOf(tenantId, skill))) items.push(item);
+      if (await call("addFile", entryName(id), await context.skills.archiveOf(tenantId, skill))) items.push(item);
       else tally.fail("skills", { entry: entryName(id) }, `The files of the skill "${name}" are missing.`);
     }
     return items;

@@ -1,12 +1,10 @@
-import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
-import { mkdir, rm } from "node:fs/promises";
-import { join } from "node:path";
 import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
 import type { BucketConfig } from "../../../core/config/objects.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
+import { withTemporaryPath } from "../../../core/storage/data-folder/temporary-path.ts";
 import type { ObjectStore, ReadOptions } from "../../../core/storage/file-store/object-store.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { DiskStore } from "./disk-store.ts";
@@ -98,22 +96,10 @@ export class Objects {
 
   /** Calls a function with the path of a temporary file that has the content of an object. The function must not change the file. */
   withLocalFile<T>(tenantId: string, hash: string, use: (path: string) => Promise<T>): Promise<T> {
-    return this.withTemporaryPath(async (path) => {
+    return withTemporaryPath(this.#options.layout, async (path) => {
       for (const store of await this.#stores()) if (await store.copyTo(tenantId, hash, path)) return use(path);
       throw this.#missing(tenantId, hash);
     });
-  }
-
-  /** Calls a function with the path for a new file, and removes the file afterwards. */
-  async withTemporaryPath<T>(use: (path: string) => Promise<T>): Promise<T> {
-    const { incoming } = this.#options.layout;
-    const path = join(incoming, randomUUID());
-    await mkdir(incoming, { recursive: true });
-    try {
-      return await use(path);
-    } finally {
-      await rm(path, { force: true });
-    }
   }
 
   /** Removes an object unless it is used. Logs a failure: the next sweep tries again. */

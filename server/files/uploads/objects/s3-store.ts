@@ -5,6 +5,7 @@ import {
   AbortMultipartUploadCommand,
   DeleteObjectCommand,
   GetObjectCommand,
+  type _Object as ListedObject,
   ListMultipartUploadsCommand,
   ListObjectsV2Command,
   ListPartsCommand,
@@ -26,6 +27,7 @@ import { withIdleTimeout } from "../../../core/util/streams.ts";
 const PART_BYTES = 16 * 1024 * 1024;
 /** Number of parts of an object that are sent, and kept in memory, at the same time. */
 const PARALLEL_PARTS = 2;
+const PARALLEL_REMOVALS = 8;
 const CONNECT_MS = 3000;
 /** Suggested delay before a request is retried, in ms. */
 const RETRY_MS = 2000;
@@ -118,33 +120,26 @@ export class S3Store implements ObjectStore {
   }
 
   async *list(tenantId: string): AsyncGenerator<StoredObject> {
-    let ContinuationToken: string | undefined;
-    do {
-      const list = new ListObjectsV2Command({ Bucket: this.#bucket, Prefix: this.#folder(tenantId), ContinuationToken });
-      const page = await this.#ask(tenantId, this.#client.send(list));
-      for (const { Key = "", LastModified = new Date() } of page.Contents ?? []) {
-        const hash = Key.slice(Key.lastIndexOf("/") + 1);
-        if (isHash(hash)) yield { hash, storedAt: LastModified.getTime() };
-      }
-      ContinuationToken = page.NextContinuationToken;
-    } while (ContinuationToken);
+    for await (const { Key = "", LastModified = new Date() } of this.#below(tenantId, this.#folder(tenantId))) {
+      const hash = Key.slice(Key.lastIndexOf("/") + 1);
+      if (isHash(hash)) yield { hash, storedAt: LastModified.getTime() };
+    }
   }
 
-  async removeUnfinished(tenantId: string, before: number): Promise<void> {
-    const Bucket = this.#bucket;
-    let after = {};
-    for (;;) {
-      const list = new ListMultipartUploadsCommand({ Bucket, Prefix: this.#folder(tenantId), ...after });
-      const page = await this.#ask(tenantId, this.#client.send(list).catch(nullIf("NoSuchUpload")));
-      for (const upload of page?.Uploads ?? []) {
-        if ((await this.#startOf(tenantId, upload)).getTime() >= before) continue;
-        const { Key, UploadId } = upload;
-        const abort = new AbortMultipartUploadCommand({ Bucket, Key, UploadId });
-        await this.#ask(tenantId, this.#client.send(abort).catch(nullIf("NoSuchUpload")));
-      }
-      if (!page?.IsTruncated) return;
-      after = { KeyMarker: page.NextKeyMarker, UploadIdMarker: page.NextUploadIdMarker };
-    }
+  removeUnfinished(tenantId: string, before: number): Promise<void> {
+    return this.#abortBelow(tenantId, this.#folder(tenantId), before);
+  }
+
+  /** Removes the keys and unfinished writes in all folders of a tenant. */
+  async removeTenant(tenantId: string): Promise<void> {
+    const prefix = `${this.#prefix}${tenantId}/`;
+    await this.#abortBelow(tenantId, prefix, Number.POSITIVE_INFINITY);
+    const objects = this.#below(tenantId, prefix);
+    const remove = async () => {
+      for await (const { Key } of objects)
+        await this.#ask(tenantId, this.#client.send(new DeleteObjectCommand({ Bucket: this.#bucket, Key })));
+    };
+    await Promise.all(Array.from({ length: PARALLEL_REMOVALS }, remove));
   }
 
   async check(): Promise<void> {
@@ -158,6 +153,35 @@ export class S3Store implements ObjectStore {
 
   close(): void {
     this.#client.destroy();
+  }
+
+  async *#below(tenantId: string, Prefix: string): AsyncGenerator<ListedObject> {
+    let ContinuationToken: string | undefined;
+    do {
+      const page = await this.#ask(
+        tenantId,
+        this.#client.send(new ListObjectsV2Command({ Bucket: this.#bucket, Prefix, ContinuationToken })),
+      );
+      yield* page.Contents ?? [];
+      ContinuationToken = page.NextContinuationToken;
+    } while (ContinuationToken);
+  }
+
+  async #abortBelow(tenantId: string, Prefix: string, before: number): Promise<void> {
+    const Bucket = this.#bucket;
+    let after = {};
+    for (;;) {
+      const list = new ListMultipartUploadsCommand({ Bucket, Prefix, ...after });
+      const page = await this.#ask(tenantId, this.#client.send(list).catch(nullIf("NoSuchUpload")));
+      for (const upload of page?.Uploads ?? []) {
+        if ((await this.#startOf(tenantId, upload)).getTime() >= before) continue;
+        const { Key, UploadId } = upload;
+        const abort = new AbortMultipartUploadCommand({ Bucket, Key, UploadId });
+        await this.#ask(tenantId, this.#client.send(abort).catch(nullIf("NoSuchUpload")));
+      }
+      if (!page?.IsTruncated) return;
+      after = { KeyMarker: page.NextKeyMarker, UploadIdMarker: page.NextUploadIdMarker };
+    }
   }
 
   /** Returns when an upload began, or the present if that is unknown. SeaweedFS reports only the times of parts. */

@@ -12,8 +12,8 @@ public final class SessionPreviewsService {
 
   /**
    * Creates a link that shows a server or a file of the session in a browser, on a separate origin. The link is valid once, within
-   * {@code previewLink}. The browser then has access for {@code previewAccess}, as long as the caller keeps the permission. Fails with {@code INVALID_STATE} in
-   * a cluster, and outside of development mode if the gateway has no {@code PREVIEW_DOMAIN}.
+   * {@code previewLink}. The browser then has access for {@code previewAccess}, as long as the caller keeps the permission. Fails with {@code INVALID_STATE}
+   * outside of development mode if the gateway has no {@code PREVIEW_DOMAIN}.
    * <p><code>POST /api/v1/sessions/{sessionId}/previews</code>. Requires {@code session:write}.
    */
   public SessionPreview create(String sessionId, NewSessionPreview body, CallOption... options) {

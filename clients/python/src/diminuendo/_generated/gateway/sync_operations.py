@@ -2921,8 +2921,8 @@ class SyncSessionPreviewsOperations:
         path: Optional[str] = None,
     ) -> SessionPreview:
         """Creates a link that shows a server or a file of the session in a browser, on a separate origin. The link is valid once, within
-        `previewLink`. The browser then has access for `previewAccess`, as long as the caller keeps the permission. Fails with `INVALID_STATE` in
-        a cluster, and outside of development mode if the gateway has no `PREVIEW_DOMAIN`.
+        `previewLink`. The browser then has access for `previewAccess`, as long as the caller keeps the permission. Fails with `INVALID_STATE`
+        outside of development mode if the gateway has no `PREVIEW_DOMAIN`.
 
         `POST /api/v1/sessions/{sessionId}/previews`. Requires `session:write`.
 

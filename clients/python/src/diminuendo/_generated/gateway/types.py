@@ -9704,7 +9704,9 @@ class StopTurn(TypedDict):
 
 
 class StorageKinds(TypedDict):
-    """Bytes on the disk, by kind. A file with several hard links is divided among them. Data in PostgreSQL and S3 is not counted."""
+    """Bytes on the disks, by kind. A file with several hard links is divided among them. Data in PostgreSQL is not counted, and of a bucket
+    only the files of sessions, as `history`.
+    """
 
     workspaces: Count
     """Working files of sessions, with their dependencies and repositories."""
@@ -9732,7 +9734,7 @@ class StorageOverview(TypedDict):
     measuring: bool
     """Whether sizes are still being measured, and may be missing or old. Repeat the request until it is false."""
     disk: Optional[DiskSpace]
-    """Null if the file system has not answered yet."""
+    """The disk of the workspaces; the fullest one if there are several. Null if the file system has not answered yet."""
     tenants: list[TenantSize]
     """The tenants that take the most space, largest first."""
 

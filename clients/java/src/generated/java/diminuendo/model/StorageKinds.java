@@ -3,7 +3,8 @@
 package diminuendo.model;
 
 /**
- * Bytes on the disk, by kind. A file with several hard links is divided among them. Data in PostgreSQL and S3 is not counted.
+ * Bytes on the disks, by kind. A file with several hard links is divided among them. Data in PostgreSQL is not counted, and of a bucket
+ * only the files of sessions, as {@code history}.
  * @param workspaces Working files of sessions, with their dependencies and repositories.
  * @param history Conversations, checkpoints, file versions and the home folders of agents.
  * @param mirrors Mirrors of repositories. Only for a whole tenant. Optional.
