@@ -1,4 +1,5 @@
 # Three gateways, PostgreSQL with a synchronous standby, and a proxy, on one machine. docs/operate/cluster.md explains how to run it.
+# By itself it has a shared volume, which workers.yaml replaces by workers and a bucket.
 name: diminuendo
 
 x-gateway: &gateway

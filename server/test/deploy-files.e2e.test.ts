@@ -43,3 +43,12 @@ test("neither Compose nor Kubernetes pulls our image from a public registry", ()
   const [{ image }] = read("kubernetes/deployment.yaml").spec.template.spec.containers;
   expect(read("kubernetes/kustomization.yaml").images).toEqual([{ name: image, newName: expect.stringMatching(/^\w+\.invalid\//) }]);
 });
+
+test("in Kubernetes, the ingress has the hosts of previews, and the adapter has the metrics of the autoscaler", () => {
+  const [{ env }] = read("kubernetes-workers/gateways.yaml").spec.template.spec.containers;
+  const host = `*.${env.find(({ name }: { name: string }) => name === "PREVIEW_DOMAIN").value}`;
+  expect(read("kubernetes-workers/previews.yaml").spec).toMatchObject({ tls: [{ hosts: [host] }], rules: [{ host }] });
+  const rules: { name: { as: string } }[] = read("monitoring/prometheus-adapter.yaml").rules.external;
+  const { metrics } = read("kubernetes-workers/worker/autoscaler.yaml").spec;
+  expect(metrics).toMatchObject(rules.map(({ name }) => ({ external: { metric: { name: name.as } } })));
+});
