@@ -63,6 +63,10 @@ export interface Core extends CoreOptions, Omit<ModuleContext, keyof CoreOptions
 export async function openCore(options: CoreOptions): Promise<Core> {
   const { cluster = null, config, logger } = options;
   const storage = cluster?.storage ?? (await openStorage(options));
+  if (cluster !== null && options.podium) {
+    const hasSession = (await import("../cluster/sessions/session-exists.ts")).sessionExists(cluster);
+    options.podium.records.share(storage.files.keys, { folder: storage.layout.podiumInstances, hasSession });
+  }
   const gate = new TenantGate();
   // Tenants keep working if `platform.db` is damaged.
   await loadClosedTenants(storage, gate).catch((error: unknown) => {

@@ -91,10 +91,10 @@ export async function main({ config, listener }: Bootstrap, onBuilt?: () => Prom
   if (app.notice !== null) process.stdout.write(`${app.notice}\n`);
 }
 
-async function podiumOf({ podium, dataDir, cluster }: Config): Promise<Podium | null> {
+async function podiumOf({ podium, dataDir }: Config): Promise<Podium | null> {
   if (podium === null) return null;
   const runtime = await import("../agents/podium/podium.ts");
-  return new runtime.Podium(podium, cluster?.filesDir ?? dataDir, { isShared: cluster !== null });
+  return new runtime.Podium(podium, dataDir);
 }
 
 async function identityFor(

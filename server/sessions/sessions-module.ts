@@ -1,4 +1,5 @@
 import { AgentsOperations, type AgentWriter } from "../agents/agents-operations.ts";
+import { refreshableFiles, shareSignIn } from "../agents/home/shared-sign-ins.ts";
 import { knownAgentOf } from "../agents/known-agents.ts";
 import { clusterStates } from "../agents/sandbox/policy/cluster-states.ts";
 import { sandboxInstructions } from "../agents/sandbox/sandbox-instructions.ts";
@@ -48,6 +49,7 @@ import type { SessionParts } from "./session-parts.ts";
 import type { PreparedRepositories } from "./session-repositories.ts";
 import { AgentSignIns, AgentSignInsOperations, type SignInKeeper } from "./sign-ins/agent-sign-ins.ts";
 import { runSignIn, type SignInRunOptions } from "./sign-ins/run-sign-in.ts";
+import { SharedRefresh } from "./sign-ins/shared-refresh.ts";
 
 /** Services of sessions that other modules use. */
 export interface Sessions extends SessionParts {
@@ -104,7 +106,16 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     now,
     logger,
   });
+  const filesInUse = async () => {
+    const used = new Set((await directory.all()).map(({ record }) => record.agentType));
+    return (await signInKeeper.list(null)).flatMap(({ agentType, folder }) => {
+      const entry = catalogue.entries.get(agentType);
+      return entry?.runtime === "acp" && used.has(agentType) ? refreshableFiles(folder, entry) : [];
+    });
+  };
+  const refresh = new SharedRefresh({ storage, gateways, logger, filesInUse });
   const homes = new SessionHomes({
+    share: async (file, entry, tenantId) => refresh.takeOver(await shareSignIn(file, entry, tenantId, storage.files.keys)),
     layout,
     catalogue,
     developerTenant,
@@ -279,7 +290,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     },
     stop: () => Promise.all([signIns.close(), prepared.discardAll(), questions.stop(), reducer.stop(), parts.agentLimit.close()]),
     stopTenant: (tenantId) => prepared.discardAll(tenantId),
-    close: () => Promise.all([parts.git.sandboxes.releaseAll(), mcpConnections.close()]),
+    close: () => Promise.all([parts.git.sandboxes.releaseAll(), mcpConnections.close(), refresh.close()]),
     encryptedColumns: [MCP_SECRETS],
     auditNames: [{ prefix: "sessions/", table: "sessions", id: "id", name: "CASE visibility WHEN 'tenant' THEN name ELSE '' END" }],
   } satisfies Module & Sessions;

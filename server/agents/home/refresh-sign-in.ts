@@ -13,6 +13,12 @@ const REQUEST_MS = 20_000;
 const STALE_LOCK_MS = 2 * REQUEST_MS;
 const LOCK_POLL_MS = 100;
 
+/** Whether the tokens in the original of a shared sign-in expire soon. */
+export async function isRefreshDue({ path, source }: SignInFile): Promise<boolean> {
+  const grant = TOKEN_GRANTS.get(path);
+  return grant !== undefined && dueRequest(grant, (await readHomeFile(source.folder, source.path)) ?? "", Date.now()) !== null;
+}
+
 /**
  * Refreshes the original of a shared sign-in at its provider, if its tokens expire soon. Nothing of a session enters the request or the file.
  *
@@ -21,7 +27,7 @@ const LOCK_POLL_MS = 100;
 export async function refreshSignIn({ path, source, tokenUrl }: SignInFile): Promise<void> {
   const grant = TOKEN_GRANTS.get(path);
   const read = async () => (await readHomeFile(source.folder, source.path)) ?? "";
-  if (grant === undefined || dueRequest(grant, await read(), Date.now()) === null) return;
+  if (grant === undefined || !(await isRefreshDue({ path, source }))) return;
   await inOneProcess(join(source.folder, `${source.path}.refreshing`), async () => {
     const request = dueRequest(grant, await read(), Date.now());
     if (request === null) return;

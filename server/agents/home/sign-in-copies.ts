@@ -88,7 +88,7 @@ export class SignInCopies {
 
   async #refreshShared(): Promise<void> {
     if (!this.#isOpen) return;
-    for (const file of this.#files) if (!file.isOwn) await refreshSignIn(file).catch(this.#onError);
+    for (const file of this.#files) if (!file.isOwn && !file.isKeptFresh) await refreshSignIn(file).catch(this.#onError);
     await this.#compareAll();
     this.#timer = setTimeout(() => void this.#enqueue(() => this.#refreshShared()), REFRESH_MS).unref();
   }

@@ -1,6 +1,7 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { ON_DISK } from "../../core/util/small-files.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { InstanceRecords } from "./instance-records.ts";
 
@@ -9,7 +10,7 @@ test("an instance that cannot be deleted does not keep the others running", asyn
   const deleted = Promise.withResolvers<string>();
   const records = new InstanceRecords({
     folder,
-    layout: { session: (sessionId) => join(folder, sessionId) },
+    hasSession: () => false,
     client: {
       deleteInstance: async (instanceId) => {
         if (instanceId === "stuck") throw new Error("HTTP status 500");
@@ -31,8 +32,7 @@ test("gateways that share the folder delete each other's instances, and only tho
   const gateway = (isPodiumUp: boolean) =>
     new InstanceRecords({
       folder: join(folder, "podium"),
-      isShared: true,
-      layout: { session: (sessionId) => (sessionId === "deleted" ? join(folder, "missing") : folder) },
+      hasSession: (sessionId) => sessionId !== "deleted",
       client: {
         deleteInstance: async (instanceId) => {
           if (!isPodiumUp) throw new Error("HTTP status 500");
@@ -41,6 +41,7 @@ test("gateways that share the folder delete each other's instances, and only tho
       },
     });
   const [lost, other] = [gateway(false), gateway(true)];
+  for (const records of [lost, other]) records.share(ON_DISK);
   await other.open();
   for (const name of ["kept", "moved", "released", "deleted", "ended"]) await lost.add(name, `of ${name}`);
 

@@ -1,12 +1,8 @@
 import { createHash } from "node:crypto";
-import { existsSync } from "node:fs";
-import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { Backoff } from "../../../packages/async/backoff.ts";
-import type { Layout } from "../../core/storage/data-folder/layout.ts";
-import { replaceFile } from "../../core/util/durable-files.ts";
 import { parsedRecord } from "../../core/util/json.ts";
-import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import { ON_DISK, type SmallFiles } from "../../core/util/small-files.ts";
 import type { PodiumClient } from "./podium-client.ts";
 
 /** An instance that the gateway has started. */
@@ -20,11 +16,8 @@ interface InstanceRecord {
 export interface InstanceRecordsOptions {
   /** Folder with a file for each instance. */
   readonly folder: string;
-  /** The folder of a session exists as long as the session. */
-  readonly layout: Pick<Layout, "session">;
+  readonly hasSession: (sessionId: string) => Promise<boolean> | boolean;
   readonly client: Pick<PodiumClient, "deleteInstance">;
-  /** Whether other gateways use the folder, too. */
-  readonly isShared?: boolean;
   /** First delay before a failed deletion is repeated, in ms. */
   readonly retryMs?: number;
 }
@@ -37,7 +30,9 @@ const BACKOFF = { firstMs: 5_000, maxMs: 600_000 };
  * after the next start of the gateway.
  */
 export class InstanceRecords {
-  readonly #options: InstanceRecordsOptions;
+  #options: InstanceRecordsOptions;
+  #files = ON_DISK;
+  #isShared = false;
   readonly #records = new Map<string, InstanceRecord>();
   #loading: Promise<void> | undefined;
   #deleting: Promise<void> = Promise.resolve();
@@ -50,12 +45,19 @@ export class InstanceRecords {
     this.#backoff = new Backoff({ ...BACKOFF, firstMs: options.retryMs ?? BACKOFF.firstMs });
   }
 
+  /** Shares the records with the other gateways of a cluster. Call it first. */
+  share(files: SmallFiles, options?: Pick<InstanceRecordsOptions, "folder" | "hasSession">): void {
+    this.#options = { ...this.#options, ...options };
+    this.#files = files;
+    this.#isShared = true;
+  }
+
   /** Deletes the instances that an earlier process has left. Call it again when another gateway is gone. */
   async open(): Promise<void> {
-    await (this.#options.isShared ? this.#read(new Set()) : this.#load());
+    await (this.#isShared ? this.#read(new Set()) : this.#load());
     for (const record of [...this.#records.values()]) {
       // Not written: other gateways may find the same record at the same time.
-      if (!existsSync(this.#options.layout.session(record.sessionId)))
+      if (!(await this.#options.hasSession(record.sessionId)) && this.#records.has(record.instanceId))
         this.#records.set(record.instanceId, { ...record, isReleased: true });
     }
     this.#deleteReleased();
@@ -68,7 +70,7 @@ export class InstanceRecords {
    * @throws AgentError if Podium does not confirm it
    */
   async deleteFormer(sessionId: string): Promise<void> {
-    if (!this.#options.isShared) return;
+    if (!this.#isShared) return;
     await this.#load();
     for (const { instanceId } of this.#of(sessionId)) {
       await this.#options.client.deleteInstance(instanceId);
@@ -110,7 +112,7 @@ export class InstanceRecords {
   }
 
   #load(): Promise<void> {
-    if (this.#options.isShared) return this.#read(new Set([...this.#records.keys()].map((instanceId) => this.#fileOf(instanceId))));
+    if (this.#isShared) return this.#read(new Set([...this.#records.keys()].map((instanceId) => this.#fileOf(instanceId))));
     this.#loading ??= this.#read(new Set());
     return this.#loading;
   }
@@ -119,25 +121,24 @@ export class InstanceRecords {
   async #read(known: ReadonlySet<string>): Promise<void> {
     const { folder } = this.#options;
     const before = [...this.#records.keys()];
-    const names = (await readdir(folder).catch(nullIfMissing)) ?? [];
+    const names = await this.#files.list(folder);
     const files = new Set(names.filter((name) => name.endsWith(".json")).map((name) => join(folder, name)));
     for (const instanceId of before) if (!files.has(this.#fileOf(instanceId))) this.#records.delete(instanceId);
     for (const file of files) {
       if (known.has(file)) continue;
-      const record = parsedRecord((await readFile(file, "utf8").catch(nullIfMissing)) ?? "") as InstanceRecord | null;
+      const record = parsedRecord((await this.#files.read(file)) ?? "") as InstanceRecord | null;
       // A release is final, also if this file was read before it.
       if (record !== null && !this.#records.get(record.instanceId)?.isReleased) this.#records.set(record.instanceId, record);
     }
   }
 
   async #forget(instanceId: string): Promise<void> {
-    await rm(this.#fileOf(instanceId), { force: true });
+    await this.#files.remove(this.#fileOf(instanceId));
     this.#records.delete(instanceId);
   }
 
   async #write(record: InstanceRecord): Promise<void> {
-    await mkdir(this.#options.folder, { recursive: true });
-    await replaceFile(this.#fileOf(record.instanceId), JSON.stringify(record));
+    await this.#files.write(this.#fileOf(record.instanceId), JSON.stringify(record));
     this.#records.set(record.instanceId, record);
   }
 
@@ -148,12 +149,11 @@ export class InstanceRecords {
         if (!isReleased || this.#isClosed) continue;
         try {
           await this.#options.client.deleteInstance(instanceId);
+          await this.#forget(instanceId);
         } catch {
           // `/ready` shows that Podium is not available.
           isComplete = false;
-          continue;
         }
-        await this.#forget(instanceId);
       }
       if (isComplete) this.#backoff.reset();
       else this.#retryLater();

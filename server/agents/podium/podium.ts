@@ -1,4 +1,4 @@
-import { join } from "node:path";
+import { existsSync } from "node:fs";
 import type { PodiumConfig } from "../../core/config/podium.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { InstanceRecords } from "./instance-records.ts";
@@ -16,10 +16,14 @@ export class Podium implements PodiumAccess {
   readonly client: PodiumClient;
   readonly records: InstanceRecords;
 
-  /** @param dataDir folder with the files of sessions: `FILES_DIR` if it is shared with other gateways */
-  constructor(config: PodiumConfig, dataDir: string, { isShared = false } = {}) {
+  constructor(config: PodiumConfig, dataDir: string) {
+    const layout = new Layout(dataDir);
     this.config = config;
     this.client = new PodiumClient(config);
-    this.records = new InstanceRecords({ folder: join(dataDir, "podium"), isShared, layout: new Layout(dataDir), client: this.client });
+    this.records = new InstanceRecords({
+      folder: layout.podiumInstances,
+      hasSession: (id) => existsSync(layout.session(id)),
+      client: this.client,
+    });
   }
 }

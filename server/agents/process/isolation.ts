@@ -75,6 +75,8 @@ export interface SignInFile extends HomeFile {
   readonly isOwn?: boolean;
   /** Endpoint at which the gateway does so, in place of the provider's. */
   readonly tokenUrl?: string;
+  /** Whether the gateway's own process does so, and not the agent host. */
+  readonly isKeptFresh?: boolean;
 }
 
 /** Something that a hook or an MCP server of the user needs in a sandbox. */

@@ -232,7 +232,7 @@ onLinux(
 test("the gateway that takes over receives the files of the instance on Podium, and deletes it before it starts another", async () => {
   const [cluster, coordinator] = await Promise.all([startTestCluster(), MockCoordinator.start()]);
   const start = () => {
-    const podium = new Podium({ url: coordinator.url, apiKey: MOCK_KEY }, cluster.filesDir, { isShared: true });
+    const podium = new Podium({ url: coordinator.url, apiKey: MOCK_KEY }, cluster.filesDir);
     return cluster.start({ podium, catalogue: new AgentCatalogue({ remote: { runtime: "podium", agent: "coder" } }, podium) });
   };
   const [lost, next] = [await start(), await start()];
@@ -253,7 +253,7 @@ test("the gateway that takes over receives the files of the instance on Podium, 
 
   const client = await continueOn(next, sessionId, "greet");
   await client.next("turn_complete");
-  expect(await readFile(join(cluster.filesDir, "sessions", sessionId, "workspace", "partial.txt"), "utf8")).toBe("so far\n");
+  expect(await readFile(join(next.workspaceOf(sessionId), "partial.txt"), "utf8")).toBe("so far\n");
   expect(coordinator.newest.id).not.toBe(id);
   expect(max).toBe(1);
   await next.request("DELETE", `/api/v1/sessions/${sessionId}`);

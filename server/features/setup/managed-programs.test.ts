@@ -146,6 +146,13 @@ test("after an upgrade, the installed version starts until the tested one is ins
   expect([(await start()).program, await calls()]).toEqual([wordsOf(CODEX.version), [TESTED, TESTED]]);
 });
 
+test("a version that was chosen on another disk is installed before the next agent starts", async () => {
+  const { start, layout, wordsOf } = await stage();
+  await start();
+  await new ProgramFolder(layout, CODEX).choose("99.0.0");
+  expect((await start()).program).toEqual(wordsOf("99.0.0"));
+});
+
 test("nothing is installed on the machine for an image, an entry with its own registry, or a command in PATH", async () => {
   const throughNpx = { program: ["npx", "-y", TESTED] };
   expect(await (await stage({ env: { npm_config_registry: "https://npm.example" } })).start()).toMatchObject(throughNpx);

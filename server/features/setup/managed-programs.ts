@@ -12,6 +12,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
+import type { SmallFiles } from "../../core/util/small-files.ts";
 import type { LaunchSettingsSource, StartingSession } from "../../sessions/agent/launch-settings.ts";
 import { installPackage, readLatestVersion } from "./npm.ts";
 import { NpxPrograms } from "./npx-programs.ts";
@@ -37,6 +38,8 @@ const NOTICE = {
 export interface ManagedProgramsOptions extends Pick<ModuleContext, "gateways" | "logger" | "now"> {
   readonly config: Pick<ModuleContext["config"], "devMode">;
   readonly layout: Layout;
+  /** Store of the chosen versions; the disk by default. */
+  readonly files?: SmallFiles;
   readonly catalogue: Pick<AgentCatalogue, "entries">;
 }
 
@@ -108,8 +111,9 @@ export class ManagedPrograms {
         const { id, name, version, credentials, command, vendorCommand } = program;
         const usesOwnCommand = await isProgram(command, searchPath);
         const installed = usesOwnCommand || (await isProgram(vendorCommand, searchPath));
-        const installedVersion = await new ProgramFolder(layout, program).currentVersion();
         const [installation] = views.flatMap((view) => view?.[id] ?? []).sort((a, b) => b.startedAt.localeCompare(a.startedAt));
+        const onAnyDisk = installation?.state === "complete" && layout.hasFileCopies ? installation.version : undefined;
+        const installedVersion = onAnyDisk ?? (await new ProgramFolder(layout, program).currentVersion());
         const optional = omitUndefined({ installedVersion, installation });
         return { id, name, version, credentials: [...credentials], installed, usesOwnCommand, ...optional };
       }),
@@ -163,8 +167,8 @@ export class ManagedPrograms {
   }
 
   /**
-   * Returns the version that an agent starts; undefined if there is none. Waits for an installation only if no version is installed, and on
-   * a server not again after a failure.
+   * Returns the version that an agent starts; undefined if there is none. Waits for an installation only if the chosen version or any
+   * version is missing, and on a server not again after a failure.
    *
    * @throws AgentError
    */
@@ -174,6 +178,10 @@ export class ManagedPrograms {
     if (current === undefined && (last?.state !== "failed" || this.#options.config.devMode)) {
       return waitFor(this.#running(folder.program) ?? this.#install(folder, wanted), starting);
     }
+    // The operator's choice was installed on another disk.
+    if (current !== wanted && wanted === (await folder.chosenVersion()) && !(last?.version === wanted && last.state === "failed")) {
+      return (await waitFor(this.#running(folder.program) ?? this.#install(folder, wanted), starting)) ?? current;
+    }
     if (current !== wanted && (last === undefined || this.#options.now() - Date.parse(last.startedAt) > COOLDOWN_MS)) {
       this.#install(folder, wanted);
     }
@@ -181,7 +189,7 @@ export class ManagedPrograms {
   }
 
   #install(folder: ProgramFolder, version: string, { isChosen = false } = {}): Installation {
-    const { logger, now } = this.#options;
+    const { files, gateways, logger, now } = this.#options;
     const { id, name, packageName, command } = folder.program;
     const title = `${name} (${command} ${version})`;
     const view: ProgramInstallation = {
@@ -200,7 +208,7 @@ export class ManagedPrograms {
       try {
         if (!folder.has(version))
           await folder.add(version, (path) => installPackage(`${packageName}@${version}`, path, signal, downloaded));
-        if (isChosen) await folder.choose(version);
+        if (isChosen) await gateways.queue("programs").run(id, () => folder.choose(version, files));
         Object.assign(view, { state: "complete", message: `Installed ${title}.` });
         logger.info({ programId: id, version }, "agent program installed");
       } catch (error) {

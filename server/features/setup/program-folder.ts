@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
-import { mkdir, readlink, rename, stat, utimes, writeFile } from "node:fs/promises";
+import { mkdir, readlink, rename, stat, utimes } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import type { Program } from "../../agents/agent-programs.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
@@ -8,6 +8,7 @@ import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { syncDisk } from "../../core/util/durable-files.ts";
 import { namesIn, nullIfAbsent, readIfExists, syncPath } from "../../core/util/files.ts";
 import { parsedRecord } from "../../core/util/json.ts";
+import { ON_DISK, type SmallFiles } from "../../core/util/small-files.ts";
 
 /** Time after its last start for which a replaced version is kept, in ms. Agents may still run it, also on other gateways. */
 const UNUSED_MS = 7 * 86_400_000;
@@ -44,9 +45,14 @@ export class ProgramFolder {
 
   /** Returns the version that agents should run: the chosen one, until a release of the gateway tests a newer one. */
   async wantedVersion(): Promise<string> {
+    return (await this.chosenVersion()) ?? this.program.version;
+  }
+
+  /** Returns the version that an operator has chosen; undefined if there is none, or it is outdated. */
+  async chosenVersion(): Promise<string | undefined> {
     const { version, tested } = parsedRecord((await readIfExists(this.#choiceFile)) ?? "{}") ?? {};
     const current = this.program.version;
-    return typeof version === "string" && (tested === current || isNewer(version, current)) ? version : current;
+    return typeof version === "string" && (tested === current || isNewer(version, current)) ? version : undefined;
   }
 
   /** Whether an operator has ever chosen a version. */
@@ -54,12 +60,9 @@ export class ProgramFolder {
     return existsSync(this.#choiceFile);
   }
 
-  async choose(version: string): Promise<void> {
-    await this.inTemporaryFolder(async (folder) => {
-      await writeFile(join(folder, "choice"), JSON.stringify({ version, tested: this.program.version }), { flush: true });
-      await rename(join(folder, "choice"), this.#choiceFile);
-    });
-    await syncPath(this.#root);
+  /** Calls must not overlap. */
+  choose(version: string, files: SmallFiles = ON_DISK): Promise<void> {
+    return files.write(this.#choiceFile, JSON.stringify({ version, tested: this.program.version }));
   }
 
   has(version: string): boolean {

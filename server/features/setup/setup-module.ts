@@ -13,7 +13,12 @@ interface Needs {
 /** Installs agent programs, and serves the choices for a new agent: these programs, and the models of providers. */
 export function setupModule(context: ModuleContext, { parts, credentials }: Needs) {
   const { config, storage } = context;
-  const programs = new ManagedPrograms({ ...context, layout: storage.layout, catalogue: parts.catalogues.operator });
+  const programs = new ManagedPrograms({
+    ...context,
+    layout: storage.layout,
+    files: storage.files.keys,
+    catalogue: parts.catalogues.operator,
+  });
   return {
     programs,
     operations: {

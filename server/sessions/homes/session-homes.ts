@@ -48,6 +48,8 @@ export interface SessionHomesOptions extends Pick<ModuleContext, "logger" | "now
   /** Whether sessions receive the settings and sign-ins in the gateway's home. */
   readonly inheritsHome: boolean;
   readonly directory: Pick<SessionDirectory, "storedTenants">;
+  /** Replaces `shareSignIn`. */
+  readonly share?: typeof shareSignIn;
   /** The gateway's environment. */
   readonly env: Readonly<NodeJS.ProcessEnv>;
 }
@@ -210,9 +212,9 @@ export class SessionHomes {
     { tenantId }: StartingSession,
     { signInFolder }: AgentLaunchSettings,
   ): Promise<SignInFile[]> {
-    const { layout, developerTenant } = this.#options;
+    const { layout, developerTenant, share = shareSignIn } = this.#options;
     const isOwn = signInFolder === undefined ? tenantId === developerTenant : isWithin(layout.tenantFiles(tenantId), signInFolder);
-    return Promise.all(signIns.map((file) => (isOwn ? { ...file, isOwn } : shareSignIn(file, entry, tenantId))));
+    return Promise.all(signIns.map((file) => (isOwn ? { ...file, isOwn } : share(file, entry, tenantId))));
   }
 
   /** Whether a session works for the gateway's user. Only then does it receive that user's mirrors, MCP servers and memory. */

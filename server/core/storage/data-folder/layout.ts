@@ -112,6 +112,11 @@ export class Layout {
     return join(this.files, "assistant.json");
   }
 
+  /** Folder with a record of each instance on Podium. */
+  get podiumInstances(): string {
+    return join(this.files, "podium");
+  }
+
   /** Port and secret of the proxy by which git reaches GitHub. It is beside the copies, because agents may outlive them. */
   get gitProxy(): string {
     return join(this.root, this.hasCopies ? ".." : "", "git-proxy");
