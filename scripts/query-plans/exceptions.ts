@@ -274,6 +274,8 @@ export const POSTGRES_EXCEPTIONS: readonly Exception[] = [
     reason: "Runs when a gateway starts or takes over, in a sweep, or for a command of an operator.",
     statements: [
       "server/app/commands/doctor/check-cluster.ts: FROM log",
+      "server/cluster/bucket/key-files/key-rows.ts",
+      "server/cluster/bucket/key-files/move-key-files.ts",
       "server/cluster/claims/adoption.ts",
       "server/cluster/configuration/move-configuration.ts",
       "server/cluster/identity/move-accounts.ts",

@@ -1,6 +1,6 @@
 import { access, constants } from "node:fs/promises";
 import { delimiter, resolve } from "node:path";
-import type { AgentConfig } from "../../generated/gateway/types.ts";
+import type { AcpAgent, AgentConfig } from "../../generated/gateway/types.ts";
 import { managedProgramOf } from "./agent-programs.ts";
 import { secretNames } from "./entry-secrets.ts";
 
@@ -10,6 +10,8 @@ export interface AgentEnvironment {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Whether the tenant or the caller has stored a credential. */
   readonly hasCredential: (name: string) => Promise<boolean>;
+  /** Whether the machine that runs the agent has its command. By default, that is this one. */
+  readonly hasProgram?: (entry: AcpAgent) => Promise<boolean>;
 }
 
 /**
@@ -19,7 +21,7 @@ export interface AgentEnvironment {
  */
 export async function agentProblem(
   entry: AgentConfig,
-  { env, hasCredential }: AgentEnvironment,
+  { env, hasCredential, hasProgram = ({ command }) => isProgram(command, env["PATH"] ?? "") }: AgentEnvironment,
   isOfTenant = false,
 ): Promise<string | null> {
   for (const name of entry.credentials ?? []) {
@@ -28,7 +30,7 @@ export async function agentProblem(
   switch (entry.runtime) {
     case "acp":
       if (managedProgramOf(entry) !== undefined) return null;
-      return (await isProgram(entry.command, env["PATH"] ?? "")) ? null : `There is no program ${entry.command} on the gateway's machine.`;
+      return (await hasProgram(entry)) ? null : `There is no program ${entry.command} on the gateway's machine.`;
     case "ensemble":
       for (const name of secretNames(entry)) {
         if ((!isOfTenant && env[name]) || (await hasCredential(name))) continue;

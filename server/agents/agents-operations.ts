@@ -6,6 +6,7 @@ import { GatewayError } from "../core/request/gateway-error.ts";
 import type { Membership } from "../core/request/membership.ts";
 import { listed, pageByKey } from "../core/request/paging.ts";
 import { created, type Preconditions, versioned } from "../core/request/resource.ts";
+import type { AgentEnvironment } from "./agent-problems.ts";
 import type { AgentCatalogue, Catalogues } from "./catalogue.ts";
 import { startsPrograms } from "./entry-sandbox.ts";
 import { hasProxiedKey, type PersonalKeys } from "./sandbox/keys/key-plan.ts";
@@ -31,7 +32,7 @@ interface AgentOffers {
   known(agentType: string, caller: Membership, catalogue: AgentCatalogue): Promise<AgentSettings | undefined>;
 }
 
-export interface AgentsOperationsOptions {
+export interface AgentsOperationsOptions extends Required<Pick<AgentEnvironment, "hasProgram">> {
   readonly catalogues: Catalogues;
   readonly writer: AgentWriter;
   readonly offered: AgentOffers;
@@ -125,9 +126,10 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
   }
 
   async #withProblem(agent: Agent, caller: Membership, catalogue: AgentCatalogue): Promise<Agent> {
-    const { hasCredential } = this.#options;
+    const { hasCredential, hasProgram } = this.#options;
     const problem = await catalogue.problem(agent.agentType, {
       env: process.env,
+      hasProgram,
       hasCredential: (name) => hasCredential(caller, agent.agentType, name),
     });
     return problem === null ? agent : { ...agent, problem };

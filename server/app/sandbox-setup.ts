@@ -32,8 +32,10 @@ export function prepareCgroups({ sandbox }: Config, logger: Logger): void {
 
 /** Tests whether the machine can start sandboxes. @throws ConfigError if it cannot, and they are required */
 export async function checkSandboxSupport({ sandbox, role }: Config): Promise<SandboxSupport> {
+  // A front starts no program. It accepts what needs a sandbox, and a worker without one does not run it.
+  if (role === "front" && sandbox.mode !== "off") return { launcher: { kind: "bubblewrap", program: "bwrap" }, failure: null };
   const support = await testSandboxSupport(sandbox);
-  if (support.failure === null || sandbox.mode !== "required" || role === "front") return support;
+  if (support.failure === null || sandbox.mode !== "required") return support;
   const { cause, remedy, detail } = support.failure;
   throw new ConfigError([`SANDBOX: is required, but no sandbox can be started. ${cause} ${remedy}${detail && ` The error is: ${detail}`}`]);
 }

@@ -135,7 +135,7 @@ export async function openCluster({
       startThread,
     });
     const rows = new KeyRows(database.query, keys ?? { encryptionKeys: [], lostEncryptionKeys: [] });
-    const keyFiles = new DatabaseKeyFiles({ layout, rows, runsAgents: true, logger });
+    const keyFiles = new DatabaseKeyFiles({ layout, rows, runsAgents: config.role !== "front", logger });
     const files =
       bucket === null
         ? folderStore(layout)

@@ -1,3 +1,4 @@
+import { isProgram } from "../agents/agent-problems.ts";
 import { AgentsOperations, type AgentWriter } from "../agents/agents-operations.ts";
 import { refreshableFiles, shareSignIn } from "../agents/home/shared-sign-ins.ts";
 import { knownAgentOf } from "../agents/known-agents.ts";
@@ -5,6 +6,7 @@ import { clusterStates } from "../agents/sandbox/policy/cluster-states.ts";
 import { sandboxInstructions } from "../agents/sandbox/sandbox-instructions.ts";
 import type { Module, ModuleContext } from "../core/modules/module.ts";
 import type { Membership } from "../core/request/membership.ts";
+import { askWorker, onWorker } from "../core/request/on-worker.ts";
 import { FilesService, SessionFilesOperations } from "../files/workspace/files-service.ts";
 import { AgentChecks } from "./agent/agent-checks.ts";
 import { OfferedSettings } from "./agent/settings/offered-settings.ts";
@@ -125,13 +127,14 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     now,
     logger,
   });
-  const copies = new CopyRemover({ storage, checks, homes, gateways, now, logger });
+  const copies = new CopyRemover({ storage, config, catalogues, owners, checks, homes, gateways, now, logger });
   const forMcp = { ...needs.credentials.mcp, store: parts.mcpStore, networks: config.webhookNetworks };
+  const hasSandbox = onWorker(gateways, "sandbox.works", async () => parts.sandboxPolicy.support.launcher !== null);
   const tenantServers = new TenantMcpServers({
     ...forMcp,
     outdateAgents: parts.outdateAgents,
     credential: (tenantId, name) => credentials.find(tenantId, name),
-    permitsCommands: config.devMode || parts.sandboxPolicy.support.launcher !== null,
+    permitsCommands: async () => config.devMode || hasSandbox(null, { labels: [] }),
   });
   const mcpConnections = new McpConnections({ ...parts, ...forMcp, servers: tenantServers, storage, gateways, logger, now });
   const mcpServers = new McpServers({ ...forMcp, connections: mcpConnections, ofTenant: tenantServers, catalogues });
@@ -216,7 +219,13 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
   const sharing = { storage, directory, records: parts.records, sessions, members: people.members };
   const forSignIns = { catalogue, sandboxPolicy: parts.sandboxPolicy, homes, programs: needs.setup.programs, layout, logger };
   const signIns = new AgentSignIns({ catalogue, run: (signIn) => runSignIn(forSignIns, signIn), keeper: signInKeeper, gateways, now });
+  const hasProgram = askWorker(gateways, "agents.has-program", (command: string) => isProgram(command, process.env["PATH"] ?? ""));
+  const prefersSignIn = askWorker(gateways, "agents.prefers-sign-in", async (agentType: string) => {
+    const [entry, stored] = [catalogue.entries.get(agentType), (await signInKeeper.list(null)).find((one) => one.agentType === agentType)];
+    return entry !== undefined && homes.prefersSignIn(entry, config.sandbox.mode === "required", stored?.folder);
+  });
   const offered = new OfferedSettings({
+    gateways,
     catalogues,
     checks,
     summaryFor,
@@ -262,10 +271,9 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
         sandboxPolicy: parts.sandboxPolicy,
         sandboxes: clusterStates(gateways, parts.sandboxPolicy),
         personalKeys: summaryFor,
-        prefersSignIn: async (agentType, entry) => {
-          const stored = (await signInKeeper.list(null)).find((signIn) => signIn.agentType === agentType);
-          return homes.prefersSignIn(entry, config.sandbox.mode === "required", stored?.folder);
-        },
+        prefersSignIn: async (agentType, { workerLabels: labels = [] }) =>
+          (await prefersSignIn(agentType, { labels, key: agentType })) ?? false,
+        hasProgram: async ({ command, workerLabels: labels = [] }) => (await hasProgram(command, { labels, key: command })) ?? true,
         hasCredential: async (caller, agentType, name) =>
           (await summaryFor(caller, agentType))?.replaced.includes(name) ||
           // Without the configuration store, nothing is known to be missing.
@@ -283,7 +291,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
       conversations,
     },
     jobs: [copies.job],
-    sweep(tenantIds) {
+    sweepFolder(tenantIds) {
       // It can take hours, and other sweeps follow.
       void reducer.sweep();
       return homes.sweep(tenantIds);

@@ -2,6 +2,9 @@ import { type Gateways, OwnedElsewhereError } from "../util/gateways.ts";
 import { backgroundRetries, followOwner } from "./follow-owner.ts";
 import { GatewayError } from "./gateway-error.ts";
 
+/** Time limit of `askWorker`, in ms. */
+const ANSWER_MS = 3000;
+
 /** Requirements of work that has no session. */
 interface WorkerTerms {
   readonly labels: readonly string[];
@@ -46,6 +49,16 @@ export function onWorker<Request, Result>(
       (worker) => gateways.call<Result>(worker, name, request, signal),
       backgroundRetries(() => new GatewayError("AGENT_UNAVAILABLE", `No ${workerWith(labels)} answers. Retry later.`), signal),
     );
+}
+
+/** Like `onWorker`, for a fact that a list shows. The result is undefined if no worker tells it soon. */
+export function askWorker<Request, Result>(
+  gateways: Pick<Gateways, "workerFor" | "serve" | "call">,
+  name: string,
+  answer: (request: Request) => Promise<Result>,
+): (request: Request, terms: Omit<WorkerTerms, "signal">) => Promise<Result | undefined> {
+  const ask = onWorker(gateways, name, answer);
+  return (request, terms) => ask(request, { ...terms, signal: AbortSignal.timeout(ANSWER_MS) }).catch(() => undefined);
 }
 
 /** Returns `Gateways.workerFor` of a gateway that is alone. */

@@ -108,7 +108,7 @@ export class TenantsRotation {
 
   /**
    * @param signal ends the rotation. What is encrypted until then stays so
-   * @param isAll whether to include the key files that belong to no tenant
+   * @param isAll whether the result includes the key files of no tenant. They are always rotated, because there may be no operator
    * @throws GatewayError CONFLICT if another gateway has another current key
    */
   async rotate(
@@ -122,7 +122,8 @@ export class TenantsRotation {
     await this.#requireKeyAtAll(keyId).catch((error: unknown) => {
       throw error instanceof Unreachable ? new GatewayError("CONFLICT", "Another gateway does not respond. Retry later.") : error;
     });
-    const results: RotationResult[] = isAll ? [await rotation.rotate("", signal, [storage.files.keys.sealedRecords])] : [];
+    const ofCluster = await rotation.rotate("", signal, [storage.files.keys.sealedRecords]);
+    const results: RotationResult[] = isAll ? [ofCluster] : [];
     for (const tenantId of tenantIds) {
       if (sessions.isActive(tenantId)) await sessions.openTenant(tenantId);
       const result = await rotation.rotate(tenantId, signal);

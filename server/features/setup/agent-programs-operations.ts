@@ -1,35 +1,45 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
+import type { AgentProgram } from "../../../generated/gateway/types.ts";
 import { PROGRAMS, type Program } from "../../agents/agent-programs.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { platformEvent } from "../../core/platform/platform-entry.ts";
 import type { Call } from "../../core/request/call.ts";
+import { askWorker, requireWorker } from "../../core/request/on-worker.ts";
 import { pageByKey } from "../../core/request/paging.ts";
 import { found } from "../../core/request/resource.ts";
 import type { ManagedPrograms } from "./managed-programs.ts";
 
-export interface AgentProgramsOptions extends Pick<ModuleContext, "platform" | "now"> {
+/** All requests go to the same worker, whose disk has what they have installed. */
+const KEY = "programs";
+
+export interface AgentProgramsOptions extends Pick<ModuleContext, "gateways" | "platform" | "now"> {
   readonly programs: ManagedPrograms;
 }
 
 /** `/api/v1/agent-programs` */
 export class AgentProgramsOperations implements rest.AgentProgramsOperations<Call> {
   readonly #options: AgentProgramsOptions;
+  readonly #listOfWorker: () => Promise<AgentProgram[] | undefined>;
 
   constructor(options: AgentProgramsOptions) {
     this.#options = options;
+    const list = askWorker(options.gateways, "programs.list", () => options.programs.list());
+    this.#listOfWorker = () => list(null, { labels: [], key: KEY });
   }
 
   async list(request: rest.AgentProgramsListInput) {
-    const programs = await this.#options.programs.list();
+    const programs = (await this.#listOfWorker()) ?? (await this.#options.programs.list());
     return { status: 200, body: pageByKey(request, programs, ({ id, installed }) => `${installed ? 0 : 1}${id}`) } as const;
   }
 
   async readNewest({ programId }: rest.AgentProgramsReadNewestInput) {
+    requireWorker(this.#options.gateways, [], KEY);
     return { status: 200, body: { version: await this.#options.programs.newestVersion(programWith(programId)) } } as const;
   }
 
   async install({ programId, body: { version } }: rest.AgentProgramsInstallInput, { actor }: Call) {
-    const { programs, platform, now } = this.#options;
+    const { programs, gateways, platform, now } = this.#options;
+    requireWorker(gateways, [], KEY);
     const installation = await programs.choose(programWith(programId), version);
     const draft = { type: "agent_program.version_requested", subject: `agent-programs/${programId}`, data: { version } } as const;
     await platform.transact([platformEvent(actor, draft, now())]);

@@ -25,7 +25,7 @@ export function setupModule(context: ModuleContext, { parts, credentials }: Need
       agentPrograms: new AgentProgramsOperations({ ...context, programs }),
       modelLists: new ModelListsOperations({ networks: config.integrationNetworks, credentials: credentials.store }),
     },
-    sweep: () => programs.sweep(),
+    sweepFolder: () => programs.sweep(),
     close: () => programs.close(),
   } satisfies Module & { programs: ManagedPrograms };
 }

@@ -10,6 +10,7 @@ import { onAllGateways } from "../../core/util/gateways.ts";
 import type { AgentChecks } from "../agent/agent-checks.ts";
 import { MemoryFile } from "../agent/agent-files.ts";
 import type { SessionCall } from "../session-call.ts";
+import type { SessionParts } from "../session-parts.ts";
 import { readHomeRecord, writeHomeRecord } from "./prepare-home.ts";
 import type { SessionHomes } from "./session-homes.ts";
 
@@ -28,7 +29,9 @@ const TIME_LIMIT_MS = 300_000;
 /** Interval of attempts to delete a copy that a fork uses, in ms. */
 const SHARED_RETRY_MS = 86_400_000;
 
-export interface CopyRemoverOptions extends Pick<ModuleContext, "storage" | "gateways" | "logger" | "now"> {
+export interface CopyRemoverOptions
+  extends Pick<ModuleContext, "storage" | "config" | "gateways" | "logger" | "now">,
+    Pick<SessionParts, "catalogues" | "owners"> {
   readonly checks: Pick<AgentChecks, "check">;
   readonly homes: Pick<SessionHomes, "removeConversations">;
 }
@@ -41,19 +44,27 @@ export class CopyRemover {
   constructor(options: CopyRemoverOptions) {
     this.#options = options;
     // Without a private home, the copies are in the home folders of all gateways that have run the agent.
-    const deleteEverywhere = onAllGateways<Deletion & { tenantId: string }>(options.gateways, DELETE_JOB, (deletion) =>
-      this.#delete(deletion.tenantId, deletion),
-    );
+    const deleteEverywhere = onAllGateways<Deletion & { tenantId: string }>(options.gateways, DELETE_JOB, async (deletion) => {
+      if (await this.#mayHaveRun(deletion.tenantId, deletion.agentType)) await this.#delete(deletion.tenantId, deletion);
+    });
+    const deleteInHome = options.owners.define<Deletion, void>("agent.delete_in_home", async (session, deletion) => {
+      session.assertPlaced();
+      await this.#delete(deletion.tenantId, deletion);
+      await options.storage.files.sessions.store(deletion.tenantId, deletion.sessionId);
+    });
     this.job = {
       type: DELETE_JOB,
       timeLimit: TIME_LIMIT_MS,
       removeWhenDone: true,
       run: (deletion, { tenantId }) =>
-        (deletion.homeOf === undefined ? deleteEverywhere({ ...deletion, tenantId }) : this.#delete(tenantId, deletion)).catch(
-          (error: unknown) => {
-            throw this.#failureOf(error, deletion.copies);
-          },
-        ),
+        (deletion.homeOf === undefined
+          ? deleteEverywhere({ ...deletion, tenantId })
+          : deleteInHome({ ...deletion, tenantId, sessionId: deletion.homeOf })
+        ).catch((error: unknown) => {
+          // The home was deleted with its session.
+          if (error instanceof GatewayError && error.code === "SESSION_NOT_FOUND") return;
+          throw this.#failureOf(error, deletion.copies);
+        }),
     };
   }
 
@@ -87,6 +98,12 @@ export class CopyRemover {
     } catch (error) {
       logger.warn({ tenantId, sessionId, error }, "scheduling the deletion of an agent's copies failed");
     }
+  }
+
+  async #mayHaveRun(tenantId: string, agentType: string): Promise<boolean> {
+    const { config, catalogues } = this.#options;
+    const labels = (await catalogues.of(tenantId, agentType)).entries.get(agentType)?.workerLabels ?? [];
+    return config.role !== "front" && labels.every((label) => config.workerLabels.includes(label));
   }
 
   /** @throws GatewayError with the agent's failure, which another gateway receives as it is */

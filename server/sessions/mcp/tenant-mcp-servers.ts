@@ -28,7 +28,7 @@ export interface TenantMcpServersOptions extends OAuthSecrets {
   /** Returns the value of a tenant's credential; null if there is none. */
   readonly credential: (tenantId: string, name: string) => Promise<string | null>;
   /** Whether the gateway has a working sandbox, or is in development mode. */
-  readonly permitsCommands: boolean;
+  readonly permitsCommands: () => Promise<boolean>;
   /** Private addresses and ranges in which servers may be. */
   readonly networks: readonly string[];
 }
@@ -78,7 +78,7 @@ export class TenantMcpServers {
     if (problem !== undefined) throw invalidField(problem.path, problem.message, "The configuration of the MCP server is invalid.");
     if (jsonBytes(body) > LIMITS.mcpServersBytes) throw invalidField("", `must not exceed ${LIMITS.mcpServersBytes} bytes as JSON`);
     if (config.url !== undefined) await checkMcpUrls([{ url: config.url, path: "/url" }], networks);
-    else if (!permitsCommands) {
+    else if (!(await permitsCommands())) {
       throw new GatewayError("FORBIDDEN", "An MCP server with a command requires a working sandbox. Use a URL, or ask the operator.");
     }
     const sealed = await store.seal(tenantId, name, body);

@@ -8,6 +8,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Person } from "../../core/request/membership.ts";
+import { requireWorker } from "../../core/request/on-worker.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
 import { Unreachable } from "../../core/util/gateways.ts";
 import { agentFailure } from "../agent/agent-failure.ts";
@@ -41,7 +42,7 @@ export interface SignInKeeper {
 }
 
 export interface AgentSignInsOptions extends Pick<ModuleContext, "gateways" | "now">, Pick<RunningSignInOptions, "run"> {
-  readonly catalogue: Pick<AgentCatalogue, "check">;
+  readonly catalogue: Pick<AgentCatalogue, "check" | "entries">;
   readonly keeper: SignInKeeper;
   /** Defaults to `agentSignInTimeout`. */
   readonly timeoutMs?: number;
@@ -61,17 +62,19 @@ export class AgentSignIns {
    * Starts a sign-in, and cancels earlier ones: all of a member, or those of the same agent that are for all tenants.
    *
    * @param isPersonal whether it is for the caller's own sessions instead of all tenants
-   * @throws GatewayError AGENT_NOT_FOUND
+   * @throws GatewayError AGENT_NOT_FOUND, AGENT_UNAVAILABLE; OwnedElsewhereError
    */
   async start(
     request: AgentSignInRequest,
     { caller, isPersonal }: Pick<SignInRun, "caller" | "isPersonal">,
     actor: Actor,
   ): Promise<AgentSignIn> {
-    const { catalogue, keeper, run, now, timeoutMs = LIMITS.agentSignInTimeout } = this.#options;
+    const { catalogue, gateways, keeper, run, now, timeoutMs = LIMITS.agentSignInTimeout } = this.#options;
     const { agentType } = request;
     catalogue.check(agentType);
     const owner = isPersonal ? caller : null;
+    // The worker that has the earlier ones.
+    requireWorker(gateways, catalogue.entries.get(agentType)?.workerLabels ?? [], owner?.userId ?? agentType);
     const change = { owner, agentType, actor };
     await keeper.recordStart(change);
     for (const earlier of this.#signIns.values()) {
@@ -91,14 +94,7 @@ export class AgentSignIns {
    * @throws GatewayError NOT_FOUND, CONFLICT
    */
   async handle(call: SignInCall): Promise<AgentSignIn> {
-    const { gateways } = this.#options;
-    let state = await this.#handleHere(call);
-    for (const peer of gateways.others) {
-      state ??= await gateways.call<AgentSignIn | null>(peer, SIGN_IN_CALL, call).catch((error: unknown) => {
-        if (error instanceof Unreachable) return null;
-        throw error;
-      });
-    }
+    const state = (await this.#handleHere(call)) ?? (await this.#handleAtOthers(call));
     if (state === null) throw new GatewayError("NOT_FOUND", "No sign-in has this ID. It may have expired, or its gateway has ended.");
     return state;
   }
@@ -106,6 +102,20 @@ export class AgentSignIns {
   /** Cancels all sign-ins. */
   close(): Promise<unknown> {
     return Promise.all([...this.#signIns.values()].map((signIn) => signIn.cancel()));
+  }
+
+  /** Asks all at once, so that one that hangs does not delay the one that has the sign-in. */
+  #handleAtOthers(call: SignInCall): Promise<AgentSignIn | null> {
+    const { gateways } = this.#options;
+    return new Promise((resolve, reject) => {
+      const asked = gateways.others.map((peer) =>
+        gateways.call<AgentSignIn | null>(peer, SIGN_IN_CALL, call).then(
+          (state) => state !== null && resolve(state),
+          (error: unknown) => error instanceof Unreachable || reject(error),
+        ),
+      );
+      void Promise.all(asked).then(() => resolve(null));
+    });
   }
 
   async #handleHere(call: SignInCall): Promise<AgentSignIn | null> {

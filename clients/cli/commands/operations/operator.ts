@@ -108,7 +108,7 @@ export const COMMANDS = [
     about: "prepare the database of a cluster after it was restored from a backup",
     example: "diminuendo operator restored",
     details:
-      "Run it with DATABASE_URL and FILES_DIR of the gateways, while none is running. All sessions and rooms get a new epoch, so that no client resumes at a position that the backup does not have.",
+      "Run it with the variables of the gateways, while none is running. All sessions and rooms get a new epoch, so that no client resumes at a position that the backup does not have.",
     options: { ...JSON_OPTION, ...HELP_OPTION },
     program: () => "server/app/commands/operator/main",
   }),

@@ -1,5 +1,6 @@
 import { rm } from "node:fs/promises";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import { readGrants, type StoredGrant } from "../../../agents/sandbox/network/granted-hosts.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
@@ -9,6 +10,9 @@ import type { Storage } from "../../../core/storage/storage.ts";
 import { replaceFile } from "../../../core/util/durable-files.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { ON_DISK } from "../../../core/util/small-files.ts";
+
+/** Time for which a request waits until the grants of a session are stored, in ms. */
+const STORE_MS = 10_000;
 
 /** A session, or without one the repositories of a tenant. */
 interface GrantOwner {
@@ -67,16 +71,16 @@ export class HostGrantStore {
     });
   }
 
-  #change(owner: GrantOwner, change: (all: readonly StoredGrant[]) => Promise<void>): Promise<void> {
-    return this.#queue.run(owner.tenantId, async () => change(await this.read(owner)));
+  async #change(owner: GrantOwner, change: (all: readonly StoredGrant[]) => Promise<void>): Promise<void> {
+    const { tenantId, sessionId } = owner;
+    await this.#queue.run(tenantId, async () => change(await this.read(owner)));
+    if (sessionId === undefined) return;
+    // The change applies already. After a failure, it is stored with the session's other files.
+    await waitAtMost(this.#storage.files.sessions.store(tenantId, sessionId), STORE_MS).catch(() => undefined);
   }
 
-  async #write(owner: GrantOwner, grants: readonly StoredGrant[]): Promise<void> {
-    const { keys, sessions } = this.#storage.files;
-    const [file, text] = [this.#fileOf(owner), JSON.stringify(grants)];
-    if (owner.sessionId === undefined) return keys.write(file, text);
-    await ON_DISK.write(file, text);
-    await sessions.store(owner.tenantId, owner.sessionId);
+  #write(owner: GrantOwner, grants: readonly StoredGrant[]): Promise<void> {
+    return (owner.sessionId === undefined ? this.#storage.files.keys : ON_DISK).write(this.#fileOf(owner), JSON.stringify(grants));
   }
 
   async #record(

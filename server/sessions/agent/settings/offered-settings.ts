@@ -6,6 +6,7 @@ import type { TurnFailure } from "../../../agents/runtime/turn-outcome.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Membership } from "../../../core/request/membership.ts";
+import { onWorker } from "../../../core/request/on-worker.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import type { PersonalSummary } from "../../credential-scope.ts";
@@ -19,6 +20,8 @@ const CACHE_MS = 10 * 60_000;
 const MAX_CACHED = 200;
 
 type Caller = Pick<Membership, "tenantId" | "userId" | "key">;
+/** A caller as JSON. `key` is null unless they use an API key. */
+type SentCaller = Omit<Caller, "key"> & { readonly key?: null };
 
 interface Offer {
   readonly settings: AgentSettings;
@@ -33,7 +36,7 @@ interface CachedOffer {
   settings?: AgentSettings;
 }
 
-export interface OfferedSettingsOptions extends Pick<ModuleContext, "now"> {
+export interface OfferedSettingsOptions extends Pick<ModuleContext, "now" | "gateways"> {
   readonly catalogues: Catalogues;
   readonly checks: Pick<AgentChecks, "check">;
   /** Returns null if the agent uses no key or sign-in of the caller. */
@@ -47,9 +50,13 @@ export class OfferedSettings {
   readonly #options: OfferedSettingsOptions;
   /** By tenant, agent type and personal keys, because the models can depend on the key. */
   readonly #cache = new BoundedMap<string, CachedOffer>(MAX_CACHED);
+  readonly #ask: (agentType: string, caller: Caller) => Promise<Offer>;
+  readonly #test: (agentType: string, caller: Caller) => Promise<AgentCheck>;
 
   constructor(options: OfferedSettingsOptions) {
     this.#options = options;
+    this.#ask = this.#onWorker("agents.offer", (agentType, caller) => this.#askHere(agentType, caller));
+    this.#test = this.#onWorker("agents.check", (agentType, caller) => options.checks.check(agentType, caller));
   }
 
   /** Returns the settings of an agent in a new session. @throws GatewayError AGENT_NOT_FOUND, AGENT_UNAVAILABLE */
@@ -82,8 +89,11 @@ export class OfferedSettings {
 
   /** Tests an agent like `AgentChecks`, and whether it accepts the defaults of its entry. */
   async check(agentType: string, caller: Caller): Promise<AgentCheck> {
-    const { checks, catalogues } = this.#options;
-    const result = await checks.check(agentType, caller);
+    const { catalogues } = this.#options;
+    const result = await this.#test(agentType, caller).catch((error: unknown): AgentCheck => {
+      if (!(error instanceof GatewayError) || error.code !== "AGENT_UNAVAILABLE") throw error;
+      return { ready: false, code: error.code, message: error.message, durationMs: 0 };
+    });
     if (!result.ready || (await catalogues.of(caller.tenantId, agentType)).settings(agentType) === undefined) return result;
     const failure = await this.#ask(agentType, caller).then(
       (offer) => offer.failure,
@@ -92,7 +102,22 @@ export class OfferedSettings {
     return failure === null ? result : { ...result, ready: false, ...failure };
   }
 
-  async #ask(agentType: string, caller: Caller): Promise<Offer> {
+  /** Makes a function run on a worker with the agent's labels: always the same one, which then has installed the program. */
+  #onWorker<Result>(
+    name: string,
+    task: (agentType: string, caller: SentCaller) => Promise<Result>,
+  ): (agentType: string, caller: Caller) => Promise<Result> {
+    const { gateways, catalogues } = this.#options;
+    const run = onWorker(gateways, name, (request: [string, SentCaller]) => task(...request));
+    return async (agentType, { tenantId, userId, key }) => {
+      const catalogue = await catalogues.of(tenantId, agentType);
+      catalogue.check(agentType);
+      const caller = { tenantId, userId, ...(key === null && { key }) };
+      return run([agentType, caller], { labels: catalogue.entries.get(agentType)?.workerLabels ?? [], key: agentType });
+    };
+  }
+
+  async #askHere(agentType: string, caller: SentCaller): Promise<Offer> {
     const { checks, catalogues, podium } = this.#options;
     let offer: Offer | undefined;
     const { message = "" } = await checks.check(agentType, caller, async (runtime, context) => {
