@@ -56,19 +56,19 @@ export async function openRun(
   const promptId = sent?.prompt && storedId(sent.prompt.id);
   const run = new Run({ ids: { threadId, runId }, sessionId, turnId, promptId, results: toolResults(given), isOwn, pending, reader });
   const stop = async () => {
-    if (!run.isOver && turnId !== null && isOwn(turnId)) await stopTurn(session, turnId, membership.userId);
+    // Read before waiting, because the end of the stream also ends the run.
+    if (run.isOver || turnId === null || !isOwn(turnId)) return;
+    // Gateways also close responses, for example for a restart.
+    if (await http.hasClientLeft?.()) await stopTurn(session, turnId, membership.userId);
   };
-  if (forwardedProps?.whenDisconnected === "stop") watchClient(call, stop);
+  if (forwardedProps?.whenDisconnected === "stop") whenClosed(call, stop);
   return follow(run, run.begin(snapshots), streams.open({ session, membership, http }, { afterSeq: lastSeq, epoch }), http.closed);
 }
 
-/** Runs `stop` if the client closes the response. Gateways also close it, for example for a restart. */
-function watchClient(call: SessionCall, stop: () => Promise<void>): void {
-  const { closed, hasClientLeft, logger } = call.http;
+function whenClosed(call: SessionCall, stop: () => Promise<void>): void {
+  const { closed, logger } = call.http;
   const onClosed = () => {
-    hasClientLeft?.()
-      .then((hasLeft) => (hasLeft ? stop() : undefined))
-      .catch((error: unknown) => logger().warn({ error }, "stopping the turn of a closed run failed"));
+    stop().catch((error: unknown) => logger().warn({ error }, "stopping the turn of a closed run failed"));
   };
   // The turn begins after the reply.
   if (closed.aborted) call.afterReply(onClosed);
