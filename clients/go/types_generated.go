@@ -785,6 +785,16 @@ const (
 	GatewayStateSilent   = "silent"
 )
 
+// GatewayRole: Work of a gateway in a cluster: a `front` serves clients, a `worker` runs sessions, `all` does both. Later versions may add others.
+type GatewayRole = string
+
+// Known values of [GatewayRole].
+const (
+	GatewayRoleAll    = "all"
+	GatewayRoleFront  = "front"
+	GatewayRoleWorker = "worker"
+)
+
 // TakeoverCause: Way in which a gateway ended.
 type TakeoverCause = string
 
@@ -9125,6 +9135,12 @@ type GatewayStatus struct {
 	Owns []ClaimCount `json:"owns" zero:"[]"`
 	// Number of the turns that it runs. Absent if the gateway does not answer.
 	RunningTurns *int64 `json:"runningTurns,omitzero"`
+	// Absent for a gateway without `DATABASE_URL`.
+	Role *GatewayRole `json:"role,omitzero"`
+	// Its `WORKER_LABELS`. Absent for a gateway without `DATABASE_URL`.
+	Labels []string `json:"labels,omitzero"`
+	// Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2.
+	Load *GatewayLoad `json:"load,omitzero"`
 }
 
 // ClaimCount: Number of the things of one kind that a gateway owns.
@@ -9132,6 +9148,24 @@ type ClaimCount struct {
 	// Kind of the claims, for example `session`. New versions of the gateway add kinds.
 	Kind string `json:"kind"`
 	// Number of claims; at least 1.
+	Count int64 `json:"count"`
+}
+
+// GatewayLoad: Capacity and load of a gateway of a cluster, as of its last heartbeat.
+type GatewayLoad struct {
+	// Maximum number of agents that it runs at once; 0 for a front.
+	Slots int64 `json:"slots"`
+	// Number of slots that are not free for a further turn.
+	UsedSlots int64 `json:"usedSlots"`
+	// Turns of its sessions that wait for a worker or a slot, ordered by labels.
+	WaitingTurns []WaitingTurnCount `json:"waitingTurns" zero:"[]"`
+}
+
+// WaitingTurnCount: Turns that a further worker with certain labels would start.
+type WaitingTurnCount struct {
+	// Labels of their agent and their repository, sorted.
+	Labels []string `json:"labels" zero:"[]"`
+	// Number of turns; at least 1.
 	Count int64 `json:"count"`
 }
 

@@ -150,6 +150,7 @@ import type {
   FrontEndPrompt,
   GatewayClaim,
   GatewayClaimPage,
+  GatewayLoad,
   GatewayPage,
   GatewayReference,
   GatewayStatus,
@@ -433,6 +434,7 @@ import type {
   UsageUpdated,
   UserName,
   VisitorBudget,
+  WaitingTurnCount,
   Webhook,
   WebhookAttempt,
   WebhookCondition,
@@ -1530,6 +1532,9 @@ export function serializeGatewayPage(value: GatewayPage): string {
 export function serializeGatewayStatus(value: GatewayStatus): string {
   let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"address\":" + (value.address === null ? "null" : JSON.stringify(value.address)) + ",\"version\":" + JSON.stringify(value.version) + ",\"state\":\"" + value.state + "\",\"startedAt\":\"" + value.startedAt + "\",\"lastBeatAt\":\"" + value.lastBeatAt + "\",\"owns\":" + `[${value.owns.map(serializeClaimCount).join(",")}]`;
   if (value.runningTurns !== undefined) json += ",\"runningTurns\":" + jsonNumber(value.runningTurns);
+  if (value.role !== undefined) json += ",\"role\":" + (JSON.stringify(value.role) ?? "null");
+  if (value.labels !== undefined) json += ",\"labels\":" + (JSON.stringify(value.labels) ?? "null");
+  if (value.load !== undefined) json += ",\"load\":" + serializeGatewayLoad(value.load);
   return json + "}";
 }
 
@@ -2408,6 +2413,10 @@ export function serializeClaimCount(value: ClaimCount): string {
   return "{\"kind\":" + JSON.stringify(value.kind) + ",\"count\":" + jsonNumber(value.count) + "}";
 }
 
+export function serializeGatewayLoad(value: GatewayLoad): string {
+  return "{\"slots\":" + jsonNumber(value.slots) + ",\"usedSlots\":" + jsonNumber(value.usedSlots) + ",\"waitingTurns\":" + `[${value.waitingTurns.map(serializeWaitingTurnCount).join(",")}]` + "}";
+}
+
 export function serializeGatewayClaim(value: GatewayClaim): string {
   return "{\"kind\":" + JSON.stringify(value.kind) + ",\"id\":" + JSON.stringify(value.id) + ",\"tenantId\":" + (value.tenantId === null ? "null" : JSON.stringify(value.tenantId)) + ",\"owner\":" + serializeGatewayReference(value.owner) + "}";
 }
@@ -2695,6 +2704,10 @@ export function serializeMarkedText(value: MarkedText): string {
 
 export function serializeFacetCount(value: FacetCount): string {
   return "{\"value\":" + JSON.stringify(value.value) + ",\"count\":" + jsonNumber(value.count) + "}";
+}
+
+export function serializeWaitingTurnCount(value: WaitingTurnCount): string {
+  return "{\"labels\":" + (JSON.stringify(value.labels) ?? "null") + ",\"count\":" + jsonNumber(value.count) + "}";
 }
 
 export function serializeGatewayReference(value: GatewayReference): string {

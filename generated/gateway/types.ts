@@ -4072,6 +4072,16 @@ export interface GatewayClaimPage {
 /** ID of a gateway. Each start of its process has a new one. */
 export type GatewayId = string;
 
+/** Capacity and load of a gateway of a cluster, as of its last heartbeat. */
+export interface GatewayLoad {
+  /** Maximum number of agents that it runs at once; 0 for a front. */
+  slots: Count;
+  /** Number of slots that are not free for a further turn. */
+  usedSlots: Count;
+  /** Turns of its sessions that wait for a worker or a slot, ordered by labels. */
+  waitingTurns: WaitingTurnCount[];
+}
+
 /** A page of running gateways, ordered by name. */
 export interface GatewayPage {
   /** Items of this page. */
@@ -4086,6 +4096,9 @@ export interface GatewayReference {
   /** Host name and public port, for example `gateway-1:8080`. A later gateway can have the same name. */
   name: string;
 }
+
+/** Work of a gateway in a cluster: a `front` serves clients, a `worker` runs sessions, `all` does both. Later versions may add others. */
+export type GatewayRole = string | "all" | "front" | "worker";
 
 /** State of a running gateway. */
 export type GatewayState = "serving" | "draining" | "silent";
@@ -4108,6 +4121,12 @@ export interface GatewayStatus {
   owns: ClaimCount[];
   /** Number of the turns that it runs. Absent if the gateway does not answer. */
   runningTurns?: Count;
+  /** Absent for a gateway without `DATABASE_URL`. */
+  role?: GatewayRole;
+  /** Its `WORKER_LABELS`. Absent for a gateway without `DATABASE_URL`. */
+  labels?: WorkerLabel[];
+  /** Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2. */
+  load?: GatewayLoad;
 }
 
 /** Returns events of the session's log, oldest first. */
@@ -11253,6 +11272,14 @@ export interface VisitorBudget {
 
 /** ID of a visitor in your application. Others in their rooms see it, and the journal records it with a revocation. */
 export type VisitorId = string;
+
+/** Turns that a further worker with certain labels would start. */
+export interface WaitingTurnCount {
+  /** Labels of their agent and their repository, sorted. */
+  labels: WorkerLabel[];
+  /** Number of turns; at least 1. */
+  count: Count;
+}
 
 /**
  * Subscribes the connection to the activity of all sessions of the tenant, without joining them. After the reply, the current state

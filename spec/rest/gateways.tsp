@@ -40,6 +40,35 @@ model ClaimCount {
   count: Count;
 }
 
+/** Work of a gateway in a cluster: a `front` serves clients, a `worker` runs sessions, `all` does both. Later versions may add others. */
+union GatewayRole {
+  string,
+  "all",
+  "front",
+  "worker",
+}
+
+/** Turns that a further worker with certain labels would start. */
+model WaitingTurnCount {
+  /** Labels of their agent and their repository, sorted. */
+  labels: WorkerLabel[];
+
+  /** Number of turns; at least 1. */
+  count: Count;
+}
+
+/** Capacity and load of a gateway of a cluster, as of its last heartbeat. */
+model GatewayLoad {
+  /** Maximum number of agents that it runs at once; 0 for a front. */
+  slots: Count;
+
+  /** Number of slots that are not free for a further turn. */
+  usedSlots: Count;
+
+  /** Turns of its sessions that wait for a worker or a slot, ordered by labels. */
+  waitingTurns: WaitingTurnCount[];
+}
+
 /** A running gateway. */
 model GatewayStatus {
   ...GatewayReference;
@@ -63,6 +92,15 @@ model GatewayStatus {
 
   /** Number of the turns that it runs. Absent if the gateway does not answer. */
   runningTurns?: Count;
+
+  /** Absent for a gateway without `DATABASE_URL`. */
+  role?: GatewayRole;
+
+  /** Its `WORKER_LABELS`. Absent for a gateway without `DATABASE_URL`. */
+  labels?: WorkerLabel[];
+
+  /** Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2. */
+  load?: GatewayLoad;
 }
 
 /** A page of running gateways, ordered by name. */

@@ -334,3 +334,10 @@ enum RepositoryLocationRules {
   /** A `PATCH` of `location` moves a repository. It fails with `CONFLICT` if another repository has that location. */
   `REST-REPOSITORY-3`,
 }
+
+/** Labels for the workers of a cluster. */
+@requirements("rest-v3")
+enum WorkerLabelRules {
+  /** Repositories and the agents of a tenant keep their `workerLabels`. A `PATCH` of a repository removes them only with an empty list. */
+  `REST-WORKER-LABELS-1`,
+}

@@ -89,6 +89,9 @@ export const REGISTRATION_MUTANTS: readonly Mutant[] = [
   onHttp({ name: "repository-stays", rule: "REST-REPOSITORY-3", about: "Ignores a new location." }, () => ({
     request: (request) => (request.method === "PATCH" ? replacedInBody(request, /"location":"[^"]*"/, "") : request),
   })),
+  onHttp({ name: "worker-labels-dropped", rule: "REST-WORKER-LABELS-1", about: "Ignores worker labels." }, () => ({
+    request: (request) => replacedInBody(request, /(?<="workerLabels":\[)[^\]]+/, ""),
+  })),
   onHttp({ name: "setup-without-review", rule: "REST-SETUP-1", about: "Never asks for the review of a set-up." }, () => ({
     answer: ({ path }, answer) =>
       /\/repositories\/[^/]+\/setup$/.test(path) && answer.status === 200

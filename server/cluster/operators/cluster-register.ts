@@ -9,6 +9,8 @@ import type {
 } from "../../features/gateways/gateway-register.ts";
 import { LOCK } from "../claims/claims.ts";
 import type { Cluster } from "../cluster.ts";
+import type { Member } from "../membership/member.ts";
+import { countWaiting } from "../placement/choose-worker.ts";
 
 /** This gateway, as other gateways ask it. */
 export interface OwnGateway {
@@ -87,7 +89,12 @@ export class ClusterRegister implements GatewayRegister {
       this.#query<ClaimCount & { owner: string }>(COUNTS),
     ]);
     const owned = Map.groupBy(counts, ({ owner }) => owner);
-    return gateways.map((gateway) => ({ ...gateway, owns: (owned.get(gateway.id) ?? []).map(({ kind, count }) => ({ kind, count })) }));
+    const capacities = new Map(this.#cluster.placement.members.map((member) => [member.id, capacityOf(member)]));
+    return gateways.map((gateway) => ({
+      ...gateway,
+      ...capacities.get(gateway.id),
+      owns: (owned.get(gateway.id) ?? []).map(({ kind, count }) => ({ kind, count })),
+    }));
   }
 
   async runningTurns(gateway: RegisteredGateway): Promise<number | null> {
@@ -128,6 +135,16 @@ export class ClusterRegister implements GatewayRegister {
   #query<Row>(sql: string, params: readonly unknown[] = []): Promise<Row[]> {
     return this.#cluster.database.persist((query) => query<Row>(sql, params), DATABASE_MS);
   }
+}
+
+function capacityOf(member: Member): Pick<RegisteredGateway, "role" | "labels" | "load"> {
+  const { role, labels, slots, load } = member;
+  if (slots === null || load === null) return { role, labels: [...labels] };
+  const waitingTurns = [...countWaiting([member])]
+    .filter(([, count]) => count > 0)
+    .sort(([one], [other]) => (one < other ? -1 : 1))
+    .map(([needed, count]) => ({ labels: needed.split(",").filter(Boolean), count }));
+  return { role, labels: [...labels], load: { slots, usedSlots: Math.min(load.busy, slots), waitingTurns } };
 }
 
 /** Removes the character that PostgreSQL rejects in a text. Only a forged cursor contains it. */

@@ -2,7 +2,7 @@ import { methods } from "@agentclientprotocol/sdk";
 import { expect, onTestFinished, test } from "vitest";
 import { DiminuendoClient, RestClient } from "#sdk";
 import { ScriptedAgents, type ScriptedTurn } from "../../agents/testing/scripted-agents.ts";
-import { answer, PERMISSION } from "../../features/turn-calls/testing/run-turn.ts";
+import { AT_ONCE, answer, PERMISSION } from "../../features/turn-calls/testing/run-turn.ts";
 import { CWD, prompt } from "../../transports/acp/testing/acp-gateway.ts";
 import { OfficialClient } from "../../transports/acp/testing/official-client.ts";
 import { startCuttingProxy } from "../testing/cutting-proxy.ts";
@@ -16,8 +16,12 @@ const RUN = {
   forwardedProps: { whenDisconnected: "stop" },
 };
 
-function post(url: string, path: string, body: object): Promise<Response> {
-  return fetch(`${url}/api/v1/${path}`, { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) });
+function post(url: string, path: string, body: object, headers = {}): Promise<Response> {
+  return fetch(`${url}/api/v1/${path}`, {
+    method: "POST",
+    headers: { "content-type": "application/json", ...headers },
+    body: JSON.stringify(body),
+  });
 }
 
 test("no turn ends with its front, whichever protocol has begun it, and the SDK resumes at another", async () => {
@@ -25,6 +29,7 @@ test("no turn ends with its front, whichever protocol has begun it, and the SDK 
   const agents = new ScriptedAgents();
   const owner = await cluster.start({ catalogue: agents.catalogue, env: { MAX_RUNNING_AGENTS: "20" } });
   const spare = await cluster.start({ catalogue: agents.catalogue, env: FRONT });
+  await spare.request("PUT", "/api/v1/agents/large", { body: { command: "true", workerLabels: ["gpu"] } });
   const watcher = await owner.connect();
   const create = async () => {
     const sessionId = await watcher.createSession("scripted");
@@ -54,6 +59,7 @@ test("no turn ends with its front, whichever protocol has begun it, and the SDK 
     const turns: ScriptedTurn[] = [asking];
     while (turns.length < 5) turns.push(await agents.next());
 
+    if (way === "SIGKILL") await post(front.url, "turns", { agentType: "large", text: "Go" }, AT_ONCE);
     balancer.follow(Number(new URL(spare.url).port));
     if (way === "drain") await spare.request("POST", `/api/v1/gateways/${await cluster.idOf(front)}/drain`);
     await Promise.all([way === "drain" ? front.ended() : front.end(way), interrupted]);
@@ -66,6 +72,15 @@ test("no turn ends with its front, whichever protocol has begun it, and the SDK 
       await expect.poll(() => watcher.eventsOf(sessionId).map(({ type }) => type), { message: way }).toContain("turn_complete");
     }
   }
+
+  const { gateways } = new RestClient({ url: spare.url });
+  const statuses = () => Promise.all([owner, spare].map(async ({ cluster: { id } }) => (await gateways.read({ gatewayId: id })).body));
+  // The killed front has held this turn, for which no worker has the label.
+  await expect.poll(async () => (await statuses()).flatMap(({ load }) => load?.waitingTurns)).toEqual([{ labels: ["gpu"], count: 1 }]);
+  expect(await statuses()).toMatchObject([
+    { role: "all", labels: [], load: { slots: 20 } },
+    { role: "front", load: { slots: 0 } },
+  ]);
 
   const left = await post(spare.url, `sessions/${await create()}/ag-ui`, RUN);
   const { cancelled } = await agents.next();

@@ -3,6 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { AgentCheck, AgentProgram, AgentSignIn, NewAgent, ProgramInstallation, RestClient } from "#sdk";
 import { accountText } from "../../../shared/account-text.ts";
 import { programStatus } from "../../../shared/program-status.ts";
+import { parseLabels } from "../../../shared/worker-labels.ts";
 import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { CommandError } from "../../errors.ts";
@@ -43,16 +44,25 @@ export const COMMANDS = [
       endpoint: { type: "string", value: "URL", about: "base URL of the model; by default the provider's" },
       program: { type: "string", value: "ID", about: "listed program in place of a model, for example claude-code" },
       key: { type: "string", value: "NAME", about: "name of the credential for the key" },
+      "worker-labels": {
+        type: "string",
+        value: "LABELS",
+        about: "comma-separated labels that a worker of a cluster needs for its sessions",
+      },
       ...PRICE_OPTIONS,
       ...COMMON,
     },
     async run({ args: [agentType], options, rest }) {
-      const { api, model, endpoint: url, program: programId, key: name } = options;
+      const { api, model, endpoint: url, program: programId, key: name, "worker-labels": labels } = options;
+      const workerLabels = labels === undefined ? undefined : parseLabels(labels);
       const pricing = priceOfOptions(options);
       const key = name === undefined ? undefined : await readSecret("Key (not shown): ");
       const secret = name === undefined ? {} : programId === undefined ? { apiKey: name, key } : { keys: { [name]: key } };
       // The gateway checks the values.
-      const { body } = await rest.agents.write({ agentType, body: { api, model, url, programId, pricing, ...secret } as NewAgent });
+      const { body } = await rest.agents.write({
+        agentType,
+        body: { api, model, url, programId, workerLabels, pricing, ...secret } as NewAgent,
+      });
       return { json: body, note: `Stored the agent. Test it with: diminuendo agents check ${body.agentType}` };
     },
   }),

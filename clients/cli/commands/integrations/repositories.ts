@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import type { NewRepository, Repository, RepositoryPatch, RestClient } from "#sdk";
 import { autoReviewText } from "../../../shared/review-terms.ts";
+import { parseLabels } from "../../../shared/worker-labels.ts";
 import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
@@ -32,6 +33,7 @@ const SETTINGS = {
   "test-path": { type: "string", value: "PATTERN", about: "test files; repeat it for several (default: common layouts)", multiple: true },
   "test-time-limit": { type: "string", value: "SECONDS", about: "time after which a test run is stopped (default: 600)" },
   "branch-pattern": { type: "string", value: "PATTERN", about: "names of new sessions' branches, with {user}, {slug} and {id}" },
+  "worker-labels": { type: "string", value: "LABELS", about: "comma-separated labels that a worker of a cluster needs for its sessions" },
 } as const;
 const AUTO_REVIEW = {
   reviewer: { type: "string", value: "AGENT", about: "agent that reviews all finished work automatically" },
@@ -83,7 +85,7 @@ export const COMMANDS = [
     },
     async run({ args: [given], options, rest }) {
       const { kind = kindOf(given), name, credential, setup, copy, run, test } = options;
-      const { "test-path": testPaths, "test-time-limit": limit, "branch-pattern": branchPattern } = options;
+      const { "test-path": testPaths, "test-time-limit": limit, "branch-pattern": branchPattern, "worker-labels": labels } = options;
       const { body } = await rest.repositories.create({
         body: {
           kind,
@@ -97,6 +99,7 @@ export const COMMANDS = [
           ...(testPaths.length > 0 && { testPaths }),
           ...(limit !== undefined && { testTimeLimitMs: timeLimitOf(limit) }),
           ...(branchPattern !== undefined && { branchPattern }),
+          ...(labels !== undefined && { workerLabels: parseLabels(labels) }),
         },
       });
       return {
@@ -120,7 +123,7 @@ export const COMMANDS = [
   command({
     name: "repositories update",
     about: "change a repository",
-    details: "An empty value removes a credential, the use of your login, a command, patterns, a limit or the reviewer.",
+    details: "An empty value removes a credential, the use of your login, a command, patterns, labels, a limit or the reviewer.",
     example: 'diminuendo repositories update . --setup "npm ci"',
     arguments: [REPOSITORY],
     options: { ...CHANGES, ...COMMON },
@@ -138,6 +141,7 @@ export const COMMANDS = [
         "test-path": testPaths,
         "test-time-limit": limit,
         "branch-pattern": branchPattern,
+        "worker-labels": labels,
         ...others
       },
       rest,
@@ -156,6 +160,7 @@ export const COMMANDS = [
         ...(testPaths.length > 0 && { testPaths: testPaths.filter((pattern) => pattern !== "") }),
         ...(limit !== undefined && { testTimeLimitMs: limit === "" ? null : timeLimitOf(limit) }),
         ...(branchPattern !== undefined && { branchPattern: branchPattern || null }),
+        ...(labels !== undefined && { workerLabels: parseLabels(labels) }),
         ...(await autoReviewPatch(rest, repositoryId, others)),
       };
       if (Object.keys(body).length === 0) throw new UsageError(`Give at least one of --${Object.keys(CHANGES).join(", --")}.`);
@@ -240,6 +245,7 @@ function details(repository: Repository): Result {
     "Time limit": repository.testTimeLimitMs && `${repository.testTimeLimitMs / 1000} s`,
     Reviews: repository.autoReview && autoReviewText(repository.autoReview),
     "New branches": repository.branchPattern,
+    Workers: repository.workerLabels?.join(", "),
   });
   const lines = fields.flatMap(([label, value]) => (value === undefined ? [] : `${label.padEnd(13)}${line(String(value))}`));
   return { json: repository, text: lines.join("\n") };

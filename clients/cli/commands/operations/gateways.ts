@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { GatewayStatus, RestClient, Takeover } from "#sdk";
 import { ConnectionLostError, GatewayError } from "#sdk/shared/errors";
+import { waitingTexts } from "../../../shared/worker-labels.ts";
 import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
@@ -26,18 +27,38 @@ export const COMMANDS = [
     options: COMMON,
     async run({ rest }) {
       const found = await collect(rest.gateways.list(PAGE));
-      const heads = ["NAME", "ID", "STATE", "TURNS", "OWNS", "VERSION", "STARTED (UTC)", "LAST HEARTBEAT", "ADDRESS"];
-      return table(found, "No gateways.", heads, (gateway) => [
+      const heads = [
+        "NAME",
+        "ID",
+        "STATE",
+        "TURNS",
+        "OWNS",
+        "ROLE",
+        "SLOTS",
+        "LABELS",
+        "VERSION",
+        "STARTED (UTC)",
+        "LAST HEARTBEAT",
+        "ADDRESS",
+      ];
+      const result = table(found, "No gateways.", heads, (gateway) => [
         gateway.name,
         gateway.id.slice(0, 8),
         gateway.state,
         String(gateway.runningTurns ?? "-"),
         gateway.owns.map(({ kind, count }) => `${kind}:${count}`).join(" ") || "-",
+        gateway.role ?? "-",
+        gateway.load?.slots ? `${gateway.load.usedSlots}/${gateway.load.slots}` : "-",
+        gateway.labels?.join() || "-",
         gateway.version,
         formatTime(gateway.startedAt),
         gateway.lastBeatAt.slice(11, 19),
         gateway.address ?? "-",
       ]);
+      const note = waitingTexts(found)
+        .map((text) => oneLine(text, TEXT_LENGTH))
+        .join("\n");
+      return note === "" ? result : { ...result, note };
     },
   }),
   command({

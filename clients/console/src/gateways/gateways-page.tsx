@@ -1,3 +1,4 @@
+import { waitingTexts } from "../../../shared/worker-labels.ts";
 import "../styles/gateways.css";
 import type { JSX } from "preact";
 import type { ClaimCount, GatewayState, GatewayStatus } from "#sdk";
@@ -19,6 +20,8 @@ const GATEWAYS = 50;
 
 /** Names of the states of a gateway. */
 const STATE_NAMES: Record<GatewayState, string> = { serving: "Serving", draining: "Draining", silent: "Silent" };
+
+const ROLE_NAMES: Readonly<Record<string, string>> = { all: "Front and worker", front: "Front", worker: "Worker" };
 
 const STATE_DOTS = { serving: "done", draining: "working", silent: "failed" } as const;
 
@@ -51,12 +54,19 @@ export function GatewaysPage(): JSX.Element {
         list={list}
         empty="No gateway is running."
         searchLabel="Find a gateway"
-        matches={({ id, name, version, state }, search) => containsWords(`${id} ${name} ${version} ${STATE_NAMES[state]}`, search)}
+        matches={(one, search) =>
+          containsWords([one.id, one.name, one.version, STATE_NAMES[one.state], ...capacity(one)].join(" "), search)
+        }
         isPartial={list.showMore !== null}
         footer={<MoreRow onClick={list.showMore} />}
       >
         {(gateway) => <GatewayRow key={gateway.id} gateway={gateway} latestHeartbeat={latestHeartbeat} onDrain={() => show(gateway)} />}
       </ListSection>
+      {waitingTexts(gateways).map((text) => (
+        <p key={text} class="breakable" role="status">
+          {text}
+        </p>
+      ))}
       {isAlone && (
         <p class="soft">
           To run several, give them a PostgreSQL database in DATABASE_URL, as docs/operate/cluster.md describes. To try it in a checkout:{" "}
@@ -68,11 +78,7 @@ export function GatewaysPage(): JSX.Element {
       {drained !== null && (
         <ConfirmDialog title={`Drain ${drained.name}?`} action="Drain" isDangerous onConfirm={() => drain(drained.id)} onClose={close}>
           <p>It starts no further turn, and exits when its running turns have ended. This cannot be cancelled.</p>
-          <p>
-            {gateways.some(({ id, state }) => id !== drained.id && state === "serving")
-              ? "Its clients and sessions continue on the other gateways."
-              : "No other gateway is serving. Nobody can work until a gateway is started again."}
-          </p>
+          <p>{drainEffect(drained, gateways)}</p>
         </ConfirmDialog>
       )}
     </SettingsFrame>
@@ -104,6 +110,7 @@ function GatewayRow({ gateway, latestHeartbeat, onDrain }: GatewayRowProps): JSX
           <span class="breakable">{name}</span>
           <span class={isMute ? "bad" : "soft"}>{isMute && state !== "silent" ? "Does not answer" : STATE_NAMES[state]}</span>
         </p>
+        {gateway.role !== undefined && <p class="breakable">{capacity(gateway).join(" · ")}</p>}
         {load.length > 0 && <p>{load.join(" · ")}</p>}
         <p class="soft facts">{facts.join(" · ")}</p>
       </div>
@@ -114,6 +121,26 @@ function GatewayRow({ gateway, latestHeartbeat, onDrain }: GatewayRowProps): JSX
       )}
     </div>
   );
+}
+
+function capacity({ role, labels = [], load }: GatewayStatus): string[] {
+  return [
+    ...(role === undefined ? [] : [ROLE_NAMES[role] ?? role]),
+    ...(load?.slots ? [`${load.usedSlots} of ${counted(load.slots, "slot")} used`] : []),
+    ...(labels.length > 0 ? [`Labels: ${labels.join(", ")}`] : []),
+  ];
+}
+
+/** Describes what remains of a cluster without one of its gateways. */
+function drainEffect(drained: GatewayStatus, gateways: readonly GatewayStatus[]): string {
+  const others = gateways.filter(({ id, state }) => id !== drained.id && state === "serving");
+  if (others.every(({ role }) => role === "worker"))
+    return "No other gateway is serving. Nobody can work until a gateway is started again.";
+  const workers = others.filter(({ role }) => role !== "front");
+  if (workers.length === 0) return "No other gateway runs sessions. Turns wait until a worker is started.";
+  const lost = drained.labels?.filter((label) => !workers.some(({ labels }) => labels?.includes(label))) ?? [];
+  if (lost.length > 0) return `No other worker has ${lost.join(", ")}. Turns that need that wait until one is started.`;
+  return "Its clients and sessions continue on the other gateways.";
 }
 
 function claimCount({ kind, count }: ClaimCount): string {

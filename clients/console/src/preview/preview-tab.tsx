@@ -23,6 +23,7 @@ export function PreviewTab({ session, view, route }: TabProps): JSX.Element {
   const query = useMemo(() => route.query ?? (addressOf(route) === location.pathname ? location.search : ""), [route]);
   const first = useFirstPort(ports);
   const place = placeOfQuery(query) ?? (first === undefined ? null : { port: first, page: "/" });
+  const starts = useRestarts(processes === null || place === null ? null : ports.includes(place.port));
   const go = (next: PreviewPlace) => {
     open({ page: "preview", sessionId, query: previewQuery(next) }, true);
     setReloads(reloads + 1);
@@ -60,7 +61,13 @@ export function PreviewTab({ session, view, route }: TabProps): JSX.Element {
         />
       )}
       {place !== null && (
-        <PreviewFrame key="frame" sessionId={sessionId} target={place} title={`Application on port ${place.port}`} revision={reloads} />
+        <PreviewFrame
+          key="frame"
+          sessionId={sessionId}
+          target={place}
+          title={`Application on port ${place.port}`}
+          revision={`${reloads} ${starts}`}
+        />
       )}
     </section>
   );
@@ -71,6 +78,14 @@ function useFirstPort(ports: readonly number[]): number | undefined {
   const first = useRef<number | undefined>(undefined);
   first.current = ports.find((port) => port === first.current) ?? ports[0];
   return first.current;
+}
+
+/** Counts how often a port has begun to listen. Its server may then be on another worker, which needs a new link. Null is for unknown. */
+function useRestarts(isListening: boolean | null): number {
+  const { current: seen } = useRef({ isListening, count: 0 });
+  if (isListening && seen.isListening === false) seen.count++;
+  seen.isListening = isListening;
+  return seen.count;
 }
 
 interface AddressProps {

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
 import type { Folder, NewRepository, Repository } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
+import { parseLabels } from "../../../shared/worker-labels.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { Button } from "../ui/button.tsx";
@@ -13,10 +14,12 @@ import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { all, PAGE, useCredentials } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
+import { WorkerLabelsField } from "../ui/worker-labels-field.tsx";
 
 const FIELD_NAMES = {
   folder: "The folder",
   url: "The URL",
+  workerLabels: "The worker labels",
   name: "The name",
 };
 
@@ -42,20 +45,21 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
   const [kind, setKind] = useState<string>(repository?.kind ?? "folder");
   const [credential, setCredential] = useState(repository?.credential ?? "");
   const isFolder = kind === "folder";
-  const submit = async ({ name = "", location = "" }: Readonly<Record<string, string>>) => {
+  const submit = async ({ name = "", location = "", workerLabels: labels = "" }: Readonly<Record<string, string>>) => {
+    const workerLabels = parseLabels(labels);
     const { body } = await requested(
       () => {
         if (repository === undefined) {
           const about = { ...(name === "" ? {} : { name }), ...(isFolder || credential === "" ? {} : { credential }) };
           return rest.repositories.create({
-            body: { kind: kind as NewRepository["kind"], location: location.trim(), ...about },
+            body: { kind: kind as NewRepository["kind"], location: location.trim(), workerLabels, ...about },
           });
         }
         // Naming a credential takes a further permission, even if it is the same one.
         const access = credential === (repository.credential ?? "") ? {} : { credential: credential || null };
         // Sending an unchanged location would undo a move by somebody else.
         const place = location === repository.location ? {} : { location: location.trim() };
-        return rest.repositories.update({ repositoryId: repository.id, body: { name, ...place, ...access } });
+        return rest.repositories.update({ repositoryId: repository.id, body: { name, workerLabels, ...place, ...access } });
       },
       { ...FIELD_NAMES, location: isFolder ? FIELD_NAMES.folder : FIELD_NAMES.url },
     );
@@ -91,6 +95,7 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
           defaultValue={repository?.name}
           autoComplete="off"
         />
+        <WorkerLabelsField labels={repository?.workerLabels} />
       </Form>
     </Dialog>
   );

@@ -2,6 +2,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import type { NewAgent } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
+import { parseLabels } from "../../../shared/worker-labels.ts";
 import { loadAgents } from "../gateway/agents.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
@@ -12,12 +13,14 @@ import { Problem, useAction } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
 import { requested } from "../ui/requested.ts";
 import { Dot } from "../ui/status.tsx";
+import { WorkerLabelsField } from "../ui/worker-labels-field.tsx";
 import { PriceFields, readPrice } from "../usage/price-fields.tsx";
 
 const FIELD_NAMES = {
   apiKey: "The key",
   key: "The key",
   url: "The URL",
+  workerLabels: "The worker labels",
   model: "The model",
   title: "The name",
   command: "The program",
@@ -69,7 +72,9 @@ export function AgentForm({ target, heading, definitionOf, before, alternative, 
     const page = route.value;
     setFailure(null);
     const pricing = readPrice(data, agentType);
-    const body = { ...definitionOf(data), ...(pricing === undefined ? {} : { pricing }) };
+    const { workerLabels: _stored, ...definition } = definitionOf(data);
+    const workerLabels = parseLabels(String(data.get("workerLabels") ?? ""));
+    const body = { ...definition, ...(workerLabels.length > 0 && { workerLabels }), ...(pricing === undefined ? {} : { pricing }) };
     // A new agent must not replace one that somebody else has added meanwhile.
     await requested(() => rest.agents.write({ agentType, body, ...(exists.current ? {} : { ifNoneMatch: "*" }) }), FIELD_NAMES);
     exists.current = true;
@@ -105,6 +110,7 @@ export function AgentForm({ target, heading, definitionOf, before, alternative, 
             </div>
           </details>
         )}
+        {before === undefined && <WorkerLabelsField labels={stored?.workerLabels} />}
         <Problem message={problem} />
         {failure !== null && (
           <div class="test-failure" role="alert">

@@ -5819,12 +5819,40 @@ class GatewayClaimPage(TypedDict):
     """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
+class WaitingTurnCount(TypedDict):
+    """Turns that a further worker with certain labels would start."""
+
+    labels: list[WorkerLabel]
+    """Labels of their agent and their repository, sorted."""
+    count: Count
+    """Number of turns; at least 1."""
+
+
+class GatewayLoad(TypedDict):
+    """Capacity and load of a gateway of a cluster, as of its last heartbeat."""
+
+    slots: Count
+    """Maximum number of agents that it runs at once; 0 for a front."""
+    usedSlots: Count
+    """Number of slots that are not free for a further turn."""
+    waitingTurns: list[WaitingTurnCount]
+    """Turns of its sessions that wait for a worker or a slot, ordered by labels."""
+
+
 GatewayState: TypeAlias = Literal[
     "serving",
     "draining",
     "silent",
 ]
 """State of a running gateway."""
+
+GatewayRole: TypeAlias = Union[
+    str,
+    Literal["all"],
+    Literal["front"],
+    Literal["worker"],
+]
+"""Work of a gateway in a cluster: a `front` serves clients, a `worker` runs sessions, `all` does both. Later versions may add others."""
 
 
 class GatewayStatus(TypedDict):
@@ -5846,6 +5874,12 @@ class GatewayStatus(TypedDict):
     """Numbers of its claims, ordered by kind."""
     runningTurns: NotRequired[Count]
     """Number of the turns that it runs. Absent if the gateway does not answer."""
+    role: NotRequired[GatewayRole]
+    """Absent for a gateway without `DATABASE_URL`."""
+    labels: NotRequired[list[WorkerLabel]]
+    """Its `WORKER_LABELS`. Absent for a gateway without `DATABASE_URL`."""
+    load: NotRequired[GatewayLoad]
+    """Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2."""
 
 
 class GatewayPage(TypedDict):

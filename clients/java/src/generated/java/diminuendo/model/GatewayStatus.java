@@ -17,6 +17,9 @@ import java.util.List;
  * @param lastBeatAt Time at which it last reported to the database that it is alive. The current time for a gateway without {@code DATABASE_URL}.
  * @param owns Numbers of its claims, ordered by kind.
  * @param runningTurns Number of the turns that it runs. Absent if the gateway does not answer. Optional.
+ * @param role Absent for a gateway without {@code DATABASE_URL}. See {@link GatewayRole}. Optional.
+ * @param labels Its {@code WORKER_LABELS}. Absent for a gateway without {@code DATABASE_URL}. Optional.
+ * @param load Absent for a gateway without {@code DATABASE_URL}, for one that is starting, and for version 0.2. Optional.
  */
 public record GatewayStatus(
     String id,
@@ -27,4 +30,7 @@ public record GatewayStatus(
     Instant startedAt,
     Instant lastBeatAt,
     List<ClaimCount> owns,
-    Long runningTurns) {}
+    Long runningTurns,
+    String role,
+    List<String> labels,
+    GatewayLoad load) {}
