@@ -4,6 +4,7 @@ import { type FileStore, folderStore } from "../../core/storage/file-store/file-
 import type { S3Store } from "../../files/uploads/objects/s3-store.ts";
 import type { Database } from "../database/database.ts";
 import { UploadPieces } from "./content/upload-pieces.ts";
+import { bucketMirrors } from "./mirrors/bucket-mirrors.ts";
 
 export interface BucketStoreOptions {
   /** ID of the gateway. */
@@ -25,7 +26,7 @@ export function bucketStore(options: BucketStoreOptions): FileStore {
 
     sessions: local.sessions,
 
-    mirrors: local.mirrors,
+    mirrors: bucketMirrors(options),
 
     keys: options.keys,
   };

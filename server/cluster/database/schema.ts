@@ -9,6 +9,7 @@ import { COUNTER_TABLES } from "./tables/counters.ts";
 import { BUCKET_COLUMN } from "./tables/file-store.ts";
 import { firstStatistics } from "./tables/first-statistics.ts";
 import { KEY_FILE_TABLE } from "./tables/key-files.ts";
+import { MIRROR_TABLES } from "./tables/mirrors.ts";
 import { NAME_INDEX_TABLES } from "./tables/name-index.ts";
 import { PERMISSION_RULE_TABLE } from "./tables/permission-rules.ts";
 import { PLACEMENT_TABLES } from "./tables/placement.ts";
@@ -47,7 +48,7 @@ export const MIGRATIONS: readonly string[] = [
   BRANCH_PATTERN_COLUMN,
   REVIEW_TABLE,
   VISITOR_USE_COLUMN,
-  [BUCKET_COLUMN, UPLOAD_PIECE_TABLE, PLACEMENT_TABLES, KEY_FILE_TABLE, WORKER_LABELS_COLUMN].join("\n"),
+  [BUCKET_COLUMN, MIRROR_TABLES, UPLOAD_PIECE_TABLE, PLACEMENT_TABLES, KEY_FILE_TABLE, WORKER_LABELS_COLUMN].join("\n"),
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

@@ -111,9 +111,8 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     jobs: pullRequests.jobs,
     auditNames: [{ prefix: "repositories/", table: "repositories", id: "id", name: "name" }],
     onMemberRemoval: async (_tenantId, userId) => [deleteRulesOf(userId)],
-    async sweep(tenantIds) {
-      for (const tenantId of tenantIds) await removal.removeUnused(tenantId);
-    },
+    sweep: (tenantIds) => removal.sweepStore(tenantIds),
+    sweepFolder: (tenantIds) => removal.sweepFolder(tenantIds),
     start: () => hostGrants.setBound(config.sandbox.grantableHosts ?? []),
     async stop() {
       questions.stop();

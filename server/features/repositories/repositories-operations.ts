@@ -147,7 +147,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
     const remote = await remotes.ofRepository(tenantId, repositoryId);
     // While the server cannot be reached, the mirror has the branches, and the repository's `message` the reason.
     await waitAtMost(mirrors.refresh(remote, { maxAgeMs: remote.kind === "folder" ? 0 : FRESH_MS }).catch(ignore), WAIT_MS);
-    await this.#expectMirror(remote);
+    await mirrors.expectPresent(remote);
     const branches = new Map<string, string>();
     for (const server of [...(includeRemote ? await reportingGitErrors(() => folderServers(remote)) : []), undefined]) {
       const prefix = server === undefined ? "" : `${server.name}/`;
@@ -160,20 +160,16 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
   }
 
   async findFiles({ repositoryId, query, ref, includeUncommitted }: rest.RepositoriesFindFilesInput, { membership }: Call) {
-    const remote = await this.#options.remotes.ofRepository(membership.tenantId, repositoryId);
+    const { remotes, mirrors } = this.#options;
+    const remote = await remotes.ofRepository(membership.tenantId, repositoryId);
     if (includeUncommitted && (remote.kind !== "folder" || ref !== undefined)) {
       throw invalidField("/includeUncommitted", "requires a folder, and no ref");
     }
-    if (remote.kind !== "folder") await this.#expectMirror(remote);
+    await mirrors.catchUp(remote);
+    if (remote.kind !== "folder") await mirrors.expectPresent(remote);
     const key = JSON.stringify([remote.mirror, remote.location, ref, includeUncommitted]);
     const list = () => reportingGitErrors(() => (includeUncommitted ? workingPaths(remote) : committedPaths(remote, ref)));
     return { status: 200, body: await this.#paths.find(key, query, list) } as const;
-  }
-
-  /** @throws GatewayError INVALID_STATE */
-  async #expectMirror(remote: Remote): Promise<void> {
-    const { state, message = "Try again later." } = await this.#options.mirrors.status(remote);
-    if (state !== "ready") throw new GatewayError("INVALID_STATE", `The repository is not mirrored yet. ${message}`);
   }
 
   async #find(id: string, { membership }: Call): Promise<RepositoryFields> {

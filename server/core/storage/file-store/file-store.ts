@@ -39,6 +39,16 @@ export interface MirrorFiles {
   restore(tenantId: string, name: string): Promise<void>;
   /** Stores the objects of the local mirror that are not stored yet. */
   store(tenantId: string, name: string): Promise<void>;
+  /** Runs a function that writes a mirror, between `restore` and `store`, whose failures are only logged. One at a time for each mirror. */
+  update(tenantId: string, name: string, fetch: () => Promise<void>, signal: AbortSignal): Promise<void>;
+  /** Removes what is stored, but not the local mirror. */
+  remove(tenantId: string, name: string): Promise<void>;
+  /** Returns the default branch of a stored mirror; null if there is none, as in a folder store. */
+  defaultBranch(tenantId: string, name: string): Promise<string | null>;
+  /** Returns the bytes of the stored mirrors by name. */
+  sizes(tenantId: string): Promise<Map<string, number>>;
+  /** Removes replaced objects, and the remains of interrupted writes. */
+  sweep(tenantId: string, now: number): Promise<void>;
 }
 
 /** Keys, sign-ins and the other small files that every gateway reads. Sign-ins and host grants can also be read from the disk. */
@@ -53,6 +63,16 @@ export interface KeyFileStore extends SmallFiles {
 
 const done = () => Promise.resolve();
 
+export const FOLDER_MIRRORS: MirrorFiles = {
+  restore: done,
+  store: done,
+  update: (_tenantId, _name, fetch) => fetch(),
+  remove: done,
+  defaultBranch: () => Promise.resolve(null),
+  sizes: () => Promise.resolve(new Map()),
+  sweep: done,
+};
+
 /** Returns the store of a gateway that is alone, or has `FILES_DIR`. */
 export function folderStore(layout: Layout): FileStore {
   return {
@@ -62,7 +82,7 @@ export function folderStore(layout: Layout): FileStore {
 
     sessions: { restore: done, store: done, read: (_tenantId, _sessionId, use) => use(layout) },
 
-    mirrors: { restore: done, store: done },
+    mirrors: FOLDER_MIRRORS,
 
     keys: { ...ON_DISK, hasCopies: false, storeCopy: done, sealedRecords: async () => [] },
   };

@@ -72,11 +72,12 @@ export class SessionClones implements SessionRepositories {
   }
 
   async branchNaming(tenantId: string, repositoryId: string, userId: string): Promise<BranchNaming | null> {
-    const { store, remotes } = this.#options;
+    const { store, remotes, mirrors } = this.#options;
     const repository = await store.read(tenantId, repositoryId);
     if (repository?.branchPattern == null) return null;
     const remote = remotes.of(tenantId, repository);
     const author = await authorOf(this.#options, tenantId, userId, remote).catch(() => null);
+    await mirrors.catchUp(remote);
     // The mirror may not exist yet. The first push checks the name again.
     const refs = await refsOf(remote.mirror).then(
       (found) => [...found.keys()],

@@ -9,6 +9,7 @@ import { testWith } from "../../../../scripts/test/needs.ts";
 import { createLogger } from "../../../core/observability/logger.ts";
 import { stub } from "../../../core/request/testing/access-checks.ts";
 import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
+import { FOLDER_MIRRORS } from "../../../core/storage/file-store/file-store.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { commitFiles, createRepository, GitServer, git } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
@@ -55,7 +56,7 @@ async function prepared(kind: Remote["kind"], location: string, maxBytes = 2 ** 
     onPush: async () => undefined,
     onMoved: async () => undefined,
   });
-  const mirrors = new Mirrors({ gitAccess, queue: new SerialQueue(), logger: createLogger("silent"), maxBytes });
+  const mirrors = new Mirrors({ gitAccess, files: FOLDER_MIRRORS, queue: new SerialQueue(), logger: createLogger("silent"), maxBytes });
   onTestFinished(() => gitAccess.close());
   /** Returns the output of a script, whether or not it fails. */
   const shell = async ({ environment }: RemoteAccess, script: string) => {

@@ -10,41 +10,64 @@ import { remotesOfSessions } from "../../../sessions/session-store.ts";
 import { mirrorKey } from "./mirrors.ts";
 import type { RepositoryStore } from "./repository-store.ts";
 
-export interface MirrorRemovalOptions extends Pick<ModuleContext, "storage" | "logger"> {
+export interface MirrorRemovalOptions extends Pick<ModuleContext, "storage" | "gateways" | "logger"> {
   readonly store: Pick<RepositoryStore, "all">;
   /** The queue of `Mirrors`. */
   readonly queue: Queue;
 }
 
-/** Removes the mirrors that neither a registered repository nor a session has. */
+/** News with the ID of a tenant whose mirrors each gateway checks on its own disk. */
+const UNUSED = "mirrors.unused";
+
+/** Removes the mirrors that neither a registered repository nor a session has. No method rejects. */
 export class MirrorRemoval {
   readonly #options: MirrorRemovalOptions;
 
   constructor(options: MirrorRemovalOptions) {
     this.#options = options;
+    options.gateways.subscribe<string>(UNUSED, (tenantId) => this.sweepFolder([tenantId]));
   }
 
-  /** Never rejects. */
   async removeUnused(tenantId: string): Promise<void> {
-    const { storage, queue, logger } = this.#options;
+    const { storage, gateways } = this.#options;
+    await this.sweepFolder([tenantId]);
+    if (storage.layout.hasFileCopies) await Promise.all([gateways.publish(UNUSED, tenantId), this.sweepStore([tenantId])]);
+  }
+
+  sweepFolder(tenantIds: readonly string[]): Promise<void> {
+    const { layout } = this.#options.storage;
+    return this.#forEach(tenantIds, async (tenantId) => this.#remove(tenantId, await namesIn(layout.mirrors(tenantId))));
+  }
+
+  sweepStore(tenantIds: readonly string[]): Promise<void> {
+    const { mirrors } = this.#options.storage.files;
+    return this.#forEach(tenantIds, async (tenantId) => {
+      await this.#remove(tenantId, [...(await mirrors.sizes(tenantId)).keys()]);
+      await mirrors.sweep(tenantId, Date.now());
+    });
+  }
+
+  async #forEach(tenantIds: readonly string[], sweep: (tenantId: string) => Promise<void>): Promise<void> {
+    for (const tenantId of tenantIds) {
+      await sweep(tenantId).catch((error: unknown) => this.#options.logger.warn({ tenantId, error }, "removing mirrors failed"));
+    }
+  }
+
+  async #remove(tenantId: string, entries: readonly string[]): Promise<void> {
+    const { storage, queue } = this.#options;
     const folder = storage.layout.mirrors(tenantId);
-    try {
-      const entries = await namesIn(folder);
-      const used = entries.length === 0 ? new Set() : await this.#usedNames(tenantId);
-      for (const entry of entries) {
-        // An incomplete mirror has a suffix.
-        const [name = ""] = entry.split(".");
-        if (used.has(name)) continue;
-        await queue.run(mirrorKey({ tenantId, mirror: name }), async () => {
-          if ((await this.#usedNames(tenantId)).has(name)) return;
-          // A gateway that is killed must not leave a part of a mirror under its name.
-          const moved = join(folder, `${name}.${randomUUID()}`);
-          await rename(join(folder, entry), moved).catch(nullIfAbsent);
-          await removeTree(moved);
-        });
-      }
-    } catch (error) {
-      logger.warn({ tenantId, error }, "removing mirrors failed");
+    const used = entries.length === 0 ? new Set() : await this.#usedNames(tenantId);
+    for (const entry of entries) {
+      // An incomplete mirror has a suffix.
+      const [name = ""] = entry.split(".");
+      if (used.has(name)) continue;
+      await queue.run(mirrorKey({ tenantId, mirror: name }), async () => {
+        if ((await this.#usedNames(tenantId)).has(name)) return;
+        // A gateway that is killed must not leave a part of a mirror under its name.
+        const moved = join(folder, `${name}.${randomUUID()}`);
+        await rename(join(folder, entry), moved).catch(nullIfAbsent);
+        await Promise.all([storage.files.mirrors.remove(tenantId, name), removeTree(moved)]);
+      });
     }
   }
 

@@ -5,6 +5,8 @@ import { createLogger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { stub } from "../../../core/request/testing/access-checks.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
+import { FOLDER_MIRRORS } from "../../../core/storage/file-store/file-store.ts";
+import { ALONE } from "../../../core/util/gateways.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { GitError } from "../../../sessions/git/git.ts";
@@ -19,7 +21,7 @@ const logger = createLogger("silent");
 async function prepared() {
   const folder = await temporaryFolder();
   const fetching = vi.fn(async (_remote: Remote): Promise<void> => undefined);
-  const mirrors = new Mirrors({ gitAccess: stub({ forGateway: fetching }), queue: new SerialQueue(), logger });
+  const mirrors = new Mirrors({ gitAccess: stub({ forGateway: fetching }), files: FOLDER_MIRRORS, queue: new SerialQueue(), logger });
   const remoteOf = (name: string, tenantId = "acme"): Remote => stub({ tenantId, name, mirror: join(folder, name) });
   return { mirrors, fetching, remoteOf, create: (name: string) => writeWorkspaceFile(folder, `${name}/HEAD`, "ref: refs/heads/a/b\n") };
 }
@@ -99,7 +101,15 @@ test("only mirrors that neither a repository nor a session has are removed, also
     return task();
   };
   const storage = { layout, query: async () => [{ source: JSON.stringify({ repositoryId: "borrowed" }), repository: null }] };
-  await new MirrorRemoval(stub({ storage, store: { all: async () => repositories }, queue: { run }, logger })).removeUnused("acme");
+  await new MirrorRemoval(
+    stub({
+      storage: { ...storage, files: { mirrors: FOLDER_MIRRORS } },
+      gateways: ALONE,
+      store: { all: async () => repositories },
+      queue: { run },
+      logger,
+    }),
+  ).removeUnused("acme");
   expect((await readdir(layout.mirrors("acme"))).sort()).toEqual(kept);
   expect(mirrorKey({ tenantId: "acme", mirror: "/a/shop" })).not.toBe(mirrorKey({ tenantId: "globex", mirror: "/a/shop" }));
 });

@@ -2,9 +2,10 @@ import { basename } from "node:path";
 import { type BulkheadPolicy, bulkhead } from "cockatiel";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Repository } from "../../../../generated/gateway/types.ts";
-import { untilAborted } from "../../../../packages/async/timeout.ts";
+import { untilAborted, waitAtMost } from "../../../../packages/async/timeout.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import type { MirrorFiles } from "../../../core/storage/file-store/file-store.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { CoalescedTask } from "../../../core/util/queues.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
@@ -16,7 +17,8 @@ import type { FetchedRefs, Remote } from "./remote.ts";
 
 export interface MirrorsOptions extends Pick<ModuleContext, "logger"> {
   readonly gitAccess: Pick<GitAccess, "forGateway">;
-  /** Orders the writers of a mirror on all gateways. */
+  readonly files: MirrorFiles;
+  /** Orders the writers of a mirror on all gateways that share it. */
   readonly queue: Queue;
   /** By default `cloneBytes`. */
   readonly maxBytes?: number;
@@ -49,6 +51,8 @@ interface Entry {
 
 /** Maximum number of mirrors of a tenant that are created at a time. */
 const CREATIONS_AT_ONCE = 4;
+/** Time for which a request waits for a stored mirror, in ms. */
+const RESTORE_MS = 5000;
 
 /** Creates and updates the mirrors of remotes. A mirror never loses an object, because sessions borrow them. */
 export class Mirrors {
@@ -79,7 +83,7 @@ export class Mirrors {
 
   /** Refreshes a mirror, and gives it the branches and tags of a remote of its folder, a pull request, or both. @throws GitError */
   async fetch(remote: Remote, { server, pullRequest }: FetchedRefs): Promise<void> {
-    const { gitAccess, queue, maxBytes = LIMITS.cloneBytes } = this.#options;
+    const { gitAccess, maxBytes = LIMITS.cloneBytes } = this.#options;
     // What the folder knows comes first, so that it does not replace the answer of the server.
     await this.refresh(remote);
     const { location, mirror } = remote;
@@ -90,7 +94,7 @@ export class Mirrors {
       return gitAccess.forGateway(remote, async ({ url, environment }) => {
         const git = Git.outside(mirror, environment);
         const listing = await limitedDownload(work, null, (signal) => git.text(["ls-remote", "--", url], { signal }));
-        await queue.run(mirrorKey(remote), () => updateRefs(work, { git, url, name: undefined, listing }, ofPullRequest));
+        await this.#write(remote, signal, () => updateRefs(work, { git, url, name: undefined, listing }, ofPullRequest));
       });
     }
     const { name, fetchUrl: url } = server;
@@ -98,12 +102,26 @@ export class Mirrors {
     const isComplete = pullRequest !== undefined || (await headOf(mirror, name)) === null;
     const listing = await listServer(location, name, url, isComplete ? ["--symref"] : ["--heads", "--tags"], signal);
     const git = await mirrorGitWithLogins(location, mirror);
-    await queue.run(mirrorKey(remote), () => updateRefs(work, { git, url, name, listing }, [...CLONED_REFS, ...ofPullRequest]));
+    await this.#write(remote, signal, () => updateRefs(work, { git, url, name, listing }, [...CLONED_REFS, ...ofPullRequest]));
   }
 
   /** Returns the default branch as of the last refresh, for a folder the one that is checked out; null if there is no mirror yet. */
-  defaultBranch({ mirror }: Remote): Promise<string | null> {
-    return headOf(mirror);
+  async defaultBranch({ tenantId, mirror }: Remote): Promise<string | null> {
+    return (await headOf(mirror)) ?? this.#options.files.defaultBranch(tenantId, basename(mirror));
+  }
+
+  /** Gives a mirror what other gateways have fetched. Continues in the background if that takes long. Never rejects. */
+  async catchUp({ tenantId, mirror }: Remote): Promise<void> {
+    const { files, logger } = this.#options;
+    const warn = (error: unknown) => logger.warn({ tenantId, error }, "restoring a mirror failed");
+    await waitAtMost(files.restore(tenantId, basename(mirror)).catch(warn), RESTORE_MS);
+  }
+
+  /** @throws GatewayError INVALID_STATE unless this gateway has the mirror */
+  async expectPresent(remote: Remote): Promise<void> {
+    if ((await headOf(remote.mirror)) !== null) return;
+    const { message = "Try again later." } = await this.status(remote);
+    throw new GatewayError("INVALID_STATE", `The repository is not mirrored yet. ${message}`);
   }
 
   /** Returns git for reading a mirror that exists. */
@@ -113,7 +131,8 @@ export class Mirrors {
 
   /** Returns the state of a mirror. `message` of one that is ready says why it could not be refreshed. */
   async status(remote: Remote): Promise<MirrorStatus> {
-    const defaultBranch = await headOf(remote.mirror);
+    const defaultBranch =
+      (await this.#options.files.defaultBranch(remote.tenantId, basename(remote.mirror))) ?? (await headOf(remote.mirror));
     const { failure = null, pending = null, progress = 0 } = this.#entries.get(entryKey(remote)) ?? {};
     if (defaultBranch !== null) return { state: "ready", defaultBranch, ...(failure !== null && { message: failure }) };
     return failure === null || pending !== null ? { state: "mirroring", progress } : { state: "failed", message: failure };
@@ -173,7 +192,7 @@ export class Mirrors {
   }
 
   async #update(entry: Entry): Promise<void> {
-    const { gitAccess, queue, logger, maxBytes = LIMITS.cloneBytes } = this.#options;
+    const { gitAccess, logger, maxBytes = LIMITS.cloneBytes } = this.#options;
     const { remote, stop } = entry;
     const { tenantId, mirror } = remote;
     const startedAt = performance.now();
@@ -184,7 +203,7 @@ export class Mirrors {
       for (const listener of entry.listeners) listener(percent);
     };
     const write = () =>
-      queue.run(mirrorKey(remote), () =>
+      this.#write(remote, stop.signal, () =>
         gitAccess.forGateway(remote, async (access) => {
           stop.signal.throwIfAborted();
           const work = { remote, access, onProgress, maxBytes, timeoutMs: LIMITS.cloneTimeout, signal: stop.signal };
@@ -203,6 +222,11 @@ export class Mirrors {
       entry.failure = isSafe ? error.message : "The repository could not be mirrored. The gateway's log has the reason.";
       throw new GitError(entry.failure);
     }
+  }
+
+  #write(remote: Remote, signal: AbortSignal, fetch: () => Promise<void>): Promise<void> {
+    const { queue, files } = this.#options;
+    return queue.run(mirrorKey(remote), () => files.update(remote.tenantId, basename(remote.mirror), fetch, signal));
   }
 
   #creationsOf(tenantId: string): BulkheadPolicy {

@@ -1,5 +1,6 @@
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
+import { SerialQueue } from "../../../core/util/queues.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { Integrations } from "../../integrations/integrations-module.ts";
 import { FolderAccess } from "../folders/folder-access.ts";
@@ -40,9 +41,11 @@ export function createRemoteParts(
     owns: (tenantId, sessionId) => !gateways.isCluster || directory.loaded(tenantId, sessionId) !== undefined,
     onPush: (tenantId, sessionId, updates) => storage.transact({ kind: "registry", tenantId }, recordPush(sessionId, updates, now())),
   });
-  const queue = gateways.queue("mirrors");
-  const mirrors = new Mirrors({ gitAccess, queue, logger });
+  const files = storage.files.mirrors;
+  const queue = layout.hasFileCopies ? new SerialQueue() : gateways.queue("mirrors");
+  const mirrors = new Mirrors({ gitAccess, files, queue, logger });
   const names = new BranchNames({ storage, git, remotes, gitAccess, branches, logger });
   git.checkpoints.onTaken((tenantId, session) => names.followInBackground(tenantId, session));
-  return { store, folders, remotes, branches, names, gitAccess, mirrors, removal: new MirrorRemoval({ storage, store, queue, logger }) };
+  const removal = new MirrorRemoval({ storage, gateways, store, queue, logger });
+  return { store, folders, remotes, branches, names, gitAccess, mirrors, removal };
 }

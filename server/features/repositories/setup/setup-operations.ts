@@ -17,7 +17,7 @@ import { proposeSetup } from "./setup-proposal.ts";
 export interface SetupOperationsOptions extends Pick<ModuleContext, "config"> {
   readonly store: Pick<RepositoryStore, "read" | "update">;
   readonly remotes: Pick<Remotes, "of" | "checked">;
-  readonly mirrors: Pick<Mirrors, "refresh" | "status">;
+  readonly mirrors: Pick<Mirrors, "refresh" | "expectPresent" | "catchUp">;
 }
 
 /** Time for which a request waits for a server before it reads the mirror as it is, in ms. */
@@ -72,9 +72,8 @@ export class SetupOperations implements rest.RepositorySetupsOperations<Call> {
       if (remote.kind !== "folder") {
         const refreshed = mirrors.refresh(remote, { maxAgeMs: FRESH_MS }).catch(() => undefined);
         await waitAtMost(refreshed, WAIT_MS);
-        const { state, message = "Try again later." } = await mirrors.status(remote);
-        if (state !== "ready") throw new GatewayError("INVALID_STATE", `The repository is not mirrored yet. ${message}`);
-      }
+        await mirrors.expectPresent(remote);
+      } else await mirrors.catchUp(remote);
       return { repository, remote, findings: await examine(remote, ref) };
     });
   }

@@ -1,0 +1,47 @@
+import type { Logger } from "../../../core/observability/logger.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
+import type { MirrorFiles } from "../../../core/storage/file-store/file-store.ts";
+import type { S3Store } from "../../../files/uploads/objects/s3-store.ts";
+import type { Database } from "../../database/database.ts";
+import { MirrorCopy } from "./mirror-copy.ts";
+import { keysOf, MIRRORS_FOLDER } from "./mirror-packs.ts";
+import { MirrorRows, UNUSED_MS } from "./mirror-rows.ts";
+
+interface BucketMirrorsOptions {
+  /** ID of the gateway. */
+  readonly id: string;
+  readonly layout: Layout;
+  readonly database: Pick<Database, "query">;
+  readonly bucket: Pick<S3Store, "in">;
+  readonly logger: Logger;
+}
+
+/** Returns mirrors whose packs are in a bucket, and whose refs are in PostgreSQL. */
+export function bucketMirrors({ id, layout, database, bucket, logger }: BucketMirrorsOptions): MirrorFiles {
+  const objects = bucket.in(MIRRORS_FOLDER);
+  const copies = new Map<string, MirrorCopy>();
+  const rowsOf = (tenantId: string) => new MirrorRows(database.query, id, tenantId);
+  const copyOf = (tenantId: string, name: string): MirrorCopy => {
+    const key = `${tenantId}/${name}`;
+    const copy = copies.get(key) ?? new MirrorCopy({ tenantId, name, layout, objects, rows: rowsOf(tenantId), logger });
+    copies.set(key, copy);
+    return copy;
+  };
+  return {
+    restore: (tenantId, name) => copyOf(tenantId, name).restore(),
+    store: (tenantId, name) => copyOf(tenantId, name).store(),
+    update: (tenantId, name, fetch, signal) => copyOf(tenantId, name).update(fetch, signal),
+    remove: (tenantId, name) => copyOf(tenantId, name).remove(),
+    defaultBranch: (tenantId, name) => rowsOf(tenantId).defaultBranch(name),
+    sizes: (tenantId) => rowsOf(tenantId).sizes(),
+    async sweep(tenantId, now) {
+      const [rows, before] = [rowsOf(tenantId), now - UNUSED_MS];
+      await rows.removeReplaced();
+      const used = new Set(keysOf(await rows.packs()));
+      for await (const { hash, storedAt } of objects.list(tenantId)) {
+        if (storedAt < before && !used.has(hash)) await objects.remove(tenantId, hash);
+      }
+      await objects.removeUnfinished(tenantId, before);
+    },
+  };
+}
