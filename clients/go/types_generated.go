@@ -5129,7 +5129,7 @@ type Repository struct {
 	TestPaths []string `json:"testPaths,omitzero"`
 	// Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes.
 	TestTimeLimitMs *int64 `json:"testTimeLimitMs,omitzero"`
-	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself.
+	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself.
 	WorkerLabels []string `json:"workerLabels,omitzero"`
 	// Present if finished work is reviewed automatically.
 	AutoReview *AutoReview `json:"autoReview,omitzero"`
@@ -5187,7 +5187,7 @@ type NewRepository struct {
 	TestPaths []string `json:"testPaths,omitzero"`
 	// Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes.
 	TestTimeLimitMs *int64 `json:"testTimeLimitMs,omitzero"`
-	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself.
+	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself.
 	WorkerLabels []string `json:"workerLabels,omitzero"`
 }
 
@@ -6637,7 +6637,7 @@ type Agent struct {
 	MeteredByProxy *bool `json:"meteredByProxy,omitzero"`
 	// Names of the personal credentials that the agent uses if a member stores them. Absent if there are none.
 	PersonalCredentials []string `json:"personalCredentials,omitzero"`
-	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself.
+	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself.
 	WorkerLabels []string `json:"workerLabels,omitzero"`
 	// Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing.
 	Problem *string `json:"problem,omitzero"`
@@ -6767,7 +6767,7 @@ type AgentDefinition struct {
 	Description *string `json:"description,omitzero"`
 	// Mode, model and other options of sessions for which neither a user nor a project has chosen them.
 	DefaultSettings *SettingValues `json:"defaultSettings,omitzero"`
-	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself.
+	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself.
 	WorkerLabels []string `json:"workerLabels,omitzero"`
 	// Whether this is the tenant's default agent. If several are marked, the one that was written last is used.
 	Default *bool `json:"default,omitzero"`
@@ -6851,7 +6851,7 @@ type NewAgent struct {
 	Description *string `json:"description,omitzero"`
 	// Mode, model and other options of sessions for which neither a user nor a project has chosen them.
 	DefaultSettings *SettingValues `json:"defaultSettings,omitzero"`
-	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself.
+	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself.
 	WorkerLabels []string `json:"workerLabels,omitzero"`
 	// Whether this is the tenant's default agent. If several are marked, the one that was written last is used.
 	Default *bool `json:"default,omitzero"`

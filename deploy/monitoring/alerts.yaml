@@ -46,6 +46,13 @@ groups:
         annotations:
           summary: Turns on {{ $labels.instance }} wait for an agent. Add memory or gateways, or raise MAX_RUNNING_AGENTS.
 
+      - alert: DiminuendoWorkersMissing
+        expr: max by (labels) (diminuendo_cluster_waiting_turns) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: Turns wait for a worker with the labels "{{ $labels.labels }}". Start one, or check the autoscaler.
+
       - alert: DiminuendoTurnsFailing
         expr: >-
           sum by (job) (increase(diminuendo_turns_total{outcome!~"ok|stopped"}[15m])) >= 5

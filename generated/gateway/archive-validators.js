@@ -929,10 +929,26 @@ if(Array.isArray(data8)){
 var valid7 = true;
 const len0 = data8.length;
 for(let i0=0; i0<len0; i0++){
+let data9 = data8[i0];
 const _errs25 = errors;
-if(typeof data8[i0] !== "string"){
-validate_type_AgentStarting.errors = [{instancePath:instancePath+"/workerLabels/" + i0,schemaPath:"#/properties/workerLabels/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+const _errs26 = errors;
+if(errors === _errs26){
+if(typeof data9 === "string"){
+if(data9.length > 63 && func_0044e423799d(data9) > 63){
+validate_type_AgentStarting.errors = [{instancePath:instancePath+"/workerLabels/" + i0,schemaPath:"spec://protocol/#/$defs/WorkerLabel/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 63 characters"}];
 return false;
+}
+else {
+if(!pattern_8aad5ce69ab7.test(data9)){
+validate_type_AgentStarting.errors = [{instancePath:instancePath+"/workerLabels/" + i0,schemaPath:"spec://protocol/#/$defs/WorkerLabel/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._=-]*$\""}];
+return false;
+}
+}
+}
+else {
+validate_type_AgentStarting.errors = [{instancePath:instancePath+"/workerLabels/" + i0,schemaPath:"spec://protocol/#/$defs/WorkerLabel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
 }
 var valid7 = _errs25 === errors;
 if(!valid7){

@@ -34,7 +34,7 @@ model AgentStarting {
    * Labels of the worker for which the turn waits, because the cluster has no such worker; empty if any would do. Absent if it waits for
    * another agent to finish, or does not wait.
    */
-  workerLabels?: string[];
+  workerLabels?: WorkerLabel[];
 }
 
 /**

@@ -48,7 +48,7 @@ model AgentPricing {
 @pattern("^[a-z0-9][a-z0-9._=-]*$")
 scalar WorkerLabel extends string;
 
-/** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself. */
+/** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. */
 @maxItems(16)
 model WorkerLabels is WorkerLabel[];
 

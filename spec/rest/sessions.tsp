@@ -244,7 +244,7 @@ interface Sessions {
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND, ErrorCode.NOT_FOUND,
     ErrorCode.CONFLICT, ErrorCode.VERSION_CONFLICT, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.INTEGRATION_NOT_CONNECTED,
-    ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
+    ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE, ErrorCode.AGENT_UNAVAILABLE
   )
   create(...IdempotentRequest, @body body: NewSession): Created<Session> | Problem;
 

@@ -144,7 +144,7 @@ function eventLines(
         ? style("red", `The session is in error${event.reason ? `: ${oneLine(event.reason, RESULT_LENGTH)}` : ""}.`)
         : "";
     case "agent.starting":
-      if (event.workerLabels) return style("dim", `  The turn is ${event.output}.`);
+      if (event.workerLabels) return style("dim", `  The turn is ${oneLine(event.output ?? "waiting for a worker", RESULT_LENGTH)}.`);
       if (event.isWaiting) return style("dim", "  Waiting for another agent to finish: the gateway is at its limit.");
       return style(
         "dim",

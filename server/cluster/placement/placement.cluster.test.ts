@@ -4,6 +4,8 @@ import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { answer, startWaitingTurn } from "../../features/gateways/testing/waiting-turn.ts";
 import { apiOf } from "../../features/tenants/testing/test-tenants.ts";
 import type { TestClient } from "../../test/fixtures/test-client.ts";
+import { openSession, prompt } from "../../transports/acp/testing/acp-gateway.ts";
+import { OfficialClient } from "../../transports/acp/testing/official-client.ts";
 import { type ClusterGateway, startTestCluster } from "../testing/test-cluster.ts";
 
 const echo = { runtime: "demo", script: "echo" } as const;
@@ -16,7 +18,6 @@ async function startRoles() {
     return cluster.start({ env: { MAX_RUNNING_AGENTS: "1", DRAIN_DELAY: "0", ...env }, catalogue, ...(dataDir && { dataDir }) });
   };
   return {
-    cluster,
     startFront: () => start({ GATEWAY_ROLE: "front" }),
     startWorker: (labels = "", dataDir?: string) => start({ GATEWAY_ROLE: "worker", WORKER_LABELS: labels }, dataDir),
   };
@@ -61,9 +62,17 @@ test("turns wait for a worker with their labels, also across the replacement of 
   expect((await api("POST", `sessions/${sessionId}/processes`, {})).body.detail).toContain("label gpu");
   expect((await api("DELETE", `sessions/${(await api("POST", "sessions", { agentType: "gpu" })).body.id}`)).status).toBe(204);
   const call = api("POST", "turns", { agentType: "echo", text: "Called" });
-  await expect.poll(() => waitingTurns(front)).toBe(1);
+  const thread = { threadId: "one", runId: "one", messages: [{ id: "one", role: "user", content: "Streamed" }] };
+  const post = { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(thread) };
+  const run = await fetch(`${front.url}/api/v1/ag-ui?agentType=echo`, post);
+  await expect.poll(() => waitingTurns(front)).toBe(2);
   const plain = await startWorker();
   expect(await call).toMatchObject({ status: 200, body: { text: "Called" } });
+  expect(await run.text()).toMatch(/"delta":"Streamed".*RUN_FINISHED/s);
+  const editor = await OfficialClient.connect(front.url);
+  const ofEditor = await openSession(editor, "echo");
+  expect(await prompt(editor, ofEditor, "Edited")).toMatchObject({ stopReason: "end_turn" });
+  expect(owns(plain, ofEditor)).toBe(true);
   expect(owns(front, sessionId)).toBe(true);
   expect([(await plain.request("GET", "/ready")).status, (await plain.request("GET", "/api/v1/sessions")).status]).toEqual([200, 404]);
 

@@ -63,6 +63,8 @@ test.each([
   ["PEER_KEY", `"${"k".repeat(32)}`, `"${"secret".repeat(6)}"`],
   ["FILES_DIR", "/files/#1", "/files  # shared"],
   ["PEER_PORT", "1", "0"],
+  ["GATEWAY_ROLE", "worker", "both"],
+  ["WORKER_LABELS", "gpu, zone=eu", "gpu zone"],
   ["PEER_KEY", "k".repeat(32), "k".repeat(31)],
   ["PEER_KEY", "k".repeat(32), `${"k".repeat(32)} secret`],
   ["PEER_PORT", "65535", "65536"],
@@ -86,6 +88,11 @@ test("a blank after PUBLIC_URL does not become a part of the address at which pe
 test("the key of dev mode is accepted only on the gateway's own address", () => {
   expect(problemsOf(PRODUCTION)).toEqual([expect.stringMatching(/^PEER_KEY: /)]);
   expect(problemsOf({ ...CLUSTER, PEER_HOST: "0.0.0.0" })).toEqual([expect.stringMatching(/^PEER_HOST: /)]);
+});
+
+test("a role needs a cluster, and a front has no labels", () => {
+  expect(problemsOf({ GATEWAY_ROLE: "front" })).toEqual([expect.stringMatching(/^GATEWAY_ROLE: /)]);
+  expect(problemsOf({ ...CLUSTER, GATEWAY_ROLE: "front", WORKER_LABELS: "gpu" })).toEqual([expect.stringMatching(/^WORKER_LABELS: /)]);
 });
 
 test("DATA_SYNC has two values, and is rejected in a cluster", () => {

@@ -1,3 +1,4 @@
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import { list, oneOf, type Variables } from "./variables.ts";
 
 /** The work that a gateway does. */
@@ -8,7 +9,7 @@ export interface RoleConfig {
   readonly workerLabels: readonly string[];
 }
 
-const LABEL = /^[a-z0-9][a-z0-9._=-]{0,62}$/;
+const { pattern, maxLength } = SCALARS.WorkerLabel;
 
 /** Reads `GATEWAY_ROLE` and `WORKER_LABELS`. */
 export function readRole(env: Variables, problems: string[]): RoleConfig {
@@ -18,8 +19,8 @@ export function readRole(env: Variables, problems: string[]): RoleConfig {
     problems.push("GATEWAY_ROLE: must be all without DATABASE_URL. Only a cluster has fronts and workers.");
   }
   if (role === "front" && workerLabels.length > 0) problems.push("WORKER_LABELS: must not be set on a front, which runs no sessions.");
-  if (!workerLabels.every((label) => LABEL.test(label))) {
-    problems.push(`WORKER_LABELS: must be labels like gpu,region-eu. Each must match ${LABEL.source}.`);
+  if (!workerLabels.every((label) => label.length <= maxLength && new RegExp(pattern).test(label))) {
+    problems.push(`WORKER_LABELS: must be labels like gpu,zone=eu, each of up to ${maxLength} lowercase letters, digits and . _ = -`);
   }
   return { role, workerLabels };
 }

@@ -3,7 +3,7 @@ import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts"
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { readLinkedFile } from "../../files/workspace/kept-files.ts";
-import { stopTurn } from "../../sessions/runtime/stop-turns.ts";
+import { RemoteLog } from "../../sessions/api/background/remote-log.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import { storedId } from "./content.ts";
@@ -12,7 +12,7 @@ import { Run } from "./run.ts";
 import { toolResults } from "./run-input.ts";
 import { toSnapshot } from "./snapshot.ts";
 
-export interface StreamServices extends Pick<Sessions, "history" | "streams"> {
+export interface StreamServices extends Pick<Sessions, "history" | "streams" | "background"> {
   readonly storage: Storage;
 }
 
@@ -30,7 +30,7 @@ export interface SentTurn {
 
 /** Returns the stream of a run. It is a view of the event log, and has no state that outlasts its response. */
 export async function openRun(
-  { history, streams, storage }: StreamServices,
+  { history, streams, background, storage }: StreamServices,
   { threadId, runId, messages: given, forwardedProps }: AgUiRun,
   sent: SentTurn | null,
   call: SessionCall,
@@ -51,7 +51,11 @@ export async function openRun(
     if (awaited?.prompt !== undefined && awaited.turnId !== activeTurn?.turnId) snapshots.push([...messages, awaited.prompt]);
   }
   const turnId = (awaited ?? queuedTurns.at(-1) ?? activeTurn)?.turnId ?? null;
-  const isOwn = (id: string) => session.turn.ownerOf(id) === membership.userId;
+  const { tenantId, userId } = membership;
+  const key = { tenantId, sessionId };
+  // A session that has moved no longer knows its turn here.
+  const runner = turnId === null ? undefined : (session.turn.ownerOf(turnId) ?? (awaited?.duplicate === false ? userId : undefined));
+  const isOwn = (id: string) => (session.turn.ownerOf(id) ?? (id === turnId ? runner : undefined)) === userId;
   const pending = sent?.interrupts ? [] : pendingRequests;
   const promptId = sent?.prompt && storedId(sent.prompt.id);
   const run = new Run({ ids: { threadId, runId }, sessionId, turnId, promptId, results: toolResults(given), isOwn, pending, reader });
@@ -59,10 +63,20 @@ export async function openRun(
     // Read before waiting, because the end of the stream also ends the run.
     if (run.isOver || turnId === null || !isOwn(turnId)) return;
     // Gateways also close responses, for example for a restart.
-    if (await http.hasClientLeft?.()) await stopTurn(session, turnId, membership.userId);
+    if (await http.hasClientLeft?.()) await background.stopTurn({ ...key, turnId, userId });
   };
   if (forwardedProps?.whenDisconnected === "stop") whenClosed(call, stop);
-  return follow(run, run.begin(snapshots), streams.open({ session, membership, http }, { afterSeq: lastSeq, epoch }), http.closed);
+  const sessions: Pick<Sessions["background"], "awaitEvents"> = {
+    awaitEvents: (request, signal) => background.awaitEvents({ ...request, userId }, signal),
+  };
+  const afterMove = () =>
+    new RemoteLog({ key, committedSeq: session.log.committedSeq, sessions, events: storage.sessionEvents, logger: call.logger });
+  return follow(
+    run,
+    run.begin(snapshots),
+    streams.open({ session, membership, http, afterMove }, { afterSeq: lastSeq, epoch }),
+    http.closed,
+  );
 }
 
 function whenClosed(call: SessionCall, stop: () => Promise<void>): void {

@@ -9,6 +9,7 @@ import type { ActivityFeed } from "../directory/activity-feed.ts";
 import type { Broadcaster } from "../log/broadcaster.ts";
 import { replayFailure } from "../log/replay-failure.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
+import type { RemoteLog } from "./background/remote-log.ts";
 import { EventStream, sse } from "./event-stream.ts";
 
 export const SSE_TYPE = "text/event-stream";
@@ -21,6 +22,8 @@ interface StreamCall {
   readonly session: SessionRuntime;
   readonly membership: Pick<Person, "userId">;
   readonly http: StreamResponse;
+  /** For clients that cannot resume: returns the log with which the stream continues if the session moves. */
+  readonly afterMove?: () => RemoteLog;
 }
 
 type Selection = (response: StreamResponse) => boolean;
@@ -43,6 +46,8 @@ export class EventStreams {
   readonly #broadcaster: Broadcaster;
   readonly #source: EventSource;
   readonly #open = new Map<EventStream, StreamResponse>();
+  /** Ends or continues each stream of a session that has moved. */
+  readonly #onMove = new WeakMap<EventStream, () => void>();
   /** Selects the responses that take no more streams. */
   #isClosed: Selection = () => false;
 
@@ -66,6 +71,14 @@ export class EventStreams {
     const replay: Replay = new Replay(this.#source, stream, session.log, plan.afterSeq);
     stream.sessionId = sessionId;
     stream.userId = membership.userId;
+    let remote: RemoteLog | undefined;
+    this.#onMove.set(stream, () => {
+      if (remote !== undefined) return;
+      remote = call.afterMove?.();
+      if (remote === undefined) return void stream.end();
+      this.#broadcaster.leaveLog(sessionId, stream);
+      remote.joinLog(sessionId, stream);
+    });
     yield* this.#serve(stream, response, {
       join: () => this.#broadcaster.joinLog(sessionId, stream),
       start: async () => {
@@ -83,6 +96,7 @@ export class EventStreams {
       },
       leave: () => {
         this.#broadcaster.leaveLog(sessionId, stream);
+        remote?.leaveLog();
         replay.cancel();
       },
     });
@@ -147,8 +161,8 @@ export class EventStreams {
     await Promise.all([...this.#open].filter(([, response]) => which(response)).map(([stream]) => stream.end()));
   }
 
-  /** Ends the streams of a session. Their clients reconnect with `Last-Event-ID`. */
+  /** Ends the streams of a session, except those with `afterMove`. Their clients reconnect with `Last-Event-ID`. */
   closeSession(sessionId: string): void {
-    for (const stream of this.#open.keys()) if (stream.sessionId === sessionId) void stream.end();
+    for (const stream of this.#open.keys()) if (stream.sessionId === sessionId) this.#onMove.get(stream)?.();
   }
 }

@@ -304,7 +304,7 @@ function RetryNote({ retry: { reason, retryAt, message } }: { retry: ModelRetry 
 }
 
 function startText({ isWaiting, workerLabels, output }: AgentStarting): string {
-  if (workerLabels) return `The turn is ${output}.`;
+  if (workerLabels) return `The turn is ${output ?? "waiting for a worker"}.`;
   if (isWaiting) return "Waiting for another agent to finish: the gateway is at its limit.";
   return output === undefined ? "The agent is starting …" : `The agent is starting: ${output}`;
 }

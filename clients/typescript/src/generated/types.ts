@@ -766,7 +766,7 @@ export interface AgentStarting {
    * Labels of the worker for which the turn waits, because the cluster has no such worker; empty if any would do. Absent if it waits for
    * another agent to finish, or does not wait.
    */
-  workerLabels?: string[];
+  workerLabels?: WorkerLabel[];
 }
 
 /** Work of an agent. The step succeeds when the agent has ended its turn. */
@@ -10124,7 +10124,7 @@ export interface WithdrawTurn {
 /** Property of a worker in a cluster, for example `gpu` or `zone=eu`. */
 export type WorkerLabel = string;
 
-/** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself. */
+/** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. */
 export type WorkerLabels = WorkerLabel[];
 
 /** Number of the workspaces in one state. */

@@ -58,7 +58,7 @@ export function slotsOf({ maxRunningAgents }: AgentLimitOptions["config"]): numb
 export interface SlotLoad {
   /** Agents that work or wait for a slot. Idle ones give way, and do not count. */
   readonly busy: number;
-  /** Those of them for which no person waits. */
+  /** Busy agents for which no person waits. */
   readonly background: number;
 }
 

@@ -59,8 +59,8 @@ export interface BackgroundSessions {
   readonly stopTurn: SessionOperation<{ readonly turnId: string; readonly userId: string }, null>;
   /** Shuts the agent down, unless a turn is running or queued, or somebody has joined the session. `reduces` also frees its disk. */
   readonly closeUnusedAgent: SessionOperation<{ readonly reduces?: boolean }, null>;
-  /** Returns the number of the last committed event once it exceeds `afterSeq`, or after a while in any case. */
-  readonly awaitEvents: SessionOperation<{ readonly afterSeq: number }, number>;
+  /** Returns the number of the last committed event once it exceeds `afterSeq`, or after a while in any case. `userId` must see it. */
+  readonly awaitEvents: SessionOperation<{ readonly afterSeq: number; readonly userId?: string }, number>;
 }
 
 /** Longest time for which `awaitEvents` waits, in ms. Meanwhile the session has a subscriber, and stays with its owner. */
@@ -107,8 +107,8 @@ export function backgroundSessions(options: BackgroundSessionsOptions): Backgrou
       if (request.reduces) options.reducer.soon(request, "ended");
       return null;
     }),
-    awaitEvents: owners.define("session.await-events", (session, { afterSeq }, signal) =>
-      awaitEvents(broadcaster, session, afterSeq, signal),
+    awaitEvents: owners.define("session.await-events", (session, { afterSeq, userId }, signal) =>
+      awaitEvents(broadcaster, session, afterSeq, signal).finally(() => userId === undefined || visibleTo(userId, session)),
     ),
   };
 }

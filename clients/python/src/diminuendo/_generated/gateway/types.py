@@ -1744,6 +1744,10 @@ class FileChanged(TypedDict):
     """
 
 
+WorkerLabel: TypeAlias = str
+"""Property of a worker in a cluster, for example `gpu` or `zone=eu`."""
+
+
 class AgentStarting(TypedDict):
     """The agent is still starting. Sent about once a second while the agent's program writes to its standard error, less
     often the longer the start takes, and occasionally while the program is silent.
@@ -1766,7 +1770,7 @@ class AgentStarting(TypedDict):
     """True if the start has not begun, because the gateway runs its maximum number of agents, or because the session has no worker.
     `output` then says so. Another event of this type follows when the reason changes, and when the start begins.
     """
-    workerLabels: NotRequired[list[str]]
+    workerLabels: NotRequired[list[WorkerLabel]]
     """Labels of the worker for which the turn waits, because the cluster has no such worker; empty if any would do. Absent if it waits for
     another agent to finish, or does not wait.
     """
@@ -2824,11 +2828,8 @@ class AgentSandbox(TypedDict):
     """Exceptions of the sandboxes. Empty unless `state` is `active`."""
 
 
-WorkerLabel: TypeAlias = str
-"""Property of a worker in a cluster, for example `gpu` or `zone=eu`."""
-
 WorkerLabels: TypeAlias = list[WorkerLabel]
-"""Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself."""
+"""Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself."""
 
 AgentModelName: TypeAlias = str
 """Name of a language model, as its endpoint knows it."""

@@ -20,7 +20,7 @@ import java.util.List;
  * @param meteredByProxy Whether the key proxy holds the key of the agent's model and counts its tokens. False if the agent uses a sign-in or runs without a
  * sandbox: usage is then what it reports. Present only for agents of the kind {@code acp}. Optional.
  * @param personalCredentials Names of the personal credentials that the agent uses if a member stores them. Absent if there are none. Optional.
- * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself. Optional.
+ * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional.
  * @param problem Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing. Optional.
  * @param editable True if the tenant has added the agent, and can replace or delete it. False for built-in agents and those of the operator. Optional.
  * @param definition Definition of an editable agent. Present only for callers with the permission {@code credential:manage}. Optional.

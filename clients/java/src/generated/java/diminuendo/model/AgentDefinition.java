@@ -31,7 +31,7 @@ import java.util.Map;
  * @param title Display name. Defaults to the name of a listed program, else to the agent type. Optional.
  * @param description Description shown to users. Optional.
  * @param defaultSettings Mode, model and other options of sessions for which neither a user nor a project has chosen them. Optional.
- * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself. Optional.
+ * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional.
  * @param default_ Whether this is the tenant's default agent. If several are marked, the one that was written last is used. Optional.
  */
 public record AgentDefinition(

@@ -30,7 +30,7 @@ import java.util.Map;
  * @param title Display name. Defaults to the name of a listed program, else to the agent type. Optional.
  * @param description Description shown to users. Optional.
  * @param defaultSettings Mode, model and other options of sessions for which neither a user nor a project has chosen them. Optional.
- * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself. Optional.
+ * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional.
  * @param default_ Whether this is the tenant's default agent. If several are marked, the one that was written last is used. Optional.
  * @param key Key of the model's endpoint. It is stored as the credential that {@code apiKey} names, by default <code>AGENT_{TYPE}_KEY</code>, and never returned. Optional.
  * @param keys Secrets by {@code CredentialName}. They are stored as credentials, added to {@code credentials}, and never returned. Optional.
@@ -140,7 +140,7 @@ public record NewAgent(
     public Builder description(String value) { this.description = value; return this; }
     /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. Optional. */
     public Builder defaultSettings(SettingValues value) { this.defaultSettings = value; return this; }
-    /** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself. Optional. */
+    /** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional. */
     public Builder workerLabels(List<String> value) { this.workerLabels = value; return this; }
     /** Whether this is the tenant's default agent. If several are marked, the one that was written last is used. Optional. */
     public Builder default_(boolean value) { this.default_ = value; return this; }

@@ -19,7 +19,7 @@ import java.util.Objects;
  * @param testCommand Command that runs the tests and exits with 0 if they pass, such as {@code npm test}. Optional.
  * @param testPaths Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as {@code tests/} and {@code *.test.*}. Optional.
  * @param testTimeLimitMs Time after which a run of {@code testCommand} is stopped, in milliseconds. By default 10 minutes. Optional.
- * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself. Optional.
+ * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional.
  */
 public record NewRepository(
     String kind,
@@ -77,7 +77,7 @@ public record NewRepository(
     public Builder testPaths(List<String> value) { this.testPaths = value; return this; }
     /** Time after which a run of {@code testCommand} is stopped, in milliseconds. By default 10 minutes. Optional. */
     public Builder testTimeLimitMs(long value) { this.testTimeLimitMs = value; return this; }
-    /** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself. Optional. */
+    /** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional. */
     public Builder workerLabels(List<String> value) { this.workerLabels = value; return this; }
 
     public NewRepository build() { return new NewRepository(Objects.requireNonNull(kind, "kind is required"), Objects.requireNonNull(location, "location is required"), name, credential, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, workerLabels); }

@@ -26,7 +26,7 @@ import java.util.List;
  * @param testCommand Command that runs the tests and exits with 0 if they pass, such as {@code npm test}. Optional.
  * @param testPaths Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as {@code tests/} and {@code *.test.*}. Optional.
  * @param testTimeLimitMs Time after which a run of {@code testCommand} is stopped, in milliseconds. By default 10 minutes. Optional.
- * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster runs every session itself. Optional.
+ * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional.
  * @param autoReview Present if finished work is reviewed automatically. Optional.
  * @param state {@code mirroring} until the mirror is complete. Sessions can be created before. If it has {@code failed}, the next session tries again. Values: {@code mirroring}, {@code ready}, {@code failed}.
  * @param progress Progress of mirroring in percent. Optional.
