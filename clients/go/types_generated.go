@@ -76,6 +76,7 @@ var unions = map[reflect.Type][]variant{
 		{"type", "conversation.started", (*ConversationStarted)(nil)},
 		{"type", "checkpoint.created", (*CheckpointCreated)(nil)},
 		{"type", "checkpoint.failed", (*CheckpointFailed)(nil)},
+		{"type", "files_lost", (*FilesLost)(nil)},
 		{"type", "changes.discarded", (*ChangesDiscarded)(nil)},
 		{"type", "changes.restored", (*ChangesRestored)(nil)},
 		{"type", "commit.created", (*CommitCreated)(nil)},
@@ -139,6 +140,7 @@ var unions = map[reflect.Type][]variant{
 		{"type", "conversation.started", (*ConversationStarted)(nil)},
 		{"type", "checkpoint.created", (*CheckpointCreated)(nil)},
 		{"type", "checkpoint.failed", (*CheckpointFailed)(nil)},
+		{"type", "files_lost", (*FilesLost)(nil)},
 		{"type", "changes.discarded", (*ChangesDiscarded)(nil)},
 		{"type", "changes.restored", (*ChangesRestored)(nil)},
 		{"type", "commit.created", (*CommitCreated)(nil)},
@@ -687,6 +689,7 @@ type NotificationKind = string
 const (
 	NotificationKindRequest          = "request"
 	NotificationKindTurnEnded        = "turnEnded"
+	NotificationKindFilesLost        = "filesLost"
 	NotificationKindJobDead          = "jobDead"
 	NotificationKindWebhookDisabled  = "webhookDisabled"
 	NotificationKindAutomationFailed = "automationFailed"
@@ -1124,7 +1127,7 @@ func (*Unknown) isToolContent()       {}
 
 // DurableEvent: Any event of a session's log.
 //
-// It is one of [*SessionState], [*TurnStarted], [*TextDelta], [*TurnComplete], [*TurnStopped], [*TurnError], [*Steered], [*ThinkingStart], [*ThinkingProgress], [*ThinkingComplete], [*ToolCallStart], [*ToolCallDelta], [*ToolCall], [*ToolCallUpdate], [*ToolResult], [*ToolError], [*QuestionRequested], [*PermissionRequested], [*QuestionAnswered], [*ApprovalResolved], [*TerminalStream], [*TerminalComplete], [*SandboxProvisioning], [*SandboxInit], [*SandboxRemoved], [*SandboxLimitExceeded], [*PlanUpdated], [*CommandsUpdated], [*SettingsUpdated], [*UsageUpdated], [*FileChanged], [*AgentStarting], [*AgentRetrying], [*QueueUpdated], [*FilesSkipped], [*SubagentText], [*AgentNotice], [*ContextRestored], [*MCPServerFailed], [*FileRestored], [*FileSaved], [*SessionRewound], [*ConversationStarted], [*CheckpointCreated], [*CheckpointFailed], [*ChangesDiscarded], [*ChangesRestored], [*CommitCreated], [*CommitDelivered], [*BranchUpdated], [*PullRequestUpdated], [*ComparisonUpdated], [*ReviewUpdated], [*ProcessStarted], [*ProcessOutput], [*ProcessExited], [*Unknown].
+// It is one of [*SessionState], [*TurnStarted], [*TextDelta], [*TurnComplete], [*TurnStopped], [*TurnError], [*Steered], [*ThinkingStart], [*ThinkingProgress], [*ThinkingComplete], [*ToolCallStart], [*ToolCallDelta], [*ToolCall], [*ToolCallUpdate], [*ToolResult], [*ToolError], [*QuestionRequested], [*PermissionRequested], [*QuestionAnswered], [*ApprovalResolved], [*TerminalStream], [*TerminalComplete], [*SandboxProvisioning], [*SandboxInit], [*SandboxRemoved], [*SandboxLimitExceeded], [*PlanUpdated], [*CommandsUpdated], [*SettingsUpdated], [*UsageUpdated], [*FileChanged], [*AgentStarting], [*AgentRetrying], [*QueueUpdated], [*FilesSkipped], [*SubagentText], [*AgentNotice], [*ContextRestored], [*MCPServerFailed], [*FileRestored], [*FileSaved], [*SessionRewound], [*ConversationStarted], [*CheckpointCreated], [*CheckpointFailed], [*FilesLost], [*ChangesDiscarded], [*ChangesRestored], [*CommitCreated], [*CommitDelivered], [*BranchUpdated], [*PullRequestUpdated], [*ComparisonUpdated], [*ReviewUpdated], [*ProcessStarted], [*ProcessOutput], [*ProcessExited], [*Unknown].
 type DurableEvent interface {
 	GetType() string
 	GetSeq() int64
@@ -1176,6 +1179,7 @@ func (*SessionRewound) isDurableEvent()       {}
 func (*ConversationStarted) isDurableEvent()  {}
 func (*CheckpointCreated) isDurableEvent()    {}
 func (*CheckpointFailed) isDurableEvent()     {}
+func (*FilesLost) isDurableEvent()            {}
 func (*ChangesDiscarded) isDurableEvent()     {}
 func (*ChangesRestored) isDurableEvent()      {}
 func (*CommitCreated) isDurableEvent()        {}
@@ -1204,7 +1208,7 @@ func (*Unknown) isPendingRequest()             {}
 
 // SessionStreamEvent: An event of a session's stream.
 //
-// It is one of [*StateSnapshot], [*SessionState], [*TurnStarted], [*TextDelta], [*TurnComplete], [*TurnStopped], [*TurnError], [*Steered], [*ThinkingStart], [*ThinkingProgress], [*ThinkingComplete], [*ToolCallStart], [*ToolCallDelta], [*ToolCall], [*ToolCallUpdate], [*ToolResult], [*ToolError], [*QuestionRequested], [*PermissionRequested], [*QuestionAnswered], [*ApprovalResolved], [*TerminalStream], [*TerminalComplete], [*SandboxProvisioning], [*SandboxInit], [*SandboxRemoved], [*SandboxLimitExceeded], [*PlanUpdated], [*CommandsUpdated], [*SettingsUpdated], [*UsageUpdated], [*FileChanged], [*AgentStarting], [*AgentRetrying], [*QueueUpdated], [*FilesSkipped], [*SubagentText], [*AgentNotice], [*ContextRestored], [*MCPServerFailed], [*FileRestored], [*FileSaved], [*SessionRewound], [*ConversationStarted], [*CheckpointCreated], [*CheckpointFailed], [*ChangesDiscarded], [*ChangesRestored], [*CommitCreated], [*CommitDelivered], [*BranchUpdated], [*PullRequestUpdated], [*ComparisonUpdated], [*ReviewUpdated], [*ProcessStarted], [*ProcessOutput], [*ProcessExited], [*SessionSynced], [*TurnQueued], [*SessionDeleted], [*ServerShutdown], [*ErrorEvent], [*Unknown].
+// It is one of [*StateSnapshot], [*SessionState], [*TurnStarted], [*TextDelta], [*TurnComplete], [*TurnStopped], [*TurnError], [*Steered], [*ThinkingStart], [*ThinkingProgress], [*ThinkingComplete], [*ToolCallStart], [*ToolCallDelta], [*ToolCall], [*ToolCallUpdate], [*ToolResult], [*ToolError], [*QuestionRequested], [*PermissionRequested], [*QuestionAnswered], [*ApprovalResolved], [*TerminalStream], [*TerminalComplete], [*SandboxProvisioning], [*SandboxInit], [*SandboxRemoved], [*SandboxLimitExceeded], [*PlanUpdated], [*CommandsUpdated], [*SettingsUpdated], [*UsageUpdated], [*FileChanged], [*AgentStarting], [*AgentRetrying], [*QueueUpdated], [*FilesSkipped], [*SubagentText], [*AgentNotice], [*ContextRestored], [*MCPServerFailed], [*FileRestored], [*FileSaved], [*SessionRewound], [*ConversationStarted], [*CheckpointCreated], [*CheckpointFailed], [*FilesLost], [*ChangesDiscarded], [*ChangesRestored], [*CommitCreated], [*CommitDelivered], [*BranchUpdated], [*PullRequestUpdated], [*ComparisonUpdated], [*ReviewUpdated], [*ProcessStarted], [*ProcessOutput], [*ProcessExited], [*SessionSynced], [*TurnQueued], [*SessionDeleted], [*ServerShutdown], [*ErrorEvent], [*Unknown].
 type SessionStreamEvent interface {
 	GetType() string
 	isSessionStreamEvent()
@@ -1256,6 +1260,7 @@ func (*SessionRewound) isSessionStreamEvent()       {}
 func (*ConversationStarted) isSessionStreamEvent()  {}
 func (*CheckpointCreated) isSessionStreamEvent()    {}
 func (*CheckpointFailed) isSessionStreamEvent()     {}
+func (*FilesLost) isSessionStreamEvent()            {}
 func (*ChangesDiscarded) isSessionStreamEvent()     {}
 func (*ChangesRestored) isSessionStreamEvent()      {}
 func (*CommitCreated) isSessionStreamEvent()        {}
@@ -3687,6 +3692,27 @@ type CheckpointFailed struct {
 func (v *CheckpointFailed) GetType() string { return v.Type }
 
 func (v *CheckpointFailed) GetSeq() int64 { return v.Seq }
+
+// FilesLost: The session has lost its worker, which may have had changes that were not stored yet. It continues with the files that were stored last.
+// No event is lost, but file versions and checkpoints of the events between `afterSeq` and this one may be missing.
+type FilesLost struct {
+	// Always `files_lost`.
+	Type string `json:"type" zero:"files_lost"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// The files include the effects of all events up to this one.
+	AfterSeq int64 `json:"afterSeq"`
+	// The files include all changes before this time. Absent if nothing was stored.
+	StoredAt *int64 `json:"storedAt,omitzero"`
+}
+
+func (v *FilesLost) GetType() string { return v.Type }
+
+func (v *FilesLost) GetSeq() int64 { return v.Seq }
 
 // ChangesDiscarded: A user has discarded changes of a file.
 type ChangesDiscarded struct {
@@ -7359,6 +7385,8 @@ type NotificationChannels struct {
 	Approval []NotificationChannel `json:"approval,omitzero"`
 	// An automation reports a result.
 	Report []NotificationChannel `json:"report,omitzero"`
+	// A session may have lost files.
+	FilesLost []NotificationChannel `json:"filesLost,omitzero"`
 }
 
 // QuietHours: Hours in which emails, push messages and webhooks wait. The inbox is always up to date.

@@ -4062,6 +4062,48 @@ var valid0 = _errs36 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.filesLost !== undefined){
+let data16 = data.filesLost;
+const _errs41 = errors;
+if(errors === _errs41){
+if(Array.isArray(data16)){
+if(data16.length > 4){
+validate_type_NotificationChannels.errors = [{instancePath:instancePath+"/filesLost",schemaPath:"#/properties/filesLost/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+return false;
+}
+else {
+var valid17 = true;
+const len8 = data16.length;
+for(let i8=0; i8<len8; i8++){
+let data17 = data16[i8];
+const _errs43 = errors;
+if(typeof data17 !== "string"){
+validate_type_NotificationChannels.errors = [{instancePath:instancePath+"/filesLost/" + i8,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((((data17 === "inbox") || (data17 === "email")) || (data17 === "push")) || (data17 === "webhook"))){
+validate_type_NotificationChannels.errors = [{instancePath:instancePath+"/filesLost/" + i8,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema_ca30926f3506.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid17 = _errs43 === errors;
+if(!valid17){
+break;
+}
+}
+}
+}
+else {
+validate_type_NotificationChannels.errors = [{instancePath:instancePath+"/filesLost",schemaPath:"#/properties/filesLost/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs41 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }

@@ -75,6 +75,8 @@ const schema_1cc7928049bb = {"type":"string","enum":["schedule","interval","even
 
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
+const schema_3c62475a46a3 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.files_lost":{"type":"object","properties":{"afterSeq":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterSeq"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.started":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.created":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"visitor.revoked":{"$ref":"spec://protocol/#/$defs/RoomTokenRevocation"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.files_lost","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","mcp_connection.started","mcp_connection.created","mcp_connection.deleted","member.erased","room.changed","room.deleted","visitor.revoked","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
+
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
 const schema_5696378187a1 = {"type":"string","enum":["INVALID_JSON","INVALID_MESSAGE","INVALID_REQUEST","METHOD_NOT_FOUND","REQUEST_CANCELLED","MESSAGE_TOO_LARGE","UNAUTHENTICATED","AUTH_FAILED","AUTH_TIMEOUT","AUTH_RATE_LIMITED","FORBIDDEN","STEP_UP_REQUIRED","RATE_LIMITED","PROTOCOL_VERSION_MISMATCH","SESSION_NOT_FOUND","SESSION_ARCHIVED","INVALID_STATE","TURN_IN_PROGRESS","NO_ACTIVE_TURN","QUESTION_NOT_FOUND","FILE_NOT_FOUND","ITERATION_NOT_FOUND","PATH_OUTSIDE_WORKSPACE","FILE_TOO_LARGE","RANGE_NOT_SATISFIABLE","QUOTA_EXCEEDED","UNSUPPORTED_MEDIA_TYPE","OBJECTS_UNAVAILABLE","QUEUE_FULL","TURN_NOT_QUEUED","TURN_STOPPED","TURN_TIMED_OUT","OUTPUT_INVALID","AGENT_NOT_FOUND","AGENT_UNAVAILABLE","AGENT_FAILED","UPSTREAM_TIMEOUT","GATEWAY_RESTARTED","INSUFFICIENT_CREDITS","BUDGET_EXCEEDED","ROOM_NOT_FOUND","ROOM_EXISTS","ROOM_FULL","JOIN_DENIED","EVENT_NOT_ALLOWED","VALIDATION_FAILED","MEMBER_NOT_FOUND","LAST_OWNER","TENANT_SUSPENDED","TENANT_ARCHIVED","NOT_FOUND","CONFLICT","VERSION_CONFLICT","PRECONDITION_FAILED","INTEGRATION_NOT_CONNECTED","INTEGRATION_REFUSED","INTEGRATION_UNAVAILABLE","CONFIG_UNAVAILABLE","COMPACTED","SLOW_CONSUMER","SHUTTING_DOWN","OWNER_UNAVAILABLE","OUTCOME_UNKNOWN","INTERNAL"]};
@@ -92,8 +94,6 @@ const schema_8fa8a6399e2a = {"type":"object","required":["type"],"properties":{"
 const schema_a1c15f938a10 = {"type":"string","enum":["merge","squash","rebase","fastForward"]};
 
 const schema_b56c8e2457bd = {"type":"object","properties":{"runtime":{"type":"string","const":"demo"},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"startMs":{"type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"default":{"type":"boolean","default":false},"sandbox":{"anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"script":{"type":"string","enum":["echo","coding-agent"]}},"required":["runtime","script"]};
-
-const schema_c42707c41813 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.started":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.created":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"visitor.revoked":{"$ref":"spec://protocol/#/$defs/RoomTokenRevocation"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","mcp_connection.started","mcp_connection.created","mcp_connection.deleted","member.erased","room.changed","room.deleted","visitor.revoked","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
 
 const schema_c8a92a794c5b = {"type":"object","required":["runtime"],"properties":{"runtime":{"enum":["demo","acp","ensemble","podium"]}},"discriminator":{"propertyName":"runtime"},"oneOf":[{"$ref":"spec://protocol/#/$defs/DemoAgent"},{"$ref":"spec://protocol/#/$defs/AcpAgent"},{"$ref":"spec://protocol/#/$defs/EnsembleAgent"},{"$ref":"spec://protocol/#/$defs/PodiumAgent"}]};
 
@@ -10073,7 +10073,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.conversation_started"] === undefined) && (missing0 = "session.conversation_started"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.changes_discarded"] === undefined) && (missing0 = "session.changes_discarded"))) || ((data["session.changes_restored"] === undefined) && (missing0 = "session.changes_restored"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.branch_updated"] === undefined) && (missing0 = "session.branch_updated"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["host_grant.created"] === undefined) && (missing0 = "host_grant.created"))) || ((data["host_grant.deleted"] === undefined) && (missing0 = "host_grant.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["pull_request.merged"] === undefined) && (missing0 = "pull_request.merged"))) || ((data["branch.renamed"] === undefined) && (missing0 = "branch.renamed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["review.created"] === undefined) && (missing0 = "review.created"))) || ((data["review.ready"] === undefined) && (missing0 = "review.ready"))) || ((data["review.failed"] === undefined) && (missing0 = "review.failed"))) || ((data["review.changed"] === undefined) && (missing0 = "review.changed"))) || ((data["review.sent"] === undefined) && (missing0 = "review.sent"))) || ((data["review.retested"] === undefined) && (missing0 = "review.retested"))) || ((data["review.stopped"] === undefined) && (missing0 = "review.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["mcp_connection.started"] === undefined) && (missing0 = "mcp_connection.started"))) || ((data["mcp_connection.created"] === undefined) && (missing0 = "mcp_connection.created"))) || ((data["mcp_connection.deleted"] === undefined) && (missing0 = "mcp_connection.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["visitor.revoked"] === undefined) && (missing0 = "visitor.revoked"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["storage.freed"] === undefined) && (missing0 = "storage.freed"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
+if((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.conversation_started"] === undefined) && (missing0 = "session.conversation_started"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.changes_discarded"] === undefined) && (missing0 = "session.changes_discarded"))) || ((data["session.changes_restored"] === undefined) && (missing0 = "session.changes_restored"))) || ((data["session.files_lost"] === undefined) && (missing0 = "session.files_lost"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.branch_updated"] === undefined) && (missing0 = "session.branch_updated"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["host_grant.created"] === undefined) && (missing0 = "host_grant.created"))) || ((data["host_grant.deleted"] === undefined) && (missing0 = "host_grant.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["pull_request.merged"] === undefined) && (missing0 = "pull_request.merged"))) || ((data["branch.renamed"] === undefined) && (missing0 = "branch.renamed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["review.created"] === undefined) && (missing0 = "review.created"))) || ((data["review.ready"] === undefined) && (missing0 = "review.ready"))) || ((data["review.failed"] === undefined) && (missing0 = "review.failed"))) || ((data["review.changed"] === undefined) && (missing0 = "review.changed"))) || ((data["review.sent"] === undefined) && (missing0 = "review.sent"))) || ((data["review.retested"] === undefined) && (missing0 = "review.retested"))) || ((data["review.stopped"] === undefined) && (missing0 = "review.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["mcp_connection.started"] === undefined) && (missing0 = "mcp_connection.started"))) || ((data["mcp_connection.created"] === undefined) && (missing0 = "mcp_connection.created"))) || ((data["mcp_connection.deleted"] === undefined) && (missing0 = "mcp_connection.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["visitor.revoked"] === undefined) && (missing0 = "visitor.revoked"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["storage.freed"] === undefined) && (missing0 = "storage.freed"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
 validate_whole_JournalData.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -10646,23 +10646,63 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["session.committed"] !== undefined){
-let data26 = data["session.committed"];
+if(data["session.files_lost"] !== undefined){
+let data26 = data["session.files_lost"];
 const _errs65 = errors;
 if(errors === _errs65){
 if(data26 && typeof data26 == "object" && !Array.isArray(data26)){
 let missing11;
-if((data26.commit === undefined) && (missing11 = "commit")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.committed",schemaPath:"#/properties/session.committed/required",keyword:"required",params:{missingProperty: missing11},message:"must have required property '"+missing11+"'"}];
+if((data26.afterSeq === undefined) && (missing11 = "afterSeq")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.files_lost",schemaPath:"#/properties/session.files_lost/required",keyword:"required",params:{missingProperty: missing11},message:"must have required property '"+missing11+"'"}];
 return false;
 }
 else {
-if(data26.commit !== undefined){
-let data27 = data26.commit;
+if(data26.afterSeq !== undefined){
+let data27 = data26.afterSeq;
 const _errs68 = errors;
+if(!(((typeof data27 == "number") && (!(data27 % 1) && !isNaN(data27))) && (isFinite(data27)))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.files_lost/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
 if(errors === _errs68){
-if(typeof data27 === "string"){
-if(!pattern_1401a3e7c43e.test(data27)){
+if((typeof data27 == "number") && (isFinite(data27))){
+if(data27 < 0 || isNaN(data27)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.files_lost/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.files_lost",schemaPath:"#/properties/session.files_lost/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs65 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["session.committed"] !== undefined){
+let data28 = data["session.committed"];
+const _errs70 = errors;
+if(errors === _errs70){
+if(data28 && typeof data28 == "object" && !Array.isArray(data28)){
+let missing12;
+if((data28.commit === undefined) && (missing12 = "commit")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.committed",schemaPath:"#/properties/session.committed/required",keyword:"required",params:{missingProperty: missing12},message:"must have required property '"+missing12+"'"}];
+return false;
+}
+else {
+if(data28.commit !== undefined){
+let data29 = data28.commit;
+const _errs73 = errors;
+if(errors === _errs73){
+if(typeof data29 === "string"){
+if(!pattern_1401a3e7c43e.test(data29)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.committed/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -10680,29 +10720,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.commit
 return false;
 }
 }
-var valid0 = _errs65 === errors;
+var valid0 = _errs70 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.branch_updated"] !== undefined){
-let data28 = data["session.branch_updated"];
-const _errs70 = errors;
-if(errors === _errs70){
-if(data28 && typeof data28 == "object" && !Array.isArray(data28)){
-let missing12;
-if((data28.commit === undefined) && (missing12 = "commit")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch_updated",schemaPath:"#/properties/session.branch_updated/required",keyword:"required",params:{missingProperty: missing12},message:"must have required property '"+missing12+"'"}];
+let data30 = data["session.branch_updated"];
+const _errs75 = errors;
+if(errors === _errs75){
+if(data30 && typeof data30 == "object" && !Array.isArray(data30)){
+let missing13;
+if((data30.commit === undefined) && (missing13 = "commit")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch_updated",schemaPath:"#/properties/session.branch_updated/required",keyword:"required",params:{missingProperty: missing13},message:"must have required property '"+missing13+"'"}];
 return false;
 }
 else {
-if(data28.commit !== undefined){
-let data29 = data28.commit;
-const _errs73 = errors;
-if(errors === _errs73){
-if(typeof data29 === "string"){
-if(!pattern_1401a3e7c43e.test(data29)){
+if(data30.commit !== undefined){
+let data31 = data30.commit;
+const _errs78 = errors;
+if(errors === _errs78){
+if(typeof data31 === "string"){
+if(!pattern_1401a3e7c43e.test(data31)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch_updated/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -10720,30 +10760,30 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch
 return false;
 }
 }
-var valid0 = _errs70 === errors;
+var valid0 = _errs75 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.delivered"] !== undefined){
-let data30 = data["session.delivered"];
-const _errs75 = errors;
-if(errors === _errs75){
-if(data30 && typeof data30 == "object" && !Array.isArray(data30)){
-let missing13;
-if(((data30.commit === undefined) && (missing13 = "commit")) || ((data30.how === undefined) && (missing13 = "how"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered",schemaPath:"#/properties/session.delivered/required",keyword:"required",params:{missingProperty: missing13},message:"must have required property '"+missing13+"'"}];
+let data32 = data["session.delivered"];
+const _errs80 = errors;
+if(errors === _errs80){
+if(data32 && typeof data32 == "object" && !Array.isArray(data32)){
+let missing14;
+if(((data32.commit === undefined) && (missing14 = "commit")) || ((data32.how === undefined) && (missing14 = "how"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered",schemaPath:"#/properties/session.delivered/required",keyword:"required",params:{missingProperty: missing14},message:"must have required property '"+missing14+"'"}];
 return false;
 }
 else {
-if(data30.commit !== undefined){
-let data31 = data30.commit;
-const _errs77 = errors;
-const _errs78 = errors;
-if(errors === _errs78){
-if(typeof data31 === "string"){
-if(!pattern_1401a3e7c43e.test(data31)){
+if(data32.commit !== undefined){
+let data33 = data32.commit;
+const _errs82 = errors;
+const _errs83 = errors;
+if(errors === _errs83){
+if(typeof data33 === "string"){
+if(!pattern_1401a3e7c43e.test(data33)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -10753,27 +10793,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delive
 return false;
 }
 }
-var valid27 = _errs77 === errors;
+var valid29 = _errs82 === errors;
 }
 else {
-var valid27 = true;
+var valid29 = true;
 }
-if(valid27){
-if(data30.how !== undefined){
-let data32 = data30.how;
-const _errs80 = errors;
-if(typeof data32 !== "string"){
+if(valid29){
+if(data32.how !== undefined){
+let data34 = data32.how;
+const _errs85 = errors;
+if(typeof data34 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data32 === "branch") || (data32 === "merge")) || (data32 === "apply")) || (data32 === "push"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_c42707c41813.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
+if(!((((data34 === "branch") || (data34 === "merge")) || (data34 === "apply")) || (data34 === "push"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_3c62475a46a3.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid27 = _errs80 === errors;
+var valid29 = _errs85 === errors;
 }
 else {
-var valid27 = true;
+var valid29 = true;
 }
 }
 }
@@ -10783,42 +10823,42 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delive
 return false;
 }
 }
-var valid0 = _errs75 === errors;
+var valid0 = _errs80 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.settings_changed"] !== undefined){
-let data33 = data["session.settings_changed"];
-const _errs82 = errors;
-if(errors === _errs82){
-if(!(data33 && typeof data33 == "object" && !Array.isArray(data33))){
+let data35 = data["session.settings_changed"];
+const _errs87 = errors;
+if(errors === _errs87){
+if(!(data35 && typeof data35 == "object" && !Array.isArray(data35))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.settings_changed",schemaPath:"#/properties/session.settings_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs82 === errors;
+var valid0 = _errs87 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.queue_changed"] !== undefined){
-let data34 = data["session.queue_changed"];
-const _errs84 = errors;
-if(errors === _errs84){
-if(data34 && typeof data34 == "object" && !Array.isArray(data34)){
-if(data34.turnId !== undefined){
-let data35 = data34.turnId;
-const _errs86 = errors;
-const _errs87 = errors;
-if(typeof data35 === "string"){
-func_223810ecdb56(data35, data34, "turnId");
+let data36 = data["session.queue_changed"];
+const _errs89 = errors;
+if(errors === _errs89){
+if(data36 && typeof data36 == "object" && !Array.isArray(data36)){
+if(data36.turnId !== undefined){
+let data37 = data36.turnId;
+const _errs91 = errors;
+const _errs92 = errors;
+if(typeof data37 === "string"){
+func_223810ecdb56(data37, data36, "turnId");
 }
-if(errors === _errs87){
-if(typeof data35 === "string"){
-if(!pattern_7048d6116204.test(data35)){
+if(errors === _errs92){
+if(typeof data37 === "string"){
+if(!pattern_7048d6116204.test(data37)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10828,32 +10868,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_
 return false;
 }
 }
-var valid29 = _errs86 === errors;
+var valid31 = _errs91 === errors;
 }
 else {
-var valid29 = true;
+var valid31 = true;
 }
-if(valid29){
-if(data34.textLength !== undefined){
-let data36 = data34.textLength;
-const _errs89 = errors;
-const _errs90 = errors;
-if(!(((typeof data36 == "number") && (!(data36 % 1) && !isNaN(data36))) && (isFinite(data36)))){
+if(valid31){
+if(data36.textLength !== undefined){
+let data38 = data36.textLength;
+const _errs94 = errors;
+const _errs95 = errors;
+if(!(((typeof data38 == "number") && (!(data38 % 1) && !isNaN(data38))) && (isFinite(data38)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs90){
-if((typeof data36 == "number") && (isFinite(data36))){
-if(data36 < 0 || isNaN(data36)){
+if(errors === _errs95){
+if((typeof data38 == "number") && (isFinite(data38))){
+if(data38 < 0 || isNaN(data38)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid29 = _errs89 === errors;
+var valid31 = _errs94 === errors;
 }
 else {
-var valid29 = true;
+var valid31 = true;
 }
 }
 }
@@ -10862,33 +10902,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_
 return false;
 }
 }
-var valid0 = _errs84 === errors;
+var valid0 = _errs89 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.started"] !== undefined){
-let data37 = data["turn.started"];
-const _errs92 = errors;
-if(errors === _errs92){
-if(data37 && typeof data37 == "object" && !Array.isArray(data37)){
-let missing14;
-if(((data37.turnId === undefined) && (missing14 = "turnId")) || ((data37.textLength === undefined) && (missing14 = "textLength"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/required",keyword:"required",params:{missingProperty: missing14},message:"must have required property '"+missing14+"'"}];
+let data39 = data["turn.started"];
+const _errs97 = errors;
+if(errors === _errs97){
+if(data39 && typeof data39 == "object" && !Array.isArray(data39)){
+let missing15;
+if(((data39.turnId === undefined) && (missing15 = "turnId")) || ((data39.textLength === undefined) && (missing15 = "textLength"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/required",keyword:"required",params:{missingProperty: missing15},message:"must have required property '"+missing15+"'"}];
 return false;
 }
 else {
-if(data37.turnId !== undefined){
-let data38 = data37.turnId;
-const _errs94 = errors;
-const _errs95 = errors;
-if(typeof data38 === "string"){
-func_223810ecdb56(data38, data37, "turnId");
+if(data39.turnId !== undefined){
+let data40 = data39.turnId;
+const _errs99 = errors;
+const _errs100 = errors;
+if(typeof data40 === "string"){
+func_223810ecdb56(data40, data39, "turnId");
 }
-if(errors === _errs95){
-if(typeof data38 === "string"){
-if(!pattern_7048d6116204.test(data38)){
+if(errors === _errs100){
+if(typeof data40 === "string"){
+if(!pattern_7048d6116204.test(data40)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10898,32 +10938,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/t
 return false;
 }
 }
-var valid32 = _errs94 === errors;
+var valid34 = _errs99 === errors;
 }
 else {
-var valid32 = true;
+var valid34 = true;
 }
-if(valid32){
-if(data37.textLength !== undefined){
-let data39 = data37.textLength;
-const _errs97 = errors;
-const _errs98 = errors;
-if(!(((typeof data39 == "number") && (!(data39 % 1) && !isNaN(data39))) && (isFinite(data39)))){
+if(valid34){
+if(data39.textLength !== undefined){
+let data41 = data39.textLength;
+const _errs102 = errors;
+const _errs103 = errors;
+if(!(((typeof data41 == "number") && (!(data41 % 1) && !isNaN(data41))) && (isFinite(data41)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs98){
-if((typeof data39 == "number") && (isFinite(data39))){
-if(data39 < 0 || isNaN(data39)){
+if(errors === _errs103){
+if((typeof data41 == "number") && (isFinite(data41))){
+if(data41 < 0 || isNaN(data41)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid32 = _errs97 === errors;
+var valid34 = _errs102 === errors;
 }
 else {
-var valid32 = true;
+var valid34 = true;
 }
 }
 }
@@ -10933,33 +10973,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started",
 return false;
 }
 }
-var valid0 = _errs92 === errors;
+var valid0 = _errs97 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.steered"] !== undefined){
-let data40 = data["turn.steered"];
-const _errs100 = errors;
-if(errors === _errs100){
-if(data40 && typeof data40 == "object" && !Array.isArray(data40)){
-let missing15;
-if(((data40.turnId === undefined) && (missing15 = "turnId")) || ((data40.textLength === undefined) && (missing15 = "textLength"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/properties/turn.steered/required",keyword:"required",params:{missingProperty: missing15},message:"must have required property '"+missing15+"'"}];
+let data42 = data["turn.steered"];
+const _errs105 = errors;
+if(errors === _errs105){
+if(data42 && typeof data42 == "object" && !Array.isArray(data42)){
+let missing16;
+if(((data42.turnId === undefined) && (missing16 = "turnId")) || ((data42.textLength === undefined) && (missing16 = "textLength"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/properties/turn.steered/required",keyword:"required",params:{missingProperty: missing16},message:"must have required property '"+missing16+"'"}];
 return false;
 }
 else {
-if(data40.turnId !== undefined){
-let data41 = data40.turnId;
-const _errs102 = errors;
-const _errs103 = errors;
-if(typeof data41 === "string"){
-func_223810ecdb56(data41, data40, "turnId");
+if(data42.turnId !== undefined){
+let data43 = data42.turnId;
+const _errs107 = errors;
+const _errs108 = errors;
+if(typeof data43 === "string"){
+func_223810ecdb56(data43, data42, "turnId");
 }
-if(errors === _errs103){
-if(typeof data41 === "string"){
-if(!pattern_7048d6116204.test(data41)){
+if(errors === _errs108){
+if(typeof data43 === "string"){
+if(!pattern_7048d6116204.test(data43)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10969,32 +11009,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/t
 return false;
 }
 }
-var valid35 = _errs102 === errors;
+var valid37 = _errs107 === errors;
 }
 else {
-var valid35 = true;
+var valid37 = true;
 }
-if(valid35){
-if(data40.textLength !== undefined){
-let data42 = data40.textLength;
-const _errs105 = errors;
-const _errs106 = errors;
-if(!(((typeof data42 == "number") && (!(data42 % 1) && !isNaN(data42))) && (isFinite(data42)))){
+if(valid37){
+if(data42.textLength !== undefined){
+let data44 = data42.textLength;
+const _errs110 = errors;
+const _errs111 = errors;
+if(!(((typeof data44 == "number") && (!(data44 % 1) && !isNaN(data44))) && (isFinite(data44)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs106){
-if((typeof data42 == "number") && (isFinite(data42))){
-if(data42 < 0 || isNaN(data42)){
+if(errors === _errs111){
+if((typeof data44 == "number") && (isFinite(data44))){
+if(data44 < 0 || isNaN(data44)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid35 = _errs105 === errors;
+var valid37 = _errs110 === errors;
 }
 else {
-var valid35 = true;
+var valid37 = true;
 }
 }
 }
@@ -11004,33 +11044,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered",
 return false;
 }
 }
-var valid0 = _errs100 === errors;
+var valid0 = _errs105 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.completed"] !== undefined){
-let data43 = data["turn.completed"];
-const _errs108 = errors;
-if(errors === _errs108){
-if(data43 && typeof data43 == "object" && !Array.isArray(data43)){
-let missing16;
-if((((data43.turnId === undefined) && (missing16 = "turnId")) || ((data43.stopReason === undefined) && (missing16 = "stopReason"))) || ((data43.usage === undefined) && (missing16 = "usage"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/properties/turn.completed/required",keyword:"required",params:{missingProperty: missing16},message:"must have required property '"+missing16+"'"}];
+let data45 = data["turn.completed"];
+const _errs113 = errors;
+if(errors === _errs113){
+if(data45 && typeof data45 == "object" && !Array.isArray(data45)){
+let missing17;
+if((((data45.turnId === undefined) && (missing17 = "turnId")) || ((data45.stopReason === undefined) && (missing17 = "stopReason"))) || ((data45.usage === undefined) && (missing17 = "usage"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/properties/turn.completed/required",keyword:"required",params:{missingProperty: missing17},message:"must have required property '"+missing17+"'"}];
 return false;
 }
 else {
-if(data43.turnId !== undefined){
-let data44 = data43.turnId;
-const _errs110 = errors;
-const _errs111 = errors;
-if(typeof data44 === "string"){
-func_223810ecdb56(data44, data43, "turnId");
+if(data45.turnId !== undefined){
+let data46 = data45.turnId;
+const _errs115 = errors;
+const _errs116 = errors;
+if(typeof data46 === "string"){
+func_223810ecdb56(data46, data45, "turnId");
 }
-if(errors === _errs111){
-if(typeof data44 === "string"){
-if(!pattern_7048d6116204.test(data44)){
+if(errors === _errs116){
+if(typeof data46 === "string"){
+if(!pattern_7048d6116204.test(data46)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11040,39 +11080,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 }
-var valid38 = _errs110 === errors;
+var valid40 = _errs115 === errors;
 }
 else {
-var valid38 = true;
+var valid40 = true;
 }
-if(valid38){
-if(data43.stopReason !== undefined){
-let data45 = data43.stopReason;
-const _errs113 = errors;
-if(typeof data45 !== "string"){
+if(valid40){
+if(data45.stopReason !== undefined){
+let data47 = data45.stopReason;
+const _errs118 = errors;
+if(typeof data47 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data45 === "end_turn") || (data45 === "max_tokens")) || (data45 === "max_turn_requests")) || (data45 === "refusal"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_c42707c41813.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+if(!((((data47 === "end_turn") || (data47 === "max_tokens")) || (data47 === "max_turn_requests")) || (data47 === "refusal"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_3c62475a46a3.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid38 = _errs113 === errors;
+var valid40 = _errs118 === errors;
 }
 else {
-var valid38 = true;
+var valid40 = true;
 }
-if(valid38){
-if(data43.usage !== undefined){
-const _errs115 = errors;
-if(!(validate_type_TurnUsage(data43.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data43,parentDataProperty:"usage",rootData}))){
+if(valid40){
+if(data45.usage !== undefined){
+const _errs120 = errors;
+if(!(validate_type_TurnUsage(data45.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data45,parentDataProperty:"usage",rootData}))){
 vErrors = vErrors === null ? validate_type_TurnUsage.errors : vErrors.concat(validate_type_TurnUsage.errors);
 errors = vErrors.length;
 }
-var valid38 = _errs115 === errors;
+var valid40 = _errs120 === errors;
 }
 else {
-var valid38 = true;
+var valid40 = true;
 }
 }
 }
@@ -11083,33 +11123,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 }
-var valid0 = _errs108 === errors;
+var valid0 = _errs113 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.stopped"] !== undefined){
-let data47 = data["turn.stopped"];
-const _errs116 = errors;
-if(errors === _errs116){
-if(data47 && typeof data47 == "object" && !Array.isArray(data47)){
-let missing17;
-if(((data47.turnId === undefined) && (missing17 = "turnId")) || ((data47.usage === undefined) && (missing17 = "usage"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/required",keyword:"required",params:{missingProperty: missing17},message:"must have required property '"+missing17+"'"}];
+let data49 = data["turn.stopped"];
+const _errs121 = errors;
+if(errors === _errs121){
+if(data49 && typeof data49 == "object" && !Array.isArray(data49)){
+let missing18;
+if(((data49.turnId === undefined) && (missing18 = "turnId")) || ((data49.usage === undefined) && (missing18 = "usage"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/required",keyword:"required",params:{missingProperty: missing18},message:"must have required property '"+missing18+"'"}];
 return false;
 }
 else {
-if(data47.turnId !== undefined){
-let data48 = data47.turnId;
-const _errs118 = errors;
-const _errs119 = errors;
-if(typeof data48 === "string"){
-func_223810ecdb56(data48, data47, "turnId");
+if(data49.turnId !== undefined){
+let data50 = data49.turnId;
+const _errs123 = errors;
+const _errs124 = errors;
+if(typeof data50 === "string"){
+func_223810ecdb56(data50, data49, "turnId");
 }
-if(errors === _errs119){
-if(typeof data48 === "string"){
-if(!pattern_7048d6116204.test(data48)){
+if(errors === _errs124){
+if(typeof data50 === "string"){
+if(!pattern_7048d6116204.test(data50)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11119,22 +11159,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped/t
 return false;
 }
 }
-var valid40 = _errs118 === errors;
+var valid42 = _errs123 === errors;
 }
 else {
-var valid40 = true;
+var valid42 = true;
 }
-if(valid40){
-if(data47.usage !== undefined){
-const _errs121 = errors;
-if(!(validate_type_TurnUsage(data47.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data47,parentDataProperty:"usage",rootData}))){
+if(valid42){
+if(data49.usage !== undefined){
+const _errs126 = errors;
+if(!(validate_type_TurnUsage(data49.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data49,parentDataProperty:"usage",rootData}))){
 vErrors = vErrors === null ? validate_type_TurnUsage.errors : vErrors.concat(validate_type_TurnUsage.errors);
 errors = vErrors.length;
 }
-var valid40 = _errs121 === errors;
+var valid42 = _errs126 === errors;
 }
 else {
-var valid40 = true;
+var valid42 = true;
 }
 }
 }
@@ -11144,32 +11184,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped",
 return false;
 }
 }
-var valid0 = _errs116 === errors;
+var valid0 = _errs121 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.withdrawn"] !== undefined){
-let data50 = data["turn.withdrawn"];
-const _errs122 = errors;
-if(errors === _errs122){
-if(data50 && typeof data50 == "object" && !Array.isArray(data50)){
-let missing18;
-if((data50.turnId === undefined) && (missing18 = "turnId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/required",keyword:"required",params:{missingProperty: missing18},message:"must have required property '"+missing18+"'"}];
+let data52 = data["turn.withdrawn"];
+const _errs127 = errors;
+if(errors === _errs127){
+if(data52 && typeof data52 == "object" && !Array.isArray(data52)){
+let missing19;
+if((data52.turnId === undefined) && (missing19 = "turnId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/required",keyword:"required",params:{missingProperty: missing19},message:"must have required property '"+missing19+"'"}];
 return false;
 }
 else {
-if(data50.turnId !== undefined){
-let data51 = data50.turnId;
-const _errs125 = errors;
-if(typeof data51 === "string"){
-func_223810ecdb56(data51, data50, "turnId");
+if(data52.turnId !== undefined){
+let data53 = data52.turnId;
+const _errs130 = errors;
+if(typeof data53 === "string"){
+func_223810ecdb56(data53, data52, "turnId");
 }
-if(errors === _errs125){
-if(typeof data51 === "string"){
-if(!pattern_7048d6116204.test(data51)){
+if(errors === _errs130){
+if(typeof data53 === "string"){
+if(!pattern_7048d6116204.test(data53)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11187,33 +11227,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn
 return false;
 }
 }
-var valid0 = _errs122 === errors;
+var valid0 = _errs127 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.failed"] !== undefined){
-let data52 = data["turn.failed"];
-const _errs127 = errors;
-if(errors === _errs127){
-if(data52 && typeof data52 == "object" && !Array.isArray(data52)){
-let missing19;
-if(((data52.turnId === undefined) && (missing19 = "turnId")) || ((data52.code === undefined) && (missing19 = "code"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/required",keyword:"required",params:{missingProperty: missing19},message:"must have required property '"+missing19+"'"}];
+let data54 = data["turn.failed"];
+const _errs132 = errors;
+if(errors === _errs132){
+if(data54 && typeof data54 == "object" && !Array.isArray(data54)){
+let missing20;
+if(((data54.turnId === undefined) && (missing20 = "turnId")) || ((data54.code === undefined) && (missing20 = "code"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/required",keyword:"required",params:{missingProperty: missing20},message:"must have required property '"+missing20+"'"}];
 return false;
 }
 else {
-if(data52.turnId !== undefined){
-let data53 = data52.turnId;
-const _errs129 = errors;
-const _errs130 = errors;
-if(typeof data53 === "string"){
-func_223810ecdb56(data53, data52, "turnId");
+if(data54.turnId !== undefined){
+let data55 = data54.turnId;
+const _errs134 = errors;
+const _errs135 = errors;
+if(typeof data55 === "string"){
+func_223810ecdb56(data55, data54, "turnId");
 }
-if(errors === _errs130){
-if(typeof data53 === "string"){
-if(!pattern_7048d6116204.test(data53)){
+if(errors === _errs135){
+if(typeof data55 === "string"){
+if(!pattern_7048d6116204.test(data55)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11223,27 +11263,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/tu
 return false;
 }
 }
-var valid44 = _errs129 === errors;
+var valid46 = _errs134 === errors;
 }
 else {
-var valid44 = true;
+var valid46 = true;
 }
-if(valid44){
-if(data52.code !== undefined){
-let data54 = data52.code;
-const _errs132 = errors;
-if(typeof data54 !== "string"){
+if(valid46){
+if(data54.code !== undefined){
+let data56 = data54.code;
+const _errs137 = errors;
+if(typeof data56 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data54 === "INVALID_JSON") || (data54 === "INVALID_MESSAGE")) || (data54 === "INVALID_REQUEST")) || (data54 === "METHOD_NOT_FOUND")) || (data54 === "REQUEST_CANCELLED")) || (data54 === "MESSAGE_TOO_LARGE")) || (data54 === "UNAUTHENTICATED")) || (data54 === "AUTH_FAILED")) || (data54 === "AUTH_TIMEOUT")) || (data54 === "AUTH_RATE_LIMITED")) || (data54 === "FORBIDDEN")) || (data54 === "STEP_UP_REQUIRED")) || (data54 === "RATE_LIMITED")) || (data54 === "PROTOCOL_VERSION_MISMATCH")) || (data54 === "SESSION_NOT_FOUND")) || (data54 === "SESSION_ARCHIVED")) || (data54 === "INVALID_STATE")) || (data54 === "TURN_IN_PROGRESS")) || (data54 === "NO_ACTIVE_TURN")) || (data54 === "QUESTION_NOT_FOUND")) || (data54 === "FILE_NOT_FOUND")) || (data54 === "ITERATION_NOT_FOUND")) || (data54 === "PATH_OUTSIDE_WORKSPACE")) || (data54 === "FILE_TOO_LARGE")) || (data54 === "RANGE_NOT_SATISFIABLE")) || (data54 === "QUOTA_EXCEEDED")) || (data54 === "UNSUPPORTED_MEDIA_TYPE")) || (data54 === "OBJECTS_UNAVAILABLE")) || (data54 === "QUEUE_FULL")) || (data54 === "TURN_NOT_QUEUED")) || (data54 === "TURN_STOPPED")) || (data54 === "TURN_TIMED_OUT")) || (data54 === "OUTPUT_INVALID")) || (data54 === "AGENT_NOT_FOUND")) || (data54 === "AGENT_UNAVAILABLE")) || (data54 === "AGENT_FAILED")) || (data54 === "UPSTREAM_TIMEOUT")) || (data54 === "GATEWAY_RESTARTED")) || (data54 === "INSUFFICIENT_CREDITS")) || (data54 === "BUDGET_EXCEEDED")) || (data54 === "ROOM_NOT_FOUND")) || (data54 === "ROOM_EXISTS")) || (data54 === "ROOM_FULL")) || (data54 === "JOIN_DENIED")) || (data54 === "EVENT_NOT_ALLOWED")) || (data54 === "VALIDATION_FAILED")) || (data54 === "MEMBER_NOT_FOUND")) || (data54 === "LAST_OWNER")) || (data54 === "TENANT_SUSPENDED")) || (data54 === "TENANT_ARCHIVED")) || (data54 === "NOT_FOUND")) || (data54 === "CONFLICT")) || (data54 === "VERSION_CONFLICT")) || (data54 === "PRECONDITION_FAILED")) || (data54 === "INTEGRATION_NOT_CONNECTED")) || (data54 === "INTEGRATION_REFUSED")) || (data54 === "INTEGRATION_UNAVAILABLE")) || (data54 === "CONFIG_UNAVAILABLE")) || (data54 === "COMPACTED")) || (data54 === "SLOW_CONSUMER")) || (data54 === "SHUTTING_DOWN")) || (data54 === "OWNER_UNAVAILABLE")) || (data54 === "OUTCOME_UNKNOWN")) || (data54 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data56 === "INVALID_JSON") || (data56 === "INVALID_MESSAGE")) || (data56 === "INVALID_REQUEST")) || (data56 === "METHOD_NOT_FOUND")) || (data56 === "REQUEST_CANCELLED")) || (data56 === "MESSAGE_TOO_LARGE")) || (data56 === "UNAUTHENTICATED")) || (data56 === "AUTH_FAILED")) || (data56 === "AUTH_TIMEOUT")) || (data56 === "AUTH_RATE_LIMITED")) || (data56 === "FORBIDDEN")) || (data56 === "STEP_UP_REQUIRED")) || (data56 === "RATE_LIMITED")) || (data56 === "PROTOCOL_VERSION_MISMATCH")) || (data56 === "SESSION_NOT_FOUND")) || (data56 === "SESSION_ARCHIVED")) || (data56 === "INVALID_STATE")) || (data56 === "TURN_IN_PROGRESS")) || (data56 === "NO_ACTIVE_TURN")) || (data56 === "QUESTION_NOT_FOUND")) || (data56 === "FILE_NOT_FOUND")) || (data56 === "ITERATION_NOT_FOUND")) || (data56 === "PATH_OUTSIDE_WORKSPACE")) || (data56 === "FILE_TOO_LARGE")) || (data56 === "RANGE_NOT_SATISFIABLE")) || (data56 === "QUOTA_EXCEEDED")) || (data56 === "UNSUPPORTED_MEDIA_TYPE")) || (data56 === "OBJECTS_UNAVAILABLE")) || (data56 === "QUEUE_FULL")) || (data56 === "TURN_NOT_QUEUED")) || (data56 === "TURN_STOPPED")) || (data56 === "TURN_TIMED_OUT")) || (data56 === "OUTPUT_INVALID")) || (data56 === "AGENT_NOT_FOUND")) || (data56 === "AGENT_UNAVAILABLE")) || (data56 === "AGENT_FAILED")) || (data56 === "UPSTREAM_TIMEOUT")) || (data56 === "GATEWAY_RESTARTED")) || (data56 === "INSUFFICIENT_CREDITS")) || (data56 === "BUDGET_EXCEEDED")) || (data56 === "ROOM_NOT_FOUND")) || (data56 === "ROOM_EXISTS")) || (data56 === "ROOM_FULL")) || (data56 === "JOIN_DENIED")) || (data56 === "EVENT_NOT_ALLOWED")) || (data56 === "VALIDATION_FAILED")) || (data56 === "MEMBER_NOT_FOUND")) || (data56 === "LAST_OWNER")) || (data56 === "TENANT_SUSPENDED")) || (data56 === "TENANT_ARCHIVED")) || (data56 === "NOT_FOUND")) || (data56 === "CONFLICT")) || (data56 === "VERSION_CONFLICT")) || (data56 === "PRECONDITION_FAILED")) || (data56 === "INTEGRATION_NOT_CONNECTED")) || (data56 === "INTEGRATION_REFUSED")) || (data56 === "INTEGRATION_UNAVAILABLE")) || (data56 === "CONFIG_UNAVAILABLE")) || (data56 === "COMPACTED")) || (data56 === "SLOW_CONSUMER")) || (data56 === "SHUTTING_DOWN")) || (data56 === "OWNER_UNAVAILABLE")) || (data56 === "OUTCOME_UNKNOWN")) || (data56 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid44 = _errs132 === errors;
+var valid46 = _errs137 === errors;
 }
 else {
-var valid44 = true;
+var valid46 = true;
 }
 }
 }
@@ -11253,45 +11293,45 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed",s
 return false;
 }
 }
-var valid0 = _errs127 === errors;
+var valid0 = _errs132 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["question.asked"] !== undefined){
-const _errs135 = errors;
+const _errs140 = errors;
 if(!(validate_type_RequestData(data["question.asked"], {instancePath:instancePath+"/question.asked",parentData:data,parentDataProperty:"question.asked",rootData}))){
 vErrors = vErrors === null ? validate_type_RequestData.errors : vErrors.concat(validate_type_RequestData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs135 === errors;
+var valid0 = _errs140 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["question.answered"] !== undefined){
-let data56 = data["question.answered"];
-const _errs136 = errors;
-if(errors === _errs136){
-if(data56 && typeof data56 == "object" && !Array.isArray(data56)){
-let missing20;
-if((((data56.turnId === undefined) && (missing20 = "turnId")) || ((data56.requestId === undefined) && (missing20 = "requestId"))) || ((data56.dismissed === undefined) && (missing20 = "dismissed"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/required",keyword:"required",params:{missingProperty: missing20},message:"must have required property '"+missing20+"'"}];
+let data58 = data["question.answered"];
+const _errs141 = errors;
+if(errors === _errs141){
+if(data58 && typeof data58 == "object" && !Array.isArray(data58)){
+let missing21;
+if((((data58.turnId === undefined) && (missing21 = "turnId")) || ((data58.requestId === undefined) && (missing21 = "requestId"))) || ((data58.dismissed === undefined) && (missing21 = "dismissed"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
 return false;
 }
 else {
-if(data56.turnId !== undefined){
-let data57 = data56.turnId;
-const _errs138 = errors;
-const _errs139 = errors;
-if(typeof data57 === "string"){
-func_223810ecdb56(data57, data56, "turnId");
+if(data58.turnId !== undefined){
+let data59 = data58.turnId;
+const _errs143 = errors;
+const _errs144 = errors;
+if(typeof data59 === "string"){
+func_223810ecdb56(data59, data58, "turnId");
 }
-if(errors === _errs139){
-if(typeof data57 === "string"){
-if(!pattern_7048d6116204.test(data57)){
+if(errors === _errs144){
+if(typeof data59 === "string"){
+if(!pattern_7048d6116204.test(data59)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11301,24 +11341,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid47 = _errs138 === errors;
+var valid49 = _errs143 === errors;
 }
 else {
-var valid47 = true;
+var valid49 = true;
 }
-if(valid47){
-if(data56.requestId !== undefined){
-let data58 = data56.requestId;
-const _errs141 = errors;
-const _errs142 = errors;
-if(errors === _errs142){
-if(typeof data58 === "string"){
-if(data58.length > 128 && func_0044e423799d(data58) > 128){
+if(valid49){
+if(data58.requestId !== undefined){
+let data60 = data58.requestId;
+const _errs146 = errors;
+const _errs147 = errors;
+if(errors === _errs147){
+if(typeof data60 === "string"){
+if(data60.length > 128 && func_0044e423799d(data60) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data58.length < 1){
+if(data60.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -11329,22 +11369,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid47 = _errs141 === errors;
+var valid49 = _errs146 === errors;
 }
 else {
-var valid47 = true;
+var valid49 = true;
 }
-if(valid47){
-if(data56.dismissed !== undefined){
-const _errs144 = errors;
-if(typeof data56.dismissed !== "boolean"){
+if(valid49){
+if(data58.dismissed !== undefined){
+const _errs149 = errors;
+if(typeof data58.dismissed !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/dismissed",schemaPath:"#/properties/question.answered/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid47 = _errs144 === errors;
+var valid49 = _errs149 === errors;
 }
 else {
-var valid47 = true;
+var valid49 = true;
 }
 }
 }
@@ -11355,33 +11395,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid0 = _errs136 === errors;
+var valid0 = _errs141 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission.asked"] !== undefined){
-let data60 = data["permission.asked"];
-const _errs146 = errors;
-if(errors === _errs146){
-if(data60 && typeof data60 == "object" && !Array.isArray(data60)){
-let missing21;
-if(((data60.turnId === undefined) && (missing21 = "turnId")) || ((data60.requestId === undefined) && (missing21 = "requestId"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
+let data62 = data["permission.asked"];
+const _errs151 = errors;
+if(errors === _errs151){
+if(data62 && typeof data62 == "object" && !Array.isArray(data62)){
+let missing22;
+if(((data62.turnId === undefined) && (missing22 = "turnId")) || ((data62.requestId === undefined) && (missing22 = "requestId"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
 return false;
 }
 else {
-if(data60.turnId !== undefined){
-let data61 = data60.turnId;
-const _errs148 = errors;
-const _errs149 = errors;
-if(typeof data61 === "string"){
-func_223810ecdb56(data61, data60, "turnId");
+if(data62.turnId !== undefined){
+let data63 = data62.turnId;
+const _errs153 = errors;
+const _errs154 = errors;
+if(typeof data63 === "string"){
+func_223810ecdb56(data63, data62, "turnId");
 }
-if(errors === _errs149){
-if(typeof data61 === "string"){
-if(!pattern_7048d6116204.test(data61)){
+if(errors === _errs154){
+if(typeof data63 === "string"){
+if(!pattern_7048d6116204.test(data63)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11391,24 +11431,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid50 = _errs148 === errors;
+var valid52 = _errs153 === errors;
 }
 else {
-var valid50 = true;
+var valid52 = true;
 }
-if(valid50){
-if(data60.requestId !== undefined){
-let data62 = data60.requestId;
-const _errs151 = errors;
-const _errs152 = errors;
-if(errors === _errs152){
-if(typeof data62 === "string"){
-if(data62.length > 128 && func_0044e423799d(data62) > 128){
+if(valid52){
+if(data62.requestId !== undefined){
+let data64 = data62.requestId;
+const _errs156 = errors;
+const _errs157 = errors;
+if(errors === _errs157){
+if(typeof data64 === "string"){
+if(data64.length > 128 && func_0044e423799d(data64) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data62.length < 1){
+if(data64.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -11419,27 +11459,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid50 = _errs151 === errors;
+var valid52 = _errs156 === errors;
 }
 else {
-var valid50 = true;
+var valid52 = true;
 }
-if(valid50){
-if(data60.kind !== undefined){
-let data63 = data60.kind;
-const _errs154 = errors;
-if(typeof data63 !== "string"){
+if(valid52){
+if(data62.kind !== undefined){
+let data65 = data62.kind;
+const _errs159 = errors;
+if(typeof data65 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((data63 === "read") || (data63 === "edit")) || (data63 === "delete")) || (data63 === "move")) || (data63 === "search")) || (data63 === "execute")) || (data63 === "think")) || (data63 === "fetch")) || (data63 === "switch_mode")) || (data63 === "other"))){
+if(!((((((((((data65 === "read") || (data65 === "edit")) || (data65 === "delete")) || (data65 === "move")) || (data65 === "search")) || (data65 === "execute")) || (data65 === "think")) || (data65 === "fetch")) || (data65 === "switch_mode")) || (data65 === "other"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema_f6ee9c5be26c.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid50 = _errs154 === errors;
+var valid52 = _errs159 === errors;
 }
 else {
-var valid50 = true;
+var valid52 = true;
 }
 }
 }
@@ -11450,33 +11490,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid0 = _errs146 === errors;
+var valid0 = _errs151 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission.answered"] !== undefined){
-let data64 = data["permission.answered"];
-const _errs157 = errors;
-if(errors === _errs157){
-if(data64 && typeof data64 == "object" && !Array.isArray(data64)){
-let missing22;
-if((((data64.turnId === undefined) && (missing22 = "turnId")) || ((data64.requestId === undefined) && (missing22 = "requestId"))) || ((data64.approved === undefined) && (missing22 = "approved"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
+let data66 = data["permission.answered"];
+const _errs162 = errors;
+if(errors === _errs162){
+if(data66 && typeof data66 == "object" && !Array.isArray(data66)){
+let missing23;
+if((((data66.turnId === undefined) && (missing23 = "turnId")) || ((data66.requestId === undefined) && (missing23 = "requestId"))) || ((data66.approved === undefined) && (missing23 = "approved"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
 return false;
 }
 else {
-if(data64.turnId !== undefined){
-let data65 = data64.turnId;
-const _errs159 = errors;
-const _errs160 = errors;
-if(typeof data65 === "string"){
-func_223810ecdb56(data65, data64, "turnId");
+if(data66.turnId !== undefined){
+let data67 = data66.turnId;
+const _errs164 = errors;
+const _errs165 = errors;
+if(typeof data67 === "string"){
+func_223810ecdb56(data67, data66, "turnId");
 }
-if(errors === _errs160){
-if(typeof data65 === "string"){
-if(!pattern_7048d6116204.test(data65)){
+if(errors === _errs165){
+if(typeof data67 === "string"){
+if(!pattern_7048d6116204.test(data67)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11486,24 +11526,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid54 = _errs159 === errors;
+var valid56 = _errs164 === errors;
 }
 else {
-var valid54 = true;
+var valid56 = true;
 }
-if(valid54){
-if(data64.requestId !== undefined){
-let data66 = data64.requestId;
-const _errs162 = errors;
-const _errs163 = errors;
-if(errors === _errs163){
-if(typeof data66 === "string"){
-if(data66.length > 128 && func_0044e423799d(data66) > 128){
+if(valid56){
+if(data66.requestId !== undefined){
+let data68 = data66.requestId;
+const _errs167 = errors;
+const _errs168 = errors;
+if(errors === _errs168){
+if(typeof data68 === "string"){
+if(data68.length > 128 && func_0044e423799d(data68) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data66.length < 1){
+if(data68.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -11514,22 +11554,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid54 = _errs162 === errors;
+var valid56 = _errs167 === errors;
 }
 else {
-var valid54 = true;
+var valid56 = true;
 }
-if(valid54){
-if(data64.approved !== undefined){
-const _errs165 = errors;
-if(typeof data64.approved !== "boolean"){
+if(valid56){
+if(data66.approved !== undefined){
+const _errs170 = errors;
+if(typeof data66.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/approved",schemaPath:"#/properties/permission.answered/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid54 = _errs165 === errors;
+var valid56 = _errs170 === errors;
 }
 else {
-var valid54 = true;
+var valid56 = true;
 }
 }
 }
@@ -11540,71 +11580,17 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid0 = _errs157 === errors;
+var valid0 = _errs162 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.joined"] !== undefined){
-const _errs167 = errors;
+const _errs172 = errors;
 if(!(validate_type_MemberData(data["member.joined"], {instancePath:instancePath+"/member.joined",parentData:data,parentDataProperty:"member.joined",rootData}))){
 vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
 errors = vErrors.length;
-}
-var valid0 = _errs167 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.added"] !== undefined){
-const _errs168 = errors;
-if(!(validate_type_MemberData(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs168 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.role_changed"] !== undefined){
-const _errs169 = errors;
-if(!(validate_type_MemberData(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs169 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.email_changed"] !== undefined){
-let data71 = data["member.email_changed"];
-const _errs170 = errors;
-if(errors === _errs170){
-if(!(data71 && typeof data71 == "object" && !Array.isArray(data71))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs170 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.removed"] !== undefined){
-let data72 = data["member.removed"];
-const _errs172 = errors;
-if(errors === _errs172){
-if(!(data72 && typeof data72 == "object" && !Array.isArray(data72))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
 }
 var valid0 = _errs172 === errors;
 }
@@ -11612,23 +11598,77 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.signed_in"] !== undefined){
-let data73 = data["member.signed_in"];
+if(data["member.added"] !== undefined){
+const _errs173 = errors;
+if(!(validate_type_MemberData(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs173 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.role_changed"] !== undefined){
 const _errs174 = errors;
-if(errors === _errs174){
-if(data73 && typeof data73 == "object" && !Array.isArray(data73)){
-let missing23;
-if(((data73.signInId === undefined) && (missing23 = "signInId")) || ((data73.secondFactor === undefined) && (missing23 = "secondFactor"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
+if(!(validate_type_MemberData(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs174 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.email_changed"] !== undefined){
+let data73 = data["member.email_changed"];
+const _errs175 = errors;
+if(errors === _errs175){
+if(!(data73 && typeof data73 == "object" && !Array.isArray(data73))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs175 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.removed"] !== undefined){
+let data74 = data["member.removed"];
+const _errs177 = errors;
+if(errors === _errs177){
+if(!(data74 && typeof data74 == "object" && !Array.isArray(data74))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs177 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.signed_in"] !== undefined){
+let data75 = data["member.signed_in"];
+const _errs179 = errors;
+if(errors === _errs179){
+if(data75 && typeof data75 == "object" && !Array.isArray(data75)){
+let missing24;
+if(((data75.signInId === undefined) && (missing24 = "signInId")) || ((data75.secondFactor === undefined) && (missing24 = "secondFactor"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
 return false;
 }
 else {
-if(data73.signInId !== undefined){
-let data74 = data73.signInId;
-const _errs176 = errors;
-if(errors === _errs176){
-if(typeof data74 === "string"){
-if(data74.length > 64 && func_0044e423799d(data74) > 64){
+if(data75.signInId !== undefined){
+let data76 = data75.signInId;
+const _errs181 = errors;
+if(errors === _errs181){
+if(typeof data76 === "string"){
+if(data76.length > 64 && func_0044e423799d(data76) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/signInId",schemaPath:"#/properties/member.signed_in/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11638,31 +11678,31 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid57 = _errs176 === errors;
+var valid59 = _errs181 === errors;
 }
 else {
-var valid57 = true;
+var valid59 = true;
 }
-if(valid57){
-if(data73.secondFactor !== undefined){
-const _errs178 = errors;
-if(typeof data73.secondFactor !== "boolean"){
+if(valid59){
+if(data75.secondFactor !== undefined){
+const _errs183 = errors;
+if(typeof data75.secondFactor !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/secondFactor",schemaPath:"#/properties/member.signed_in/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid57 = _errs178 === errors;
+var valid59 = _errs183 === errors;
 }
 else {
-var valid57 = true;
+var valid59 = true;
 }
-if(valid57){
-if(data73.method !== undefined){
-let data76 = data73.method;
-const _errs180 = errors;
-const _errs181 = errors;
-if(errors === _errs181){
-if(typeof data76 === "string"){
-if(data76.length > 64 && func_0044e423799d(data76) > 64){
+if(valid59){
+if(data75.method !== undefined){
+let data78 = data75.method;
+const _errs185 = errors;
+const _errs186 = errors;
+if(errors === _errs186){
+if(typeof data78 === "string"){
+if(data78.length > 64 && func_0044e423799d(data78) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/method",schemaPath:"spec://protocol/#/$defs/SignInMethod/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11672,18 +11712,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid57 = _errs180 === errors;
+var valid59 = _errs185 === errors;
 }
 else {
-var valid57 = true;
+var valid59 = true;
 }
-if(valid57){
-if(data73.provider !== undefined){
-let data77 = data73.provider;
-const _errs183 = errors;
-if(errors === _errs183){
-if(typeof data77 === "string"){
-if(data77.length > 64 && func_0044e423799d(data77) > 64){
+if(valid59){
+if(data75.provider !== undefined){
+let data79 = data75.provider;
+const _errs188 = errors;
+if(errors === _errs188){
+if(typeof data79 === "string"){
+if(data79.length > 64 && func_0044e423799d(data79) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/provider",schemaPath:"#/properties/member.signed_in/properties/provider/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11693,10 +11733,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid57 = _errs183 === errors;
+var valid59 = _errs188 === errors;
 }
 else {
-var valid57 = true;
+var valid59 = true;
 }
 }
 }
@@ -11708,30 +11748,30 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid0 = _errs174 === errors;
+var valid0 = _errs179 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.signed_out"] !== undefined){
-let data78 = data["member.signed_out"];
-const _errs185 = errors;
-const _errs186 = errors;
-if(errors === _errs186){
-if(data78 && typeof data78 == "object" && !Array.isArray(data78)){
-let missing24;
-if((data78.signInId === undefined) && (missing24 = "signInId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
+let data80 = data["member.signed_out"];
+const _errs190 = errors;
+const _errs191 = errors;
+if(errors === _errs191){
+if(data80 && typeof data80 == "object" && !Array.isArray(data80)){
+let missing25;
+if((data80.signInId === undefined) && (missing25 = "signInId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
 return false;
 }
 else {
-if(data78.signInId !== undefined){
-let data79 = data78.signInId;
-const _errs188 = errors;
-if(errors === _errs188){
-if(typeof data79 === "string"){
-if(data79.length > 64 && func_0044e423799d(data79) > 64){
+if(data80.signInId !== undefined){
+let data81 = data80.signInId;
+const _errs193 = errors;
+if(errors === _errs193){
+if(typeof data81 === "string"){
+if(data81.length > 64 && func_0044e423799d(data81) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out/signInId",schemaPath:"spec://protocol/#/$defs/SignInData/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11749,25 +11789,25 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid0 = _errs185 === errors;
+var valid0 = _errs190 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.sign_in_failed"] !== undefined){
-let data80 = data["member.sign_in_failed"];
-const _errs190 = errors;
-if(errors === _errs190){
-if(data80 && typeof data80 == "object" && !Array.isArray(data80)){
-let missing25;
-if((data80.secondFactor === undefined) && (missing25 = "secondFactor")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
+let data82 = data["member.sign_in_failed"];
+const _errs195 = errors;
+if(errors === _errs195){
+if(data82 && typeof data82 == "object" && !Array.isArray(data82)){
+let missing26;
+if((data82.secondFactor === undefined) && (missing26 = "secondFactor")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
 return false;
 }
 else {
-if(data80.secondFactor !== undefined){
-if(typeof data80.secondFactor !== "boolean"){
+if(data82.secondFactor !== undefined){
+if(typeof data82.secondFactor !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed/secondFactor",schemaPath:"#/properties/member.sign_in_failed/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
@@ -11779,104 +11819,65 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in
 return false;
 }
 }
-var valid0 = _errs190 === errors;
+var valid0 = _errs195 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.password_changed"] !== undefined){
-let data82 = data["member.password_changed"];
-const _errs194 = errors;
-if(errors === _errs194){
-if(!(data82 && typeof data82 == "object" && !Array.isArray(data82))){
+let data84 = data["member.password_changed"];
+const _errs199 = errors;
+if(errors === _errs199){
+if(!(data84 && typeof data84 == "object" && !Array.isArray(data84))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.password_changed",schemaPath:"#/properties/member.password_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs194 === errors;
+var valid0 = _errs199 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.passkey_added"] !== undefined){
-let data83 = data["member.passkey_added"];
-const _errs196 = errors;
-if(errors === _errs196){
-if(!(data83 && typeof data83 == "object" && !Array.isArray(data83))){
+let data85 = data["member.passkey_added"];
+const _errs201 = errors;
+if(errors === _errs201){
+if(!(data85 && typeof data85 == "object" && !Array.isArray(data85))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_added",schemaPath:"#/properties/member.passkey_added/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs196 === errors;
+var valid0 = _errs201 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.passkey_removed"] !== undefined){
-let data84 = data["member.passkey_removed"];
-const _errs198 = errors;
-if(errors === _errs198){
-if(!(data84 && typeof data84 == "object" && !Array.isArray(data84))){
+let data86 = data["member.passkey_removed"];
+const _errs203 = errors;
+if(errors === _errs203){
+if(!(data86 && typeof data86 == "object" && !Array.isArray(data86))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_removed",schemaPath:"#/properties/member.passkey_removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs198 === errors;
+var valid0 = _errs203 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.two_factor_enabled"] !== undefined){
-let data85 = data["member.two_factor_enabled"];
-const _errs200 = errors;
-if(errors === _errs200){
-if(!(data85 && typeof data85 == "object" && !Array.isArray(data85))){
+let data87 = data["member.two_factor_enabled"];
+const _errs205 = errors;
+if(errors === _errs205){
+if(!(data87 && typeof data87 == "object" && !Array.isArray(data87))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_enabled",schemaPath:"#/properties/member.two_factor_enabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs200 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.two_factor_disabled"] !== undefined){
-let data86 = data["member.two_factor_disabled"];
-const _errs202 = errors;
-if(errors === _errs202){
-if(!(data86 && typeof data86 == "object" && !Array.isArray(data86))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs202 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["invitation.created"] !== undefined){
-const _errs204 = errors;
-if(!(validate_type_MemberData(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs204 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["invitation.accepted"] !== undefined){
-const _errs205 = errors;
-if(!(validate_type_InvitationAcceptedData(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
-vErrors = vErrors === null ? validate_type_InvitationAcceptedData.errors : vErrors.concat(validate_type_InvitationAcceptedData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs205 === errors;
 }
@@ -11884,37 +11885,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["invitation.deleted"] !== undefined){
-let data89 = data["invitation.deleted"];
-const _errs206 = errors;
-if(errors === _errs206){
-if(!(data89 && typeof data89 == "object" && !Array.isArray(data89))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data["member.two_factor_disabled"] !== undefined){
+let data88 = data["member.two_factor_disabled"];
+const _errs207 = errors;
+if(errors === _errs207){
+if(!(data88 && typeof data88 == "object" && !Array.isArray(data88))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs206 === errors;
+var valid0 = _errs207 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["setting.changed"] !== undefined){
-const _errs208 = errors;
-if(!(validate_type_ConfigurationData(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs208 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["setting.deleted"] !== undefined){
+if(data["invitation.created"] !== undefined){
 const _errs209 = errors;
-if(!(validate_type_ConfigurationData(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+if(!(validate_type_MemberData(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs209 === errors;
@@ -11923,10 +11912,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["project.changed"] !== undefined){
+if(data["invitation.accepted"] !== undefined){
 const _errs210 = errors;
-if(!(validate_type_ConfigurationData(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+if(!(validate_type_InvitationAcceptedData(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
+vErrors = vErrors === null ? validate_type_InvitationAcceptedData.errors : vErrors.concat(validate_type_InvitationAcceptedData.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs210 === errors;
@@ -11935,11 +11924,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["project.deleted"] !== undefined){
+if(data["invitation.deleted"] !== undefined){
+let data91 = data["invitation.deleted"];
 const _errs211 = errors;
-if(!(validate_type_ConfigurationData(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
+if(errors === _errs211){
+if(!(data91 && typeof data91 == "object" && !Array.isArray(data91))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs211 === errors;
 }
@@ -11947,21 +11939,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["skill.changed"] !== undefined){
-const _errs212 = errors;
-if(!(validate_type_ConfigurationData(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs212 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["skill.deleted"] !== undefined){
+if(data["setting.changed"] !== undefined){
 const _errs213 = errors;
-if(!(validate_type_ConfigurationData(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -11971,9 +11951,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.changed"] !== undefined){
+if(data["setting.deleted"] !== undefined){
 const _errs214 = errors;
-if(!(validate_type_ConfigurationData(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
+if(!(validate_type_ConfigurationData(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -11983,9 +11963,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.deleted"] !== undefined){
+if(data["project.changed"] !== undefined){
 const _errs215 = errors;
-if(!(validate_type_ConfigurationData(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -11995,9 +11975,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.changed"] !== undefined){
+if(data["project.deleted"] !== undefined){
 const _errs216 = errors;
-if(!(validate_type_ConfigurationData(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+if(!(validate_type_ConfigurationData(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12007,9 +11987,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.deleted"] !== undefined){
+if(data["skill.changed"] !== undefined){
 const _errs217 = errors;
-if(!(validate_type_ConfigurationData(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12019,59 +11999,119 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.skipped"] !== undefined){
-let data100 = data["configuration.skipped"];
+if(data["skill.deleted"] !== undefined){
 const _errs218 = errors;
-if(errors === _errs218){
-if(data100 && typeof data100 == "object" && !Array.isArray(data100)){
-let missing26;
-if(((data100.afterRevision === undefined) && (missing26 = "afterRevision")) || ((data100.untilRevision === undefined) && (missing26 = "untilRevision"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
+if(!(validate_type_ConfigurationData(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs218 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["device.changed"] !== undefined){
+const _errs219 = errors;
+if(!(validate_type_ConfigurationData(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs219 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["device.deleted"] !== undefined){
+const _errs220 = errors;
+if(!(validate_type_ConfigurationData(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs220 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.changed"] !== undefined){
+const _errs221 = errors;
+if(!(validate_type_ConfigurationData(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs221 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.deleted"] !== undefined){
+const _errs222 = errors;
+if(!(validate_type_ConfigurationData(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs222 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.skipped"] !== undefined){
+let data102 = data["configuration.skipped"];
+const _errs223 = errors;
+if(errors === _errs223){
+if(data102 && typeof data102 == "object" && !Array.isArray(data102)){
+let missing27;
+if(((data102.afterRevision === undefined) && (missing27 = "afterRevision")) || ((data102.untilRevision === undefined) && (missing27 = "untilRevision"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
 return false;
 }
 else {
-if(data100.afterRevision !== undefined){
-let data101 = data100.afterRevision;
-const _errs220 = errors;
-const _errs221 = errors;
-if(!(((typeof data101 == "number") && (!(data101 % 1) && !isNaN(data101))) && (isFinite(data101)))){
+if(data102.afterRevision !== undefined){
+let data103 = data102.afterRevision;
+const _errs225 = errors;
+const _errs226 = errors;
+if(!(((typeof data103 == "number") && (!(data103 % 1) && !isNaN(data103))) && (isFinite(data103)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs221){
-if((typeof data101 == "number") && (isFinite(data101))){
-if(data101 < 0 || isNaN(data101)){
+if(errors === _errs226){
+if((typeof data103 == "number") && (isFinite(data103))){
+if(data103 < 0 || isNaN(data103)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid62 = _errs220 === errors;
+var valid64 = _errs225 === errors;
 }
 else {
-var valid62 = true;
+var valid64 = true;
 }
-if(valid62){
-if(data100.untilRevision !== undefined){
-let data102 = data100.untilRevision;
-const _errs223 = errors;
-const _errs224 = errors;
-if(!(((typeof data102 == "number") && (!(data102 % 1) && !isNaN(data102))) && (isFinite(data102)))){
+if(valid64){
+if(data102.untilRevision !== undefined){
+let data104 = data102.untilRevision;
+const _errs228 = errors;
+const _errs229 = errors;
+if(!(((typeof data104 == "number") && (!(data104 % 1) && !isNaN(data104))) && (isFinite(data104)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs224){
-if((typeof data102 == "number") && (isFinite(data102))){
-if(data102 < 0 || isNaN(data102)){
+if(errors === _errs229){
+if((typeof data104 == "number") && (isFinite(data104))){
+if(data104 < 0 || isNaN(data104)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid62 = _errs223 === errors;
+var valid64 = _errs228 === errors;
 }
 else {
-var valid62 = true;
+var valid64 = true;
 }
 }
 }
@@ -12081,29 +12121,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.
 return false;
 }
 }
-var valid0 = _errs218 === errors;
+var valid0 = _errs223 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.uploaded"] !== undefined){
-let data103 = data["file.uploaded"];
-const _errs226 = errors;
-if(errors === _errs226){
-if(data103 && typeof data103 == "object" && !Array.isArray(data103)){
-let missing27;
-if((((data103.mimeType === undefined) && (missing27 = "mimeType")) || ((data103.size === undefined) && (missing27 = "size"))) || ((data103.hash === undefined) && (missing27 = "hash"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
+let data105 = data["file.uploaded"];
+const _errs231 = errors;
+if(errors === _errs231){
+if(data105 && typeof data105 == "object" && !Array.isArray(data105)){
+let missing28;
+if((((data105.mimeType === undefined) && (missing28 = "mimeType")) || ((data105.size === undefined) && (missing28 = "size"))) || ((data105.hash === undefined) && (missing28 = "hash"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
 return false;
 }
 else {
-if(data103.mimeType !== undefined){
-let data104 = data103.mimeType;
-const _errs228 = errors;
-if(errors === _errs228){
-if(typeof data104 === "string"){
-if(data104.length > 127 && func_0044e423799d(data104) > 127){
+if(data105.mimeType !== undefined){
+let data106 = data105.mimeType;
+const _errs233 = errors;
+if(errors === _errs233){
+if(typeof data106 === "string"){
+if(data106.length > 127 && func_0044e423799d(data106) > 127){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/mimeType",schemaPath:"#/properties/file.uploaded/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
 return false;
 }
@@ -12113,41 +12153,41 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/
 return false;
 }
 }
-var valid65 = _errs228 === errors;
+var valid67 = _errs233 === errors;
 }
 else {
-var valid65 = true;
+var valid67 = true;
 }
-if(valid65){
-if(data103.size !== undefined){
-let data105 = data103.size;
-const _errs230 = errors;
-const _errs231 = errors;
-if(!(((typeof data105 == "number") && (!(data105 % 1) && !isNaN(data105))) && (isFinite(data105)))){
+if(valid67){
+if(data105.size !== undefined){
+let data107 = data105.size;
+const _errs235 = errors;
+const _errs236 = errors;
+if(!(((typeof data107 == "number") && (!(data107 % 1) && !isNaN(data107))) && (isFinite(data107)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs231){
-if((typeof data105 == "number") && (isFinite(data105))){
-if(data105 < 0 || isNaN(data105)){
+if(errors === _errs236){
+if((typeof data107 == "number") && (isFinite(data107))){
+if(data107 < 0 || isNaN(data107)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid65 = _errs230 === errors;
+var valid67 = _errs235 === errors;
 }
 else {
-var valid65 = true;
+var valid67 = true;
 }
-if(valid65){
-if(data103.hash !== undefined){
-let data106 = data103.hash;
-const _errs233 = errors;
-const _errs234 = errors;
-if(errors === _errs234){
-if(typeof data106 === "string"){
-if(!pattern_c55edb89f249.test(data106)){
+if(valid67){
+if(data105.hash !== undefined){
+let data108 = data105.hash;
+const _errs238 = errors;
+const _errs239 = errors;
+if(errors === _errs239){
+if(typeof data108 === "string"){
+if(!pattern_c55edb89f249.test(data108)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/hash",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{64}$\""}];
 return false;
 }
@@ -12157,10 +12197,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/
 return false;
 }
 }
-var valid65 = _errs233 === errors;
+var valid67 = _errs238 === errors;
 }
 else {
-var valid65 = true;
+var valid67 = true;
 }
 }
 }
@@ -12171,74 +12211,74 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded"
 return false;
 }
 }
-var valid0 = _errs226 === errors;
+var valid0 = _errs231 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.deleted"] !== undefined){
-let data107 = data["file.deleted"];
-const _errs236 = errors;
-if(errors === _errs236){
-if(!(data107 && typeof data107 == "object" && !Array.isArray(data107))){
+let data109 = data["file.deleted"];
+const _errs241 = errors;
+if(errors === _errs241){
+if(!(data109 && typeof data109 == "object" && !Array.isArray(data109))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.deleted",schemaPath:"#/properties/file.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs236 === errors;
+var valid0 = _errs241 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.restored"] !== undefined){
-let data108 = data["file.restored"];
-const _errs238 = errors;
-if(errors === _errs238){
-if(!(data108 && typeof data108 == "object" && !Array.isArray(data108))){
+let data110 = data["file.restored"];
+const _errs243 = errors;
+if(errors === _errs243){
+if(!(data110 && typeof data110 == "object" && !Array.isArray(data110))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.restored",schemaPath:"#/properties/file.restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs238 === errors;
+var valid0 = _errs243 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.purged"] !== undefined){
-let data109 = data["file.purged"];
-const _errs240 = errors;
-if(errors === _errs240){
-if(!(data109 && typeof data109 == "object" && !Array.isArray(data109))){
+let data111 = data["file.purged"];
+const _errs245 = errors;
+if(errors === _errs245){
+if(!(data111 && typeof data111 == "object" && !Array.isArray(data111))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.purged",schemaPath:"#/properties/file.purged/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs240 === errors;
+var valid0 = _errs245 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.signed"] !== undefined){
-let data110 = data["file.signed"];
-const _errs242 = errors;
-if(errors === _errs242){
-if(data110 && typeof data110 == "object" && !Array.isArray(data110)){
-let missing28;
-if((data110.expiresAt === undefined) && (missing28 = "expiresAt")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
+let data112 = data["file.signed"];
+const _errs247 = errors;
+if(errors === _errs247){
+if(data112 && typeof data112 == "object" && !Array.isArray(data112)){
+let missing29;
+if((data112.expiresAt === undefined) && (missing29 = "expiresAt")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
 return false;
 }
 else {
-if(data110.expiresAt !== undefined){
-let data111 = data110.expiresAt;
-const _errs245 = errors;
-if(errors === _errs245){
-if(typeof data111 === "string"){
-if(!pattern_f1b6aacfe57f.test(data111)){
+if(data112.expiresAt !== undefined){
+let data113 = data112.expiresAt;
+const _errs250 = errors;
+if(errors === _errs250){
+if(typeof data113 === "string"){
+if(!pattern_f1b6aacfe57f.test(data113)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -12256,33 +12296,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",s
 return false;
 }
 }
-var valid0 = _errs242 === errors;
+var valid0 = _errs247 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.spent"] !== undefined){
-let data112 = data["credits.spent"];
-const _errs247 = errors;
-if(errors === _errs247){
-if(data112 && typeof data112 == "object" && !Array.isArray(data112)){
-let missing29;
-if(((data112.turnId === undefined) && (missing29 = "turnId")) || ((data112.amount === undefined) && (missing29 = "amount"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
+let data114 = data["credits.spent"];
+const _errs252 = errors;
+if(errors === _errs252){
+if(data114 && typeof data114 == "object" && !Array.isArray(data114)){
+let missing30;
+if(((data114.turnId === undefined) && (missing30 = "turnId")) || ((data114.amount === undefined) && (missing30 = "amount"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
 return false;
 }
 else {
-if(data112.turnId !== undefined){
-let data113 = data112.turnId;
-const _errs249 = errors;
-const _errs250 = errors;
-if(typeof data113 === "string"){
-func_223810ecdb56(data113, data112, "turnId");
+if(data114.turnId !== undefined){
+let data115 = data114.turnId;
+const _errs254 = errors;
+const _errs255 = errors;
+if(typeof data115 === "string"){
+func_223810ecdb56(data115, data114, "turnId");
 }
-if(errors === _errs250){
-if(typeof data113 === "string"){
-if(!pattern_7048d6116204.test(data113)){
+if(errors === _errs255){
+if(typeof data115 === "string"){
+if(!pattern_7048d6116204.test(data115)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12292,19 +12332,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/
 return false;
 }
 }
-var valid70 = _errs249 === errors;
+var valid72 = _errs254 === errors;
 }
 else {
-var valid70 = true;
+var valid72 = true;
 }
-if(valid70){
-if(data112.amount !== undefined){
-let data114 = data112.amount;
-const _errs252 = errors;
-const _errs253 = errors;
-if(errors === _errs253){
-if(typeof data114 === "string"){
-if(!pattern_be135fba95f1.test(data114)){
+if(valid72){
+if(data114.amount !== undefined){
+let data116 = data114.amount;
+const _errs257 = errors;
+const _errs258 = errors;
+if(errors === _errs258){
+if(typeof data116 === "string"){
+if(!pattern_be135fba95f1.test(data116)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -12314,10 +12354,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/
 return false;
 }
 }
-var valid70 = _errs252 === errors;
+var valid72 = _errs257 === errors;
 }
 else {
-var valid70 = true;
+var valid72 = true;
 }
 }
 }
@@ -12327,29 +12367,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent"
 return false;
 }
 }
-var valid0 = _errs247 === errors;
+var valid0 = _errs252 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["access.denied"] !== undefined){
-let data115 = data["access.denied"];
-const _errs255 = errors;
-if(errors === _errs255){
-if(data115 && typeof data115 == "object" && !Array.isArray(data115)){
-let missing30;
-if(((data115.action === undefined) && (missing30 = "action")) || ((data115.count === undefined) && (missing30 = "count"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
+let data117 = data["access.denied"];
+const _errs260 = errors;
+if(errors === _errs260){
+if(data117 && typeof data117 == "object" && !Array.isArray(data117)){
+let missing31;
+if(((data117.action === undefined) && (missing31 = "action")) || ((data117.count === undefined) && (missing31 = "count"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
 return false;
 }
 else {
-if(data115.action !== undefined){
-let data116 = data115.action;
-const _errs257 = errors;
-if(errors === _errs257){
-if(typeof data116 === "string"){
-if(data116.length > 128 && func_0044e423799d(data116) > 128){
+if(data117.action !== undefined){
+let data118 = data117.action;
+const _errs262 = errors;
+if(errors === _errs262){
+if(typeof data118 === "string"){
+if(data118.length > 128 && func_0044e423799d(data118) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/action",schemaPath:"#/properties/access.denied/properties/action/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -12359,32 +12399,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/
 return false;
 }
 }
-var valid73 = _errs257 === errors;
+var valid75 = _errs262 === errors;
 }
 else {
-var valid73 = true;
+var valid75 = true;
 }
-if(valid73){
-if(data115.count !== undefined){
-let data117 = data115.count;
-const _errs259 = errors;
-const _errs260 = errors;
-if(!(((typeof data117 == "number") && (!(data117 % 1) && !isNaN(data117))) && (isFinite(data117)))){
+if(valid75){
+if(data117.count !== undefined){
+let data119 = data117.count;
+const _errs264 = errors;
+const _errs265 = errors;
+if(!(((typeof data119 == "number") && (!(data119 % 1) && !isNaN(data119))) && (isFinite(data119)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs260){
-if((typeof data117 == "number") && (isFinite(data117))){
-if(data117 < 0 || isNaN(data117)){
+if(errors === _errs265){
+if((typeof data119 == "number") && (isFinite(data119))){
+if(data119 < 0 || isNaN(data119)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid73 = _errs259 === errors;
+var valid75 = _errs264 === errors;
 }
 else {
-var valid73 = true;
+var valid75 = true;
 }
 }
 }
@@ -12394,68 +12434,68 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied"
 return false;
 }
 }
-var valid0 = _errs255 === errors;
+var valid0 = _errs260 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.created"] !== undefined){
-const _errs262 = errors;
+const _errs267 = errors;
 if(!(validate_type_NotificationData(data["notification.created"], {instancePath:instancePath+"/notification.created",parentData:data,parentDataProperty:"notification.created",rootData}))){
 vErrors = vErrors === null ? validate_type_NotificationData.errors : vErrors.concat(validate_type_NotificationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs262 === errors;
+var valid0 = _errs267 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.read"] !== undefined){
-const _errs263 = errors;
+const _errs268 = errors;
 if(!(validate_type_NotificationData(data["notification.read"], {instancePath:instancePath+"/notification.read",parentData:data,parentDataProperty:"notification.read",rootData}))){
 vErrors = vErrors === null ? validate_type_NotificationData.errors : vErrors.concat(validate_type_NotificationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs263 === errors;
+var valid0 = _errs268 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.all_read"] !== undefined){
-let data120 = data["notification.all_read"];
-const _errs264 = errors;
-if(errors === _errs264){
-if(!(data120 && typeof data120 == "object" && !Array.isArray(data120))){
+let data122 = data["notification.all_read"];
+const _errs269 = errors;
+if(errors === _errs269){
+if(!(data122 && typeof data122 == "object" && !Array.isArray(data122))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.all_read",schemaPath:"#/properties/notification.all_read/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs264 === errors;
+var valid0 = _errs269 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.closed"] !== undefined){
-let data121 = data["notification.closed"];
-const _errs266 = errors;
-if(errors === _errs266){
-if(data121 && typeof data121 == "object" && !Array.isArray(data121)){
-let missing31;
-if((data121.key === undefined) && (missing31 = "key")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
+let data123 = data["notification.closed"];
+const _errs271 = errors;
+if(errors === _errs271){
+if(data123 && typeof data123 == "object" && !Array.isArray(data123)){
+let missing32;
+if((data123.key === undefined) && (missing32 = "key")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
 return false;
 }
 else {
-if(data121.key !== undefined){
-let data122 = data121.key;
-const _errs268 = errors;
-if(errors === _errs268){
-if(typeof data122 === "string"){
-if(data122.length > 512 && func_0044e423799d(data122) > 512){
+if(data123.key !== undefined){
+let data124 = data123.key;
+const _errs273 = errors;
+if(errors === _errs273){
+if(typeof data124 === "string"){
+if(data124.length > 512 && func_0044e423799d(data124) > 512){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed/key",schemaPath:"#/properties/notification.closed/properties/key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
@@ -12473,32 +12513,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.c
 return false;
 }
 }
-var valid0 = _errs266 === errors;
+var valid0 = _errs271 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.process_started"] !== undefined){
-let data123 = data["session.process_started"];
-const _errs270 = errors;
-if(errors === _errs270){
-if(data123 && typeof data123 == "object" && !Array.isArray(data123)){
-let missing32;
-if((data123.processId === undefined) && (missing32 = "processId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started",schemaPath:"#/properties/session.process_started/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
+let data125 = data["session.process_started"];
+const _errs275 = errors;
+if(errors === _errs275){
+if(data125 && typeof data125 == "object" && !Array.isArray(data125)){
+let missing33;
+if((data125.processId === undefined) && (missing33 = "processId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started",schemaPath:"#/properties/session.process_started/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
 return false;
 }
 else {
-if(data123.processId !== undefined){
-let data124 = data123.processId;
-const _errs273 = errors;
-if(typeof data124 === "string"){
-func_223810ecdb56(data124, data123, "processId");
+if(data125.processId !== undefined){
+let data126 = data125.processId;
+const _errs278 = errors;
+if(typeof data126 === "string"){
+func_223810ecdb56(data126, data125, "processId");
 }
-if(errors === _errs273){
-if(typeof data124 === "string"){
-if(!pattern_7048d6116204.test(data124)){
+if(errors === _errs278){
+if(typeof data126 === "string"){
+if(!pattern_7048d6116204.test(data126)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started/processId",schemaPath:"spec://protocol/#/$defs/ProcessId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12516,32 +12556,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.proces
 return false;
 }
 }
-var valid0 = _errs270 === errors;
+var valid0 = _errs275 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.process_removed"] !== undefined){
-let data125 = data["session.process_removed"];
-const _errs275 = errors;
-if(errors === _errs275){
-if(data125 && typeof data125 == "object" && !Array.isArray(data125)){
-let missing33;
-if((data125.processId === undefined) && (missing33 = "processId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed",schemaPath:"#/properties/session.process_removed/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
+let data127 = data["session.process_removed"];
+const _errs280 = errors;
+if(errors === _errs280){
+if(data127 && typeof data127 == "object" && !Array.isArray(data127)){
+let missing34;
+if((data127.processId === undefined) && (missing34 = "processId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed",schemaPath:"#/properties/session.process_removed/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
 return false;
 }
 else {
-if(data125.processId !== undefined){
-let data126 = data125.processId;
-const _errs278 = errors;
-if(typeof data126 === "string"){
-func_223810ecdb56(data126, data125, "processId");
+if(data127.processId !== undefined){
+let data128 = data127.processId;
+const _errs283 = errors;
+if(typeof data128 === "string"){
+func_223810ecdb56(data128, data127, "processId");
 }
-if(errors === _errs278){
-if(typeof data126 === "string"){
-if(!pattern_7048d6116204.test(data126)){
+if(errors === _errs283){
+if(typeof data128 === "string"){
+if(!pattern_7048d6116204.test(data128)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed/processId",schemaPath:"spec://protocol/#/$defs/ProcessId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12559,77 +12599,77 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.proces
 return false;
 }
 }
-var valid0 = _errs275 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["repository.created"] !== undefined){
-let data127 = data["repository.created"];
-const _errs280 = errors;
-if(errors === _errs280){
-if(!(data127 && typeof data127 == "object" && !Array.isArray(data127))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.created",schemaPath:"#/properties/repository.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs280 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["repository.created"] !== undefined){
+let data129 = data["repository.created"];
+const _errs285 = errors;
+if(errors === _errs285){
+if(!(data129 && typeof data129 == "object" && !Array.isArray(data129))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.created",schemaPath:"#/properties/repository.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs285 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["repository.changed"] !== undefined){
-let data128 = data["repository.changed"];
-const _errs282 = errors;
-if(errors === _errs282){
-if(!(data128 && typeof data128 == "object" && !Array.isArray(data128))){
+let data130 = data["repository.changed"];
+const _errs287 = errors;
+if(errors === _errs287){
+if(!(data130 && typeof data130 == "object" && !Array.isArray(data130))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.changed",schemaPath:"#/properties/repository.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs282 === errors;
+var valid0 = _errs287 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["repository.deleted"] !== undefined){
-let data129 = data["repository.deleted"];
-const _errs284 = errors;
-if(errors === _errs284){
-if(!(data129 && typeof data129 == "object" && !Array.isArray(data129))){
+let data131 = data["repository.deleted"];
+const _errs289 = errors;
+if(errors === _errs289){
+if(!(data131 && typeof data131 == "object" && !Array.isArray(data131))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.deleted",schemaPath:"#/properties/repository.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs284 === errors;
+var valid0 = _errs289 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.created"] !== undefined){
-let data130 = data["permission_rule.created"];
-const _errs286 = errors;
-if(errors === _errs286){
-if(data130 && typeof data130 == "object" && !Array.isArray(data130)){
-let missing34;
-if((data130.ruleId === undefined) && (missing34 = "ruleId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created",schemaPath:"#/properties/permission_rule.created/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
+let data132 = data["permission_rule.created"];
+const _errs291 = errors;
+if(errors === _errs291){
+if(data132 && typeof data132 == "object" && !Array.isArray(data132)){
+let missing35;
+if((data132.ruleId === undefined) && (missing35 = "ruleId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created",schemaPath:"#/properties/permission_rule.created/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
 return false;
 }
 else {
-if(data130.ruleId !== undefined){
-let data131 = data130.ruleId;
-const _errs289 = errors;
-if(typeof data131 === "string"){
-func_223810ecdb56(data131, data130, "ruleId");
+if(data132.ruleId !== undefined){
+let data133 = data132.ruleId;
+const _errs294 = errors;
+if(typeof data133 === "string"){
+func_223810ecdb56(data133, data132, "ruleId");
 }
-if(errors === _errs289){
-if(typeof data131 === "string"){
-if(!pattern_7048d6116204.test(data131)){
+if(errors === _errs294){
+if(typeof data133 === "string"){
+if(!pattern_7048d6116204.test(data133)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created/ruleId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12647,33 +12687,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs286 === errors;
+var valid0 = _errs291 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.applied"] !== undefined){
-let data132 = data["permission_rule.applied"];
-const _errs291 = errors;
-if(errors === _errs291){
-if(data132 && typeof data132 == "object" && !Array.isArray(data132)){
-let missing35;
-if((data132.turnId === undefined) && (missing35 = "turnId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied",schemaPath:"#/properties/permission_rule.applied/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
+let data134 = data["permission_rule.applied"];
+const _errs296 = errors;
+if(errors === _errs296){
+if(data134 && typeof data134 == "object" && !Array.isArray(data134)){
+let missing36;
+if((data134.turnId === undefined) && (missing36 = "turnId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied",schemaPath:"#/properties/permission_rule.applied/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
 return false;
 }
 else {
-if(data132.turnId !== undefined){
-let data133 = data132.turnId;
-const _errs293 = errors;
-const _errs294 = errors;
-if(typeof data133 === "string"){
-func_223810ecdb56(data133, data132, "turnId");
+if(data134.turnId !== undefined){
+let data135 = data134.turnId;
+const _errs298 = errors;
+const _errs299 = errors;
+if(typeof data135 === "string"){
+func_223810ecdb56(data135, data134, "turnId");
 }
-if(errors === _errs294){
-if(typeof data133 === "string"){
-if(!pattern_7048d6116204.test(data133)){
+if(errors === _errs299){
+if(typeof data135 === "string"){
+if(!pattern_7048d6116204.test(data135)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12683,27 +12723,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid82 = _errs293 === errors;
+var valid84 = _errs298 === errors;
 }
 else {
-var valid82 = true;
+var valid84 = true;
 }
-if(valid82){
-if(data132.kind !== undefined){
-let data134 = data132.kind;
-const _errs296 = errors;
-if(typeof data134 !== "string"){
+if(valid84){
+if(data134.kind !== undefined){
+let data136 = data134.kind;
+const _errs301 = errors;
+if(typeof data136 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((data134 === "read") || (data134 === "edit")) || (data134 === "delete")) || (data134 === "move")) || (data134 === "search")) || (data134 === "execute")) || (data134 === "think")) || (data134 === "fetch")) || (data134 === "switch_mode")) || (data134 === "other"))){
+if(!((((((((((data136 === "read") || (data136 === "edit")) || (data136 === "delete")) || (data136 === "move")) || (data136 === "search")) || (data136 === "execute")) || (data136 === "think")) || (data136 === "fetch")) || (data136 === "switch_mode")) || (data136 === "other"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema_f6ee9c5be26c.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid82 = _errs296 === errors;
+var valid84 = _errs301 === errors;
 }
 else {
-var valid82 = true;
+var valid84 = true;
 }
 }
 }
@@ -12713,32 +12753,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs291 === errors;
+var valid0 = _errs296 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.deleted"] !== undefined){
-let data135 = data["permission_rule.deleted"];
-const _errs299 = errors;
-if(errors === _errs299){
-if(data135 && typeof data135 == "object" && !Array.isArray(data135)){
-let missing36;
-if((data135.ruleId === undefined) && (missing36 = "ruleId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted",schemaPath:"#/properties/permission_rule.deleted/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
+let data137 = data["permission_rule.deleted"];
+const _errs304 = errors;
+if(errors === _errs304){
+if(data137 && typeof data137 == "object" && !Array.isArray(data137)){
+let missing37;
+if((data137.ruleId === undefined) && (missing37 = "ruleId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted",schemaPath:"#/properties/permission_rule.deleted/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
 return false;
 }
 else {
-if(data135.ruleId !== undefined){
-let data136 = data135.ruleId;
-const _errs302 = errors;
-if(typeof data136 === "string"){
-func_223810ecdb56(data136, data135, "ruleId");
+if(data137.ruleId !== undefined){
+let data138 = data137.ruleId;
+const _errs307 = errors;
+if(typeof data138 === "string"){
+func_223810ecdb56(data138, data137, "ruleId");
 }
-if(errors === _errs302){
-if(typeof data136 === "string"){
-if(!pattern_7048d6116204.test(data136)){
+if(errors === _errs307){
+if(typeof data138 === "string"){
+if(!pattern_7048d6116204.test(data138)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted/ruleId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12756,75 +12796,75 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs299 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["host_grant.created"] !== undefined){
-const _errs304 = errors;
-if(!(validate_type_HostGrantEntry(data["host_grant.created"], {instancePath:instancePath+"/host_grant.created",parentData:data,parentDataProperty:"host_grant.created",rootData}))){
-vErrors = vErrors === null ? validate_type_HostGrantEntry.errors : vErrors.concat(validate_type_HostGrantEntry.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs304 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["host_grant.created"] !== undefined){
+const _errs309 = errors;
+if(!(validate_type_HostGrantEntry(data["host_grant.created"], {instancePath:instancePath+"/host_grant.created",parentData:data,parentDataProperty:"host_grant.created",rootData}))){
+vErrors = vErrors === null ? validate_type_HostGrantEntry.errors : vErrors.concat(validate_type_HostGrantEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs309 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["host_grant.deleted"] !== undefined){
-const _errs305 = errors;
+const _errs310 = errors;
 if(!(validate_type_HostGrantEntry(data["host_grant.deleted"], {instancePath:instancePath+"/host_grant.deleted",parentData:data,parentDataProperty:"host_grant.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_HostGrantEntry.errors : vErrors.concat(validate_type_HostGrantEntry.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs305 === errors;
+var valid0 = _errs310 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.proposed"] !== undefined){
-let data139 = data["pull_request.proposed"];
-const _errs306 = errors;
-if(errors === _errs306){
-if(data139 && typeof data139 == "object" && !Array.isArray(data139)){
-let missing37;
-if((((((data139.number === undefined) && (missing37 = "number")) || ((data139.commit === undefined) && (missing37 = "commit"))) || ((data139.head === undefined) && (missing37 = "head"))) || ((data139.base === undefined) && (missing37 = "base"))) || ((data139.isNew === undefined) && (missing37 = "isNew"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed",schemaPath:"#/properties/pull_request.proposed/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
+let data141 = data["pull_request.proposed"];
+const _errs311 = errors;
+if(errors === _errs311){
+if(data141 && typeof data141 == "object" && !Array.isArray(data141)){
+let missing38;
+if((((((data141.number === undefined) && (missing38 = "number")) || ((data141.commit === undefined) && (missing38 = "commit"))) || ((data141.head === undefined) && (missing38 = "head"))) || ((data141.base === undefined) && (missing38 = "base"))) || ((data141.isNew === undefined) && (missing38 = "isNew"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed",schemaPath:"#/properties/pull_request.proposed/required",keyword:"required",params:{missingProperty: missing38},message:"must have required property '"+missing38+"'"}];
 return false;
 }
 else {
-if(data139.number !== undefined){
-let data140 = data139.number;
-const _errs308 = errors;
-if(!(((typeof data140 == "number") && (!(data140 % 1) && !isNaN(data140))) && (isFinite(data140)))){
+if(data141.number !== undefined){
+let data142 = data141.number;
+const _errs313 = errors;
+if(!(((typeof data142 == "number") && (!(data142 % 1) && !isNaN(data142))) && (isFinite(data142)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs308){
-if((typeof data140 == "number") && (isFinite(data140))){
-if(data140 < 1 || isNaN(data140)){
+if(errors === _errs313){
+if((typeof data142 == "number") && (isFinite(data142))){
+if(data142 < 1 || isNaN(data142)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid87 = _errs308 === errors;
+var valid89 = _errs313 === errors;
 }
 else {
-var valid87 = true;
+var valid89 = true;
 }
-if(valid87){
-if(data139.commit !== undefined){
-let data141 = data139.commit;
-const _errs310 = errors;
-const _errs311 = errors;
-if(errors === _errs311){
-if(typeof data141 === "string"){
-if(!pattern_1401a3e7c43e.test(data141)){
+if(valid89){
+if(data141.commit !== undefined){
+let data143 = data141.commit;
+const _errs315 = errors;
+const _errs316 = errors;
+if(errors === _errs316){
+if(typeof data143 === "string"){
+if(!pattern_1401a3e7c43e.test(data143)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -12834,29 +12874,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid87 = _errs310 === errors;
+var valid89 = _errs315 === errors;
 }
 else {
-var valid87 = true;
+var valid89 = true;
 }
-if(valid87){
-if(data139.head !== undefined){
-let data142 = data139.head;
-const _errs313 = errors;
-const _errs314 = errors;
-if(errors === _errs314){
-if(typeof data142 === "string"){
-if(data142.length > 250 && func_0044e423799d(data142) > 250){
+if(valid89){
+if(data141.head !== undefined){
+let data144 = data141.head;
+const _errs318 = errors;
+const _errs319 = errors;
+if(errors === _errs319){
+if(typeof data144 === "string"){
+if(data144.length > 250 && func_0044e423799d(data144) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data142.length < 1){
+if(data144.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data142)){
+if(!pattern_4ba7c4dde302.test(data144)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12868,29 +12908,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid87 = _errs313 === errors;
+var valid89 = _errs318 === errors;
 }
 else {
-var valid87 = true;
+var valid89 = true;
 }
-if(valid87){
-if(data139.base !== undefined){
-let data143 = data139.base;
-const _errs316 = errors;
-const _errs317 = errors;
-if(errors === _errs317){
-if(typeof data143 === "string"){
-if(data143.length > 250 && func_0044e423799d(data143) > 250){
+if(valid89){
+if(data141.base !== undefined){
+let data145 = data141.base;
+const _errs321 = errors;
+const _errs322 = errors;
+if(errors === _errs322){
+if(typeof data145 === "string"){
+if(data145.length > 250 && func_0044e423799d(data145) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data143.length < 1){
+if(data145.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data143)){
+if(!pattern_4ba7c4dde302.test(data145)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12902,22 +12942,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid87 = _errs316 === errors;
+var valid89 = _errs321 === errors;
 }
 else {
-var valid87 = true;
+var valid89 = true;
 }
-if(valid87){
-if(data139.isNew !== undefined){
-const _errs319 = errors;
-if(typeof data139.isNew !== "boolean"){
+if(valid89){
+if(data141.isNew !== undefined){
+const _errs324 = errors;
+if(typeof data141.isNew !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/isNew",schemaPath:"#/properties/pull_request.proposed/properties/isNew/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid87 = _errs319 === errors;
+var valid89 = _errs324 === errors;
 }
 else {
-var valid87 = true;
+var valid89 = true;
 }
 }
 }
@@ -12930,51 +12970,51 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid0 = _errs306 === errors;
+var valid0 = _errs311 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.merged"] !== undefined){
-let data145 = data["pull_request.merged"];
-const _errs321 = errors;
-if(errors === _errs321){
-if(data145 && typeof data145 == "object" && !Array.isArray(data145)){
-let missing38;
-if((((((data145.number === undefined) && (missing38 = "number")) || ((data145.commit === undefined) && (missing38 = "commit"))) || ((data145.base === undefined) && (missing38 = "base"))) || ((data145.method === undefined) && (missing38 = "method"))) || ((data145.isQueued === undefined) && (missing38 = "isQueued"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged",schemaPath:"#/properties/pull_request.merged/required",keyword:"required",params:{missingProperty: missing38},message:"must have required property '"+missing38+"'"}];
+let data147 = data["pull_request.merged"];
+const _errs326 = errors;
+if(errors === _errs326){
+if(data147 && typeof data147 == "object" && !Array.isArray(data147)){
+let missing39;
+if((((((data147.number === undefined) && (missing39 = "number")) || ((data147.commit === undefined) && (missing39 = "commit"))) || ((data147.base === undefined) && (missing39 = "base"))) || ((data147.method === undefined) && (missing39 = "method"))) || ((data147.isQueued === undefined) && (missing39 = "isQueued"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged",schemaPath:"#/properties/pull_request.merged/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
 return false;
 }
 else {
-if(data145.number !== undefined){
-let data146 = data145.number;
-const _errs323 = errors;
-if(!(((typeof data146 == "number") && (!(data146 % 1) && !isNaN(data146))) && (isFinite(data146)))){
+if(data147.number !== undefined){
+let data148 = data147.number;
+const _errs328 = errors;
+if(!(((typeof data148 == "number") && (!(data148 % 1) && !isNaN(data148))) && (isFinite(data148)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs323){
-if((typeof data146 == "number") && (isFinite(data146))){
-if(data146 < 1 || isNaN(data146)){
+if(errors === _errs328){
+if((typeof data148 == "number") && (isFinite(data148))){
+if(data148 < 1 || isNaN(data148)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid91 = _errs323 === errors;
+var valid93 = _errs328 === errors;
 }
 else {
-var valid91 = true;
+var valid93 = true;
 }
-if(valid91){
-if(data145.commit !== undefined){
-let data147 = data145.commit;
-const _errs325 = errors;
-const _errs326 = errors;
-if(errors === _errs326){
-if(typeof data147 === "string"){
-if(!pattern_1401a3e7c43e.test(data147)){
+if(valid93){
+if(data147.commit !== undefined){
+let data149 = data147.commit;
+const _errs330 = errors;
+const _errs331 = errors;
+if(errors === _errs331){
+if(typeof data149 === "string"){
+if(!pattern_1401a3e7c43e.test(data149)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -12984,29 +13024,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid91 = _errs325 === errors;
+var valid93 = _errs330 === errors;
 }
 else {
-var valid91 = true;
+var valid93 = true;
 }
-if(valid91){
-if(data145.base !== undefined){
-let data148 = data145.base;
-const _errs328 = errors;
-const _errs329 = errors;
-if(errors === _errs329){
-if(typeof data148 === "string"){
-if(data148.length > 250 && func_0044e423799d(data148) > 250){
+if(valid93){
+if(data147.base !== undefined){
+let data150 = data147.base;
+const _errs333 = errors;
+const _errs334 = errors;
+if(errors === _errs334){
+if(typeof data150 === "string"){
+if(data150.length > 250 && func_0044e423799d(data150) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data148.length < 1){
+if(data150.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data148)){
+if(!pattern_4ba7c4dde302.test(data150)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13018,39 +13058,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid91 = _errs328 === errors;
+var valid93 = _errs333 === errors;
 }
 else {
-var valid91 = true;
+var valid93 = true;
 }
-if(valid91){
-if(data145.method !== undefined){
-let data149 = data145.method;
-const _errs331 = errors;
-if(typeof data149 !== "string"){
+if(valid93){
+if(data147.method !== undefined){
+let data151 = data147.method;
+const _errs336 = errors;
+if(typeof data151 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data149 === "merge") || (data149 === "squash")) || (data149 === "rebase")) || (data149 === "fastForward"))){
+if(!((((data151 === "merge") || (data151 === "squash")) || (data151 === "rebase")) || (data151 === "fastForward"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/enum",keyword:"enum",params:{allowedValues: schema_a1c15f938a10.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid91 = _errs331 === errors;
+var valid93 = _errs336 === errors;
 }
 else {
-var valid91 = true;
+var valid93 = true;
 }
-if(valid91){
-if(data145.isQueued !== undefined){
-const _errs334 = errors;
-if(typeof data145.isQueued !== "boolean"){
+if(valid93){
+if(data147.isQueued !== undefined){
+const _errs339 = errors;
+if(typeof data147.isQueued !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/isQueued",schemaPath:"#/properties/pull_request.merged/properties/isQueued/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid91 = _errs334 === errors;
+var valid93 = _errs339 === errors;
 }
 else {
-var valid91 = true;
+var valid93 = true;
 }
 }
 }
@@ -13063,39 +13103,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid0 = _errs321 === errors;
+var valid0 = _errs326 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["branch.renamed"] !== undefined){
-let data151 = data["branch.renamed"];
-const _errs336 = errors;
-if(errors === _errs336){
-if(data151 && typeof data151 == "object" && !Array.isArray(data151)){
-let missing39;
-if((data151.name === undefined) && (missing39 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed",schemaPath:"#/properties/branch.renamed/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
+let data153 = data["branch.renamed"];
+const _errs341 = errors;
+if(errors === _errs341){
+if(data153 && typeof data153 == "object" && !Array.isArray(data153)){
+let missing40;
+if((data153.name === undefined) && (missing40 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed",schemaPath:"#/properties/branch.renamed/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
 return false;
 }
 else {
-if(data151.name !== undefined){
-let data152 = data151.name;
-const _errs339 = errors;
-if(errors === _errs339){
-if(typeof data152 === "string"){
-if(data152.length > 250 && func_0044e423799d(data152) > 250){
+if(data153.name !== undefined){
+let data154 = data153.name;
+const _errs344 = errors;
+if(errors === _errs344){
+if(typeof data154 === "string"){
+if(data154.length > 250 && func_0044e423799d(data154) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data152.length < 1){
+if(data154.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data152)){
+if(!pattern_4ba7c4dde302.test(data154)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13115,75 +13155,15 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed
 return false;
 }
 }
-var valid0 = _errs336 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.created"] !== undefined){
-const _errs341 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs341 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.ready"] !== undefined){
-const _errs342 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs342 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.feedback_sent"] !== undefined){
-const _errs343 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs343 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.retested"] !== undefined){
-const _errs344 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs344 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.kept"] !== undefined){
-const _errs345 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs345 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.stopped"] !== undefined){
+if(data["comparison.created"] !== undefined){
 const _errs346 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
@@ -13193,10 +13173,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.created"] !== undefined){
+if(data["comparison.ready"] !== undefined){
 const _errs347 = errors;
-if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs347 === errors;
@@ -13205,10 +13185,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.ready"] !== undefined){
+if(data["comparison.feedback_sent"] !== undefined){
 const _errs348 = errors;
-if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs348 === errors;
@@ -13217,10 +13197,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.failed"] !== undefined){
+if(data["comparison.retested"] !== undefined){
 const _errs349 = errors;
-if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs349 === errors;
@@ -13229,10 +13209,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.changed"] !== undefined){
+if(data["comparison.kept"] !== undefined){
 const _errs350 = errors;
-if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs350 === errors;
@@ -13241,10 +13221,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.sent"] !== undefined){
+if(data["comparison.stopped"] !== undefined){
 const _errs351 = errors;
-if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs351 === errors;
@@ -13253,9 +13233,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.retested"] !== undefined){
+if(data["review.created"] !== undefined){
 const _errs352 = errors;
-if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13265,9 +13245,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.stopped"] !== undefined){
+if(data["review.ready"] !== undefined){
 const _errs353 = errors;
-if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13277,33 +13257,93 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["agent.changed"] !== undefined){
-let data166 = data["agent.changed"];
+if(data["review.failed"] !== undefined){
 const _errs354 = errors;
-if(errors === _errs354){
-if(data166 && typeof data166 == "object" && !Array.isArray(data166)){
-let missing40;
-if((data166.agentType === undefined) && (missing40 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
+if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs354 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.changed"] !== undefined){
+const _errs355 = errors;
+if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs355 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.sent"] !== undefined){
+const _errs356 = errors;
+if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs356 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.retested"] !== undefined){
+const _errs357 = errors;
+if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs357 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.stopped"] !== undefined){
+const _errs358 = errors;
+if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs358 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["agent.changed"] !== undefined){
+let data168 = data["agent.changed"];
+const _errs359 = errors;
+if(errors === _errs359){
+if(data168 && typeof data168 == "object" && !Array.isArray(data168)){
+let missing41;
+if((data168.agentType === undefined) && (missing41 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
 return false;
 }
 else {
-if(data166.agentType !== undefined){
-let data167 = data166.agentType;
-const _errs357 = errors;
-if(errors === _errs357){
-if(typeof data167 === "string"){
-if(data167.length > 64 && func_0044e423799d(data167) > 64){
+if(data168.agentType !== undefined){
+let data169 = data168.agentType;
+const _errs362 = errors;
+if(errors === _errs362){
+if(typeof data169 === "string"){
+if(data169.length > 64 && func_0044e423799d(data169) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data167.length < 1){
+if(data169.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data167)){
+if(!pattern_2cc762e757a6.test(data169)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13323,39 +13363,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed"
 return false;
 }
 }
-var valid0 = _errs354 === errors;
+var valid0 = _errs359 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["agent.deleted"] !== undefined){
-let data168 = data["agent.deleted"];
-const _errs359 = errors;
-if(errors === _errs359){
-if(data168 && typeof data168 == "object" && !Array.isArray(data168)){
-let missing41;
-if((data168.agentType === undefined) && (missing41 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
+let data170 = data["agent.deleted"];
+const _errs364 = errors;
+if(errors === _errs364){
+if(data170 && typeof data170 == "object" && !Array.isArray(data170)){
+let missing42;
+if((data170.agentType === undefined) && (missing42 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
 return false;
 }
 else {
-if(data168.agentType !== undefined){
-let data169 = data168.agentType;
-const _errs362 = errors;
-if(errors === _errs362){
-if(typeof data169 === "string"){
-if(data169.length > 64 && func_0044e423799d(data169) > 64){
+if(data170.agentType !== undefined){
+let data171 = data170.agentType;
+const _errs367 = errors;
+if(errors === _errs367){
+if(typeof data171 === "string"){
+if(data171.length > 64 && func_0044e423799d(data171) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data169.length < 1){
+if(data171.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data169)){
+if(!pattern_2cc762e757a6.test(data171)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13375,39 +13415,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted"
 return false;
 }
 }
-var valid0 = _errs359 === errors;
+var valid0 = _errs364 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.changed"] !== undefined){
-let data170 = data["mcp_server.changed"];
-const _errs364 = errors;
-if(errors === _errs364){
-if(data170 && typeof data170 == "object" && !Array.isArray(data170)){
-let missing42;
-if((data170.name === undefined) && (missing42 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
+let data172 = data["mcp_server.changed"];
+const _errs369 = errors;
+if(errors === _errs369){
+if(data172 && typeof data172 == "object" && !Array.isArray(data172)){
+let missing43;
+if((data172.name === undefined) && (missing43 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
 return false;
 }
 else {
-if(data170.name !== undefined){
-let data171 = data170.name;
-const _errs367 = errors;
-if(errors === _errs367){
-if(typeof data171 === "string"){
-if(data171.length > 64 && func_0044e423799d(data171) > 64){
+if(data172.name !== undefined){
+let data173 = data172.name;
+const _errs372 = errors;
+if(errors === _errs372){
+if(typeof data173 === "string"){
+if(data173.length > 64 && func_0044e423799d(data173) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data171.length < 1){
+if(data173.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data171)){
+if(!pattern_4557c6f7301c.test(data173)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13427,39 +13467,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.cha
 return false;
 }
 }
-var valid0 = _errs364 === errors;
+var valid0 = _errs369 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
-let data172 = data["mcp_server.deleted"];
-const _errs369 = errors;
-if(errors === _errs369){
-if(data172 && typeof data172 == "object" && !Array.isArray(data172)){
-let missing43;
-if((data172.name === undefined) && (missing43 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
+let data174 = data["mcp_server.deleted"];
+const _errs374 = errors;
+if(errors === _errs374){
+if(data174 && typeof data174 == "object" && !Array.isArray(data174)){
+let missing44;
+if((data174.name === undefined) && (missing44 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
 return false;
 }
 else {
-if(data172.name !== undefined){
-let data173 = data172.name;
-const _errs372 = errors;
-if(errors === _errs372){
-if(typeof data173 === "string"){
-if(data173.length > 64 && func_0044e423799d(data173) > 64){
+if(data174.name !== undefined){
+let data175 = data174.name;
+const _errs377 = errors;
+if(errors === _errs377){
+if(typeof data175 === "string"){
+if(data175.length > 64 && func_0044e423799d(data175) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data173.length < 1){
+if(data175.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data173)){
+if(!pattern_4557c6f7301c.test(data175)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13479,39 +13519,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.del
 return false;
 }
 }
-var valid0 = _errs369 === errors;
+var valid0 = _errs374 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.started"] !== undefined){
-let data174 = data["mcp_connection.started"];
-const _errs374 = errors;
-if(errors === _errs374){
-if(data174 && typeof data174 == "object" && !Array.isArray(data174)){
-let missing44;
-if((data174.name === undefined) && (missing44 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started",schemaPath:"#/properties/mcp_connection.started/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
+let data176 = data["mcp_connection.started"];
+const _errs379 = errors;
+if(errors === _errs379){
+if(data176 && typeof data176 == "object" && !Array.isArray(data176)){
+let missing45;
+if((data176.name === undefined) && (missing45 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started",schemaPath:"#/properties/mcp_connection.started/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
 return false;
 }
 else {
-if(data174.name !== undefined){
-let data175 = data174.name;
-const _errs377 = errors;
-if(errors === _errs377){
-if(typeof data175 === "string"){
-if(data175.length > 64 && func_0044e423799d(data175) > 64){
+if(data176.name !== undefined){
+let data177 = data176.name;
+const _errs382 = errors;
+if(errors === _errs382){
+if(typeof data177 === "string"){
+if(data177.length > 64 && func_0044e423799d(data177) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data175.length < 1){
+if(data177.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data175)){
+if(!pattern_4557c6f7301c.test(data177)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13531,39 +13571,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs374 === errors;
+var valid0 = _errs379 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.created"] !== undefined){
-let data176 = data["mcp_connection.created"];
-const _errs379 = errors;
-if(errors === _errs379){
-if(data176 && typeof data176 == "object" && !Array.isArray(data176)){
-let missing45;
-if((data176.name === undefined) && (missing45 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created",schemaPath:"#/properties/mcp_connection.created/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
+let data178 = data["mcp_connection.created"];
+const _errs384 = errors;
+if(errors === _errs384){
+if(data178 && typeof data178 == "object" && !Array.isArray(data178)){
+let missing46;
+if((data178.name === undefined) && (missing46 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created",schemaPath:"#/properties/mcp_connection.created/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
 return false;
 }
 else {
-if(data176.name !== undefined){
-let data177 = data176.name;
-const _errs382 = errors;
-if(errors === _errs382){
-if(typeof data177 === "string"){
-if(data177.length > 64 && func_0044e423799d(data177) > 64){
+if(data178.name !== undefined){
+let data179 = data178.name;
+const _errs387 = errors;
+if(errors === _errs387){
+if(typeof data179 === "string"){
+if(data179.length > 64 && func_0044e423799d(data179) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data177.length < 1){
+if(data179.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data177)){
+if(!pattern_4557c6f7301c.test(data179)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13583,39 +13623,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs379 === errors;
+var valid0 = _errs384 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.deleted"] !== undefined){
-let data178 = data["mcp_connection.deleted"];
-const _errs384 = errors;
-if(errors === _errs384){
-if(data178 && typeof data178 == "object" && !Array.isArray(data178)){
-let missing46;
-if((data178.name === undefined) && (missing46 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted",schemaPath:"#/properties/mcp_connection.deleted/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
+let data180 = data["mcp_connection.deleted"];
+const _errs389 = errors;
+if(errors === _errs389){
+if(data180 && typeof data180 == "object" && !Array.isArray(data180)){
+let missing47;
+if((data180.name === undefined) && (missing47 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted",schemaPath:"#/properties/mcp_connection.deleted/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
 return false;
 }
 else {
-if(data178.name !== undefined){
-let data179 = data178.name;
-const _errs387 = errors;
-if(errors === _errs387){
-if(typeof data179 === "string"){
-if(data179.length > 64 && func_0044e423799d(data179) > 64){
+if(data180.name !== undefined){
+let data181 = data180.name;
+const _errs392 = errors;
+if(errors === _errs392){
+if(typeof data181 === "string"){
+if(data181.length > 64 && func_0044e423799d(data181) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data179.length < 1){
+if(data181.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data179)){
+if(!pattern_4557c6f7301c.test(data181)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13635,69 +13675,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs384 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.erased"] !== undefined){
-let data180 = data["member.erased"];
-const _errs389 = errors;
-if(errors === _errs389){
-if(!(data180 && typeof data180 == "object" && !Array.isArray(data180))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs389 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["room.changed"] !== undefined){
-const _errs391 = errors;
-if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs391 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.deleted"] !== undefined){
-const _errs392 = errors;
-if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs392 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["visitor.revoked"] !== undefined){
-const _errs393 = errors;
-if(!(validate_type_RoomTokenRevocation(data["visitor.revoked"], {instancePath:instancePath+"/visitor.revoked",parentData:data,parentDataProperty:"visitor.revoked",rootData}))){
-vErrors = vErrors === null ? validate_type_RoomTokenRevocation.errors : vErrors.concat(validate_type_RoomTokenRevocation.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs393 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.created"] !== undefined){
-let data184 = data["api_key.created"];
+if(data["member.erased"] !== undefined){
+let data182 = data["member.erased"];
 const _errs394 = errors;
 if(errors === _errs394){
-if(!(data184 && typeof data184 == "object" && !Array.isArray(data184))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data182 && typeof data182 == "object" && !Array.isArray(data182))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13707,14 +13696,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data185 = data["api_key.changed"];
+if(data["room.changed"] !== undefined){
 const _errs396 = errors;
-if(errors === _errs396){
-if(!(data185 && typeof data185 == "object" && !Array.isArray(data185))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs396 === errors;
 }
@@ -13722,14 +13708,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data186 = data["api_key.rotated"];
-const _errs398 = errors;
-if(errors === _errs398){
-if(!(data186 && typeof data186 == "object" && !Array.isArray(data186))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["room.deleted"] !== undefined){
+const _errs397 = errors;
+if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs397 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["visitor.revoked"] !== undefined){
+const _errs398 = errors;
+if(!(validate_type_RoomTokenRevocation(data["visitor.revoked"], {instancePath:instancePath+"/visitor.revoked",parentData:data,parentDataProperty:"visitor.revoked",rootData}))){
+vErrors = vErrors === null ? validate_type_RoomTokenRevocation.errors : vErrors.concat(validate_type_RoomTokenRevocation.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs398 === errors;
 }
@@ -13737,83 +13732,89 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.deleted"] !== undefined){
-let data187 = data["api_key.deleted"];
-const _errs400 = errors;
-if(errors === _errs400){
+if(data["api_key.created"] !== undefined){
+let data186 = data["api_key.created"];
+const _errs399 = errors;
+if(errors === _errs399){
+if(!(data186 && typeof data186 == "object" && !Array.isArray(data186))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs399 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.changed"] !== undefined){
+let data187 = data["api_key.changed"];
+const _errs401 = errors;
+if(errors === _errs401){
 if(!(data187 && typeof data187 == "object" && !Array.isArray(data187))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs401 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.rotated"] !== undefined){
+let data188 = data["api_key.rotated"];
+const _errs403 = errors;
+if(errors === _errs403){
+if(!(data188 && typeof data188 == "object" && !Array.isArray(data188))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs403 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.deleted"] !== undefined){
+let data189 = data["api_key.deleted"];
+const _errs405 = errors;
+if(errors === _errs405){
+if(!(data189 && typeof data189 == "object" && !Array.isArray(data189))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs400 === errors;
+var valid0 = _errs405 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["role.created"] !== undefined){
-let data188 = data["role.created"];
-const _errs402 = errors;
-if(errors === _errs402){
-if(!(data188 && typeof data188 == "object" && !Array.isArray(data188))){
+let data190 = data["role.created"];
+const _errs407 = errors;
+if(errors === _errs407){
+if(!(data190 && typeof data190 == "object" && !Array.isArray(data190))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs402 === errors;
+var valid0 = _errs407 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["role.changed"] !== undefined){
-let data189 = data["role.changed"];
-const _errs404 = errors;
-if(errors === _errs404){
-if(!(data189 && typeof data189 == "object" && !Array.isArray(data189))){
+let data191 = data["role.changed"];
+const _errs409 = errors;
+if(errors === _errs409){
+if(!(data191 && typeof data191 == "object" && !Array.isArray(data191))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs404 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["role.deleted"] !== undefined){
-let data190 = data["role.deleted"];
-const _errs406 = errors;
-if(errors === _errs406){
-if(!(data190 && typeof data190 == "object" && !Array.isArray(data190))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs406 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.dead"] !== undefined){
-const _errs408 = errors;
-if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs408 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs409 = errors;
-if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs409 === errors;
 }
@@ -13821,24 +13822,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.retried"] !== undefined){
-const _errs410 = errors;
-if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs410 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data194 = data["sign_in_provider.created"];
+if(data["role.deleted"] !== undefined){
+let data192 = data["role.deleted"];
 const _errs411 = errors;
 if(errors === _errs411){
-if(!(data194 && typeof data194 == "object" && !Array.isArray(data194))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data192 && typeof data192 == "object" && !Array.isArray(data192))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13848,14 +13837,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data195 = data["sign_in_provider.changed"];
+if(data["job.dead"] !== undefined){
 const _errs413 = errors;
-if(errors === _errs413){
-if(!(data195 && typeof data195 == "object" && !Array.isArray(data195))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs413 === errors;
 }
@@ -13863,14 +13849,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data196 = data["sign_in_provider.deleted"];
-const _errs415 = errors;
-if(errors === _errs415){
-if(!(data196 && typeof data196 == "object" && !Array.isArray(data196))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["job.cancelled"] !== undefined){
+const _errs414 = errors;
+if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs414 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["job.retried"] !== undefined){
+const _errs415 = errors;
+if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs415 === errors;
 }
@@ -13878,113 +13873,119 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.created"] !== undefined){
-let data197 = data["directory_user.created"];
-const _errs417 = errors;
-if(errors === _errs417){
+if(data["sign_in_provider.created"] !== undefined){
+let data196 = data["sign_in_provider.created"];
+const _errs416 = errors;
+if(errors === _errs416){
+if(!(data196 && typeof data196 == "object" && !Array.isArray(data196))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs416 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.changed"] !== undefined){
+let data197 = data["sign_in_provider.changed"];
+const _errs418 = errors;
+if(errors === _errs418){
 if(!(data197 && typeof data197 == "object" && !Array.isArray(data197))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs418 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.deleted"] !== undefined){
+let data198 = data["sign_in_provider.deleted"];
+const _errs420 = errors;
+if(errors === _errs420){
+if(!(data198 && typeof data198 == "object" && !Array.isArray(data198))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs420 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["directory_user.created"] !== undefined){
+let data199 = data["directory_user.created"];
+const _errs422 = errors;
+if(errors === _errs422){
+if(!(data199 && typeof data199 == "object" && !Array.isArray(data199))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs417 === errors;
+var valid0 = _errs422 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_user.changed"] !== undefined){
-let data198 = data["directory_user.changed"];
-const _errs419 = errors;
-if(errors === _errs419){
-if(!(data198 && typeof data198 == "object" && !Array.isArray(data198))){
+let data200 = data["directory_user.changed"];
+const _errs424 = errors;
+if(errors === _errs424){
+if(!(data200 && typeof data200 == "object" && !Array.isArray(data200))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs419 === errors;
+var valid0 = _errs424 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_user.deleted"] !== undefined){
-let data199 = data["directory_user.deleted"];
-const _errs421 = errors;
-if(errors === _errs421){
-if(!(data199 && typeof data199 == "object" && !Array.isArray(data199))){
+let data201 = data["directory_user.deleted"];
+const _errs426 = errors;
+if(errors === _errs426){
+if(!(data201 && typeof data201 == "object" && !Array.isArray(data201))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs421 === errors;
+var valid0 = _errs426 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_group.created"] !== undefined){
-let data200 = data["directory_group.created"];
-const _errs423 = errors;
-if(errors === _errs423){
-if(!(data200 && typeof data200 == "object" && !Array.isArray(data200))){
+let data202 = data["directory_group.created"];
+const _errs428 = errors;
+if(errors === _errs428){
+if(!(data202 && typeof data202 == "object" && !Array.isArray(data202))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs423 === errors;
+var valid0 = _errs428 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_group.changed"] !== undefined){
-let data201 = data["directory_group.changed"];
-const _errs425 = errors;
-if(errors === _errs425){
-if(!(data201 && typeof data201 == "object" && !Array.isArray(data201))){
+let data203 = data["directory_group.changed"];
+const _errs430 = errors;
+if(errors === _errs430){
+if(!(data203 && typeof data203 == "object" && !Array.isArray(data203))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs425 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["directory_group.deleted"] !== undefined){
-let data202 = data["directory_group.deleted"];
-const _errs427 = errors;
-if(errors === _errs427){
-if(!(data202 && typeof data202 == "object" && !Array.isArray(data202))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs427 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.changed"] !== undefined){
-const _errs429 = errors;
-if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs429 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.deleted"] !== undefined){
-const _errs430 = errors;
-if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs430 === errors;
 }
@@ -13992,29 +13993,68 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["directory_group.deleted"] !== undefined){
+let data204 = data["directory_group.deleted"];
+const _errs432 = errors;
+if(errors === _errs432){
+if(!(data204 && typeof data204 == "object" && !Array.isArray(data204))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs432 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs434 = errors;
+if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs434 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.deleted"] !== undefined){
+const _errs435 = errors;
+if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs435 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["credential.key_rotated"] !== undefined){
-let data205 = data["credential.key_rotated"];
-const _errs431 = errors;
-if(errors === _errs431){
-if(data205 && typeof data205 == "object" && !Array.isArray(data205)){
-let missing47;
-if(((data205.keyId === undefined) && (missing47 = "keyId")) || ((data205.count === undefined) && (missing47 = "count"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
+let data207 = data["credential.key_rotated"];
+const _errs436 = errors;
+if(errors === _errs436){
+if(data207 && typeof data207 == "object" && !Array.isArray(data207)){
+let missing48;
+if(((data207.keyId === undefined) && (missing48 = "keyId")) || ((data207.count === undefined) && (missing48 = "count"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
 return false;
 }
 else {
-if(data205.keyId !== undefined){
-let data206 = data205.keyId;
-const _errs433 = errors;
-const _errs434 = errors;
-if(errors === _errs434){
-if(typeof data206 === "string"){
-if(data206.length > 64 && func_0044e423799d(data206) > 64){
+if(data207.keyId !== undefined){
+let data208 = data207.keyId;
+const _errs438 = errors;
+const _errs439 = errors;
+if(errors === _errs439){
+if(typeof data208 === "string"){
+if(data208.length > 64 && func_0044e423799d(data208) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data206.length < 1){
+if(data208.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14025,32 +14065,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid111 = _errs433 === errors;
+var valid113 = _errs438 === errors;
 }
 else {
-var valid111 = true;
+var valid113 = true;
 }
-if(valid111){
-if(data205.count !== undefined){
-let data207 = data205.count;
-const _errs436 = errors;
-const _errs437 = errors;
-if(!(((typeof data207 == "number") && (!(data207 % 1) && !isNaN(data207))) && (isFinite(data207)))){
+if(valid113){
+if(data207.count !== undefined){
+let data209 = data207.count;
+const _errs441 = errors;
+const _errs442 = errors;
+if(!(((typeof data209 == "number") && (!(data209 % 1) && !isNaN(data209))) && (isFinite(data209)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs437){
-if((typeof data207 == "number") && (isFinite(data207))){
-if(data207 < 0 || isNaN(data207)){
+if(errors === _errs442){
+if((typeof data209 == "number") && (isFinite(data209))){
+if(data209 < 0 || isNaN(data209)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid111 = _errs436 === errors;
+var valid113 = _errs441 === errors;
 }
 else {
-var valid111 = true;
+var valid113 = true;
 }
 }
 }
@@ -14060,39 +14100,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid0 = _errs431 === errors;
+var valid0 = _errs436 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
-let data208 = data["personal_credential.changed"];
-const _errs439 = errors;
-if(errors === _errs439){
-if(data208 && typeof data208 == "object" && !Array.isArray(data208)){
-let missing48;
-if((data208.name === undefined) && (missing48 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
+let data210 = data["personal_credential.changed"];
+const _errs444 = errors;
+if(errors === _errs444){
+if(data210 && typeof data210 == "object" && !Array.isArray(data210)){
+let missing49;
+if((data210.name === undefined) && (missing49 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
 return false;
 }
 else {
-if(data208.name !== undefined){
-let data209 = data208.name;
-const _errs442 = errors;
-if(errors === _errs442){
-if(typeof data209 === "string"){
-if(data209.length > 100 && func_0044e423799d(data209) > 100){
+if(data210.name !== undefined){
+let data211 = data210.name;
+const _errs447 = errors;
+if(errors === _errs447){
+if(typeof data211 === "string"){
+if(data211.length > 100 && func_0044e423799d(data211) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data209.length < 1){
+if(data211.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data209)){
+if(!pattern_f950d5ebe423.test(data211)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -14112,39 +14152,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs439 === errors;
+var valid0 = _errs444 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
-let data210 = data["personal_credential.deleted"];
-const _errs444 = errors;
-if(errors === _errs444){
-if(data210 && typeof data210 == "object" && !Array.isArray(data210)){
-let missing49;
-if((data210.name === undefined) && (missing49 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
+let data212 = data["personal_credential.deleted"];
+const _errs449 = errors;
+if(errors === _errs449){
+if(data212 && typeof data212 == "object" && !Array.isArray(data212)){
+let missing50;
+if((data212.name === undefined) && (missing50 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
 return false;
 }
 else {
-if(data210.name !== undefined){
-let data211 = data210.name;
-const _errs447 = errors;
-if(errors === _errs447){
-if(typeof data211 === "string"){
-if(data211.length > 100 && func_0044e423799d(data211) > 100){
+if(data212.name !== undefined){
+let data213 = data212.name;
+const _errs452 = errors;
+if(errors === _errs452){
+if(typeof data213 === "string"){
+if(data213.length > 100 && func_0044e423799d(data213) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data211.length < 1){
+if(data213.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data211)){
+if(!pattern_f950d5ebe423.test(data213)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -14164,39 +14204,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs444 === errors;
+var valid0 = _errs449 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
-let data212 = data["personal_sign_in.started"];
-const _errs449 = errors;
-if(errors === _errs449){
-if(data212 && typeof data212 == "object" && !Array.isArray(data212)){
-let missing50;
-if((data212.agentType === undefined) && (missing50 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
+let data214 = data["personal_sign_in.started"];
+const _errs454 = errors;
+if(errors === _errs454){
+if(data214 && typeof data214 == "object" && !Array.isArray(data214)){
+let missing51;
+if((data214.agentType === undefined) && (missing51 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
 return false;
 }
 else {
-if(data212.agentType !== undefined){
-let data213 = data212.agentType;
-const _errs452 = errors;
-if(errors === _errs452){
-if(typeof data213 === "string"){
-if(data213.length > 64 && func_0044e423799d(data213) > 64){
+if(data214.agentType !== undefined){
+let data215 = data214.agentType;
+const _errs457 = errors;
+if(errors === _errs457){
+if(typeof data215 === "string"){
+if(data215.length > 64 && func_0044e423799d(data215) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data213.length < 1){
+if(data215.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data213)){
+if(!pattern_2cc762e757a6.test(data215)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14216,39 +14256,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs449 === errors;
+var valid0 = _errs454 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
-let data214 = data["personal_sign_in.created"];
-const _errs454 = errors;
-if(errors === _errs454){
-if(data214 && typeof data214 == "object" && !Array.isArray(data214)){
-let missing51;
-if((data214.agentType === undefined) && (missing51 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
+let data216 = data["personal_sign_in.created"];
+const _errs459 = errors;
+if(errors === _errs459){
+if(data216 && typeof data216 == "object" && !Array.isArray(data216)){
+let missing52;
+if((data216.agentType === undefined) && (missing52 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
 return false;
 }
 else {
-if(data214.agentType !== undefined){
-let data215 = data214.agentType;
-const _errs457 = errors;
-if(errors === _errs457){
-if(typeof data215 === "string"){
-if(data215.length > 64 && func_0044e423799d(data215) > 64){
+if(data216.agentType !== undefined){
+let data217 = data216.agentType;
+const _errs462 = errors;
+if(errors === _errs462){
+if(typeof data217 === "string"){
+if(data217.length > 64 && func_0044e423799d(data217) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data215.length < 1){
+if(data217.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data215)){
+if(!pattern_2cc762e757a6.test(data217)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14268,39 +14308,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs454 === errors;
+var valid0 = _errs459 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
-let data216 = data["personal_sign_in.deleted"];
-const _errs459 = errors;
-if(errors === _errs459){
-if(data216 && typeof data216 == "object" && !Array.isArray(data216)){
-let missing52;
-if((data216.agentType === undefined) && (missing52 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
+let data218 = data["personal_sign_in.deleted"];
+const _errs464 = errors;
+if(errors === _errs464){
+if(data218 && typeof data218 == "object" && !Array.isArray(data218)){
+let missing53;
+if((data218.agentType === undefined) && (missing53 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
 return false;
 }
 else {
-if(data216.agentType !== undefined){
-let data217 = data216.agentType;
-const _errs462 = errors;
-if(errors === _errs462){
-if(typeof data217 === "string"){
-if(data217.length > 64 && func_0044e423799d(data217) > 64){
+if(data218.agentType !== undefined){
+let data219 = data218.agentType;
+const _errs467 = errors;
+if(errors === _errs467){
+if(typeof data219 === "string"){
+if(data219.length > 64 && func_0044e423799d(data219) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data217.length < 1){
+if(data219.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data217)){
+if(!pattern_2cc762e757a6.test(data219)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14320,74 +14360,35 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs459 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.connected"] !== undefined){
-let data218 = data["integration.connected"];
-const _errs464 = errors;
-if(errors === _errs464){
-if(!(data218 && typeof data218 == "object" && !Array.isArray(data218))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs464 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["integration.connected"] !== undefined){
+let data220 = data["integration.connected"];
+const _errs469 = errors;
+if(errors === _errs469){
+if(!(data220 && typeof data220 == "object" && !Array.isArray(data220))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs469 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["integration.changed"] !== undefined){
-let data219 = data["integration.changed"];
-const _errs466 = errors;
-if(errors === _errs466){
-if(!(data219 && typeof data219 == "object" && !Array.isArray(data219))){
+let data221 = data["integration.changed"];
+const _errs471 = errors;
+if(errors === _errs471){
+if(!(data221 && typeof data221 == "object" && !Array.isArray(data221))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs466 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.disconnected"] !== undefined){
-let data220 = data["integration.disconnected"];
-const _errs468 = errors;
-if(errors === _errs468){
-if(!(data220 && typeof data220 == "object" && !Array.isArray(data220))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs468 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["issue.created"] !== undefined){
-const _errs470 = errors;
-if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs470 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comment.created"] !== undefined){
-const _errs471 = errors;
-if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs471 === errors;
 }
@@ -14395,24 +14396,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["pull_request.created"] !== undefined){
-const _errs472 = errors;
-if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs472 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["webhook.created"] !== undefined){
-let data224 = data["webhook.created"];
+if(data["integration.disconnected"] !== undefined){
+let data222 = data["integration.disconnected"];
 const _errs473 = errors;
 if(errors === _errs473){
-if(!(data224 && typeof data224 == "object" && !Array.isArray(data224))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data222 && typeof data222 == "object" && !Array.isArray(data222))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14422,14 +14411,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.changed"] !== undefined){
-let data225 = data["webhook.changed"];
+if(data["issue.created"] !== undefined){
 const _errs475 = errors;
-if(errors === _errs475){
-if(!(data225 && typeof data225 == "object" && !Array.isArray(data225))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs475 === errors;
 }
@@ -14437,14 +14423,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.rotated"] !== undefined){
-let data226 = data["webhook.rotated"];
-const _errs477 = errors;
-if(errors === _errs477){
-if(!(data226 && typeof data226 == "object" && !Array.isArray(data226))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["comment.created"] !== undefined){
+const _errs476 = errors;
+if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs476 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["pull_request.created"] !== undefined){
+const _errs477 = errors;
+if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs477 === errors;
 }
@@ -14452,46 +14447,91 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["webhook.created"] !== undefined){
+let data226 = data["webhook.created"];
+const _errs478 = errors;
+if(errors === _errs478){
+if(!(data226 && typeof data226 == "object" && !Array.isArray(data226))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs478 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.changed"] !== undefined){
+let data227 = data["webhook.changed"];
+const _errs480 = errors;
+if(errors === _errs480){
+if(!(data227 && typeof data227 == "object" && !Array.isArray(data227))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs480 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.rotated"] !== undefined){
+let data228 = data["webhook.rotated"];
+const _errs482 = errors;
+if(errors === _errs482){
+if(!(data228 && typeof data228 == "object" && !Array.isArray(data228))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs482 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["webhook.disabled"] !== undefined){
-let data227 = data["webhook.disabled"];
-const _errs479 = errors;
-if(errors === _errs479){
-if(data227 && typeof data227 == "object" && !Array.isArray(data227)){
-let missing53;
-if(((data227.reason === undefined) && (missing53 = "reason")) || ((data227.owner === undefined) && (missing53 = "owner"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
+let data229 = data["webhook.disabled"];
+const _errs484 = errors;
+if(errors === _errs484){
+if(data229 && typeof data229 == "object" && !Array.isArray(data229)){
+let missing54;
+if(((data229.reason === undefined) && (missing54 = "reason")) || ((data229.owner === undefined) && (missing54 = "owner"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
 return false;
 }
 else {
-if(data227.reason !== undefined){
-let data228 = data227.reason;
-const _errs481 = errors;
-if(typeof data228 !== "string"){
+if(data229.reason !== undefined){
+let data230 = data229.reason;
+const _errs486 = errors;
+if(typeof data230 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data228 === "gone") || (data228 === "failing"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_c42707c41813.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
+if(!((data230 === "gone") || (data230 === "failing"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_3c62475a46a3.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid124 = _errs481 === errors;
+var valid126 = _errs486 === errors;
 }
 else {
-var valid124 = true;
+var valid126 = true;
 }
-if(valid124){
-if(data227.owner !== undefined){
-let data229 = data227.owner;
-const _errs483 = errors;
-const _errs484 = errors;
-if(errors === _errs484){
-if(typeof data229 === "string"){
-if(data229.length > 255 && func_0044e423799d(data229) > 255){
+if(valid126){
+if(data229.owner !== undefined){
+let data231 = data229.owner;
+const _errs488 = errors;
+const _errs489 = errors;
+if(errors === _errs489){
+if(typeof data231 === "string"){
+if(data231.length > 255 && func_0044e423799d(data231) > 255){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data229.length < 1){
+if(data231.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14502,10 +14542,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid124 = _errs483 === errors;
+var valid126 = _errs488 === errors;
 }
 else {
-var valid124 = true;
+var valid126 = true;
 }
 }
 }
@@ -14515,63 +14555,63 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid0 = _errs479 === errors;
+var valid0 = _errs484 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.tested"] !== undefined){
-let data230 = data["webhook.tested"];
-const _errs486 = errors;
-if(errors === _errs486){
-if(!(data230 && typeof data230 == "object" && !Array.isArray(data230))){
+let data232 = data["webhook.tested"];
+const _errs491 = errors;
+if(errors === _errs491){
+if(!(data232 && typeof data232 == "object" && !Array.isArray(data232))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs486 === errors;
+var valid0 = _errs491 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.deleted"] !== undefined){
-let data231 = data["webhook.deleted"];
-const _errs488 = errors;
-if(errors === _errs488){
-if(!(data231 && typeof data231 == "object" && !Array.isArray(data231))){
+let data233 = data["webhook.deleted"];
+const _errs493 = errors;
+if(errors === _errs493){
+if(!(data233 && typeof data233 == "object" && !Array.isArray(data233))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs488 === errors;
+var valid0 = _errs493 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["storage.freed"] !== undefined){
-let data232 = data["storage.freed"];
-const _errs490 = errors;
-if(errors === _errs490){
-if(data232 && typeof data232 == "object" && !Array.isArray(data232)){
-let missing54;
-if((data232.freedBytes === undefined) && (missing54 = "freedBytes")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed",schemaPath:"#/properties/storage.freed/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
+let data234 = data["storage.freed"];
+const _errs495 = errors;
+if(errors === _errs495){
+if(data234 && typeof data234 == "object" && !Array.isArray(data234)){
+let missing55;
+if((data234.freedBytes === undefined) && (missing55 = "freedBytes")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed",schemaPath:"#/properties/storage.freed/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
 return false;
 }
 else {
-if(data232.freedBytes !== undefined){
-let data233 = data232.freedBytes;
-const _errs493 = errors;
-if(!(((typeof data233 == "number") && (!(data233 % 1) && !isNaN(data233))) && (isFinite(data233)))){
+if(data234.freedBytes !== undefined){
+let data235 = data234.freedBytes;
+const _errs498 = errors;
+if(!(((typeof data235 == "number") && (!(data235 % 1) && !isNaN(data235))) && (isFinite(data235)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs493){
-if((typeof data233 == "number") && (isFinite(data233))){
-if(data233 < 0 || isNaN(data233)){
+if(errors === _errs498){
+if((typeof data235 == "number") && (isFinite(data235))){
+if(data235 < 0 || isNaN(data235)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
@@ -14585,29 +14625,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed"
 return false;
 }
 }
-var valid0 = _errs490 === errors;
+var valid0 = _errs495 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data234 = data["credits.granted"];
-const _errs495 = errors;
-if(errors === _errs495){
-if(data234 && typeof data234 == "object" && !Array.isArray(data234)){
-let missing55;
-if((data234.amount === undefined) && (missing55 = "amount")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
+let data236 = data["credits.granted"];
+const _errs500 = errors;
+if(errors === _errs500){
+if(data236 && typeof data236 == "object" && !Array.isArray(data236)){
+let missing56;
+if((data236.amount === undefined) && (missing56 = "amount")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing56},message:"must have required property '"+missing56+"'"}];
 return false;
 }
 else {
-if(data234.amount !== undefined){
-let data235 = data234.amount;
-const _errs498 = errors;
-if(errors === _errs498){
-if(typeof data235 === "string"){
-if(!pattern_be135fba95f1.test(data235)){
+if(data236.amount !== undefined){
+let data237 = data236.amount;
+const _errs503 = errors;
+if(errors === _errs503){
+if(typeof data237 === "string"){
+if(!pattern_be135fba95f1.test(data237)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -14625,46 +14665,46 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.grante
 return false;
 }
 }
-var valid0 = _errs495 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["budget.changed"] !== undefined){
-let data236 = data["budget.changed"];
-const _errs500 = errors;
-if(errors === _errs500){
-if(!(data236 && typeof data236 == "object" && !Array.isArray(data236))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs500 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["budget.changed"] !== undefined){
+let data238 = data["budget.changed"];
+const _errs505 = errors;
+if(errors === _errs505){
+if(!(data238 && typeof data238 == "object" && !Array.isArray(data238))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs505 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data237 = data["budget.exceeded"];
-const _errs502 = errors;
-if(errors === _errs502){
-if(data237 && typeof data237 == "object" && !Array.isArray(data237)){
-let missing56;
-if((data237.period === undefined) && (missing56 = "period")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing56},message:"must have required property '"+missing56+"'"}];
+let data239 = data["budget.exceeded"];
+const _errs507 = errors;
+if(errors === _errs507){
+if(data239 && typeof data239 == "object" && !Array.isArray(data239)){
+let missing57;
+if((data239.period === undefined) && (missing57 = "period")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing57},message:"must have required property '"+missing57+"'"}];
 return false;
 }
 else {
-if(data237.period !== undefined){
-let data238 = data237.period;
-if(typeof data238 !== "string"){
+if(data239.period !== undefined){
+let data240 = data239.period;
+if(typeof data240 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data238 === "day") || (data238 === "month"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_c42707c41813.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
+if(!((data240 === "day") || (data240 === "month"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_3c62475a46a3.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 }
@@ -14675,108 +14715,108 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceede
 return false;
 }
 }
-var valid0 = _errs502 === errors;
+var valid0 = _errs507 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.created"] !== undefined){
-let data239 = data["automation.created"];
-const _errs506 = errors;
-if(errors === _errs506){
-if(!(data239 && typeof data239 == "object" && !Array.isArray(data239))){
+let data241 = data["automation.created"];
+const _errs511 = errors;
+if(errors === _errs511){
+if(!(data241 && typeof data241 == "object" && !Array.isArray(data241))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs506 === errors;
+var valid0 = _errs511 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.changed"] !== undefined){
-let data240 = data["automation.changed"];
-const _errs508 = errors;
-if(errors === _errs508){
-if(!(data240 && typeof data240 == "object" && !Array.isArray(data240))){
+let data242 = data["automation.changed"];
+const _errs513 = errors;
+if(errors === _errs513){
+if(!(data242 && typeof data242 == "object" && !Array.isArray(data242))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs508 === errors;
+var valid0 = _errs513 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.paused"] !== undefined){
-let data241 = data["automation.paused"];
-const _errs510 = errors;
-if(errors === _errs510){
-if(!(data241 && typeof data241 == "object" && !Array.isArray(data241))){
+let data243 = data["automation.paused"];
+const _errs515 = errors;
+if(errors === _errs515){
+if(!(data243 && typeof data243 == "object" && !Array.isArray(data243))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs510 === errors;
+var valid0 = _errs515 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.resumed"] !== undefined){
-let data242 = data["automation.resumed"];
-const _errs512 = errors;
-if(errors === _errs512){
-if(!(data242 && typeof data242 == "object" && !Array.isArray(data242))){
+let data244 = data["automation.resumed"];
+const _errs517 = errors;
+if(errors === _errs517){
+if(!(data244 && typeof data244 == "object" && !Array.isArray(data244))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs512 === errors;
+var valid0 = _errs517 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.deleted"] !== undefined){
-let data243 = data["automation.deleted"];
-const _errs514 = errors;
-if(errors === _errs514){
-if(!(data243 && typeof data243 == "object" && !Array.isArray(data243))){
+let data245 = data["automation.deleted"];
+const _errs519 = errors;
+if(errors === _errs519){
+if(!(data245 && typeof data245 == "object" && !Array.isArray(data245))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs514 === errors;
+var valid0 = _errs519 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.created"] !== undefined){
-let data244 = data["automation_run.created"];
-const _errs516 = errors;
-if(errors === _errs516){
-if(data244 && typeof data244 == "object" && !Array.isArray(data244)){
-let missing57;
-if(((data244.runId === undefined) && (missing57 = "runId")) || ((data244.cause === undefined) && (missing57 = "cause"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing57},message:"must have required property '"+missing57+"'"}];
+let data246 = data["automation_run.created"];
+const _errs521 = errors;
+if(errors === _errs521){
+if(data246 && typeof data246 == "object" && !Array.isArray(data246)){
+let missing58;
+if(((data246.runId === undefined) && (missing58 = "runId")) || ((data246.cause === undefined) && (missing58 = "cause"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing58},message:"must have required property '"+missing58+"'"}];
 return false;
 }
 else {
-if(data244.runId !== undefined){
-let data245 = data244.runId;
-const _errs518 = errors;
-const _errs519 = errors;
-if(typeof data245 === "string"){
-func_223810ecdb56(data245, data244, "runId");
+if(data246.runId !== undefined){
+let data247 = data246.runId;
+const _errs523 = errors;
+const _errs524 = errors;
+if(typeof data247 === "string"){
+func_223810ecdb56(data247, data246, "runId");
 }
-if(errors === _errs519){
-if(typeof data245 === "string"){
-if(!pattern_7048d6116204.test(data245)){
+if(errors === _errs524){
+if(typeof data247 === "string"){
+if(!pattern_7048d6116204.test(data247)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14786,27 +14826,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid131 = _errs518 === errors;
+var valid133 = _errs523 === errors;
 }
 else {
-var valid131 = true;
+var valid133 = true;
 }
-if(valid131){
-if(data244.cause !== undefined){
-let data246 = data244.cause;
-const _errs521 = errors;
-if(typeof data246 !== "string"){
+if(valid133){
+if(data246.cause !== undefined){
+let data248 = data246.cause;
+const _errs526 = errors;
+if(typeof data248 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((data246 === "schedule") || (data246 === "interval")) || (data246 === "event")) || (data246 === "webhook")) || (data246 === "user"))){
+if(!(((((data248 === "schedule") || (data248 === "interval")) || (data248 === "event")) || (data248 === "webhook")) || (data248 === "user"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema_1cc7928049bb.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid131 = _errs521 === errors;
+var valid133 = _errs526 === errors;
 }
 else {
-var valid131 = true;
+var valid133 = true;
 }
 }
 }
@@ -14816,33 +14856,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs516 === errors;
+var valid0 = _errs521 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.held"] !== undefined){
-let data247 = data["automation_run.held"];
-const _errs524 = errors;
-if(errors === _errs524){
-if(data247 && typeof data247 == "object" && !Array.isArray(data247)){
-let missing58;
-if(((data247.runId === undefined) && (missing58 = "runId")) || ((data247.heldBy === undefined) && (missing58 = "heldBy"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing58},message:"must have required property '"+missing58+"'"}];
+let data249 = data["automation_run.held"];
+const _errs529 = errors;
+if(errors === _errs529){
+if(data249 && typeof data249 == "object" && !Array.isArray(data249)){
+let missing59;
+if(((data249.runId === undefined) && (missing59 = "runId")) || ((data249.heldBy === undefined) && (missing59 = "heldBy"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing59},message:"must have required property '"+missing59+"'"}];
 return false;
 }
 else {
-if(data247.runId !== undefined){
-let data248 = data247.runId;
-const _errs526 = errors;
-const _errs527 = errors;
-if(typeof data248 === "string"){
-func_223810ecdb56(data248, data247, "runId");
+if(data249.runId !== undefined){
+let data250 = data249.runId;
+const _errs531 = errors;
+const _errs532 = errors;
+if(typeof data250 === "string"){
+func_223810ecdb56(data250, data249, "runId");
 }
-if(errors === _errs527){
-if(typeof data248 === "string"){
-if(!pattern_7048d6116204.test(data248)){
+if(errors === _errs532){
+if(typeof data250 === "string"){
+if(!pattern_7048d6116204.test(data250)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14852,27 +14892,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid134 = _errs526 === errors;
+var valid136 = _errs531 === errors;
 }
 else {
-var valid134 = true;
+var valid136 = true;
 }
-if(valid134){
-if(data247.heldBy !== undefined){
-let data249 = data247.heldBy;
-const _errs529 = errors;
-if(typeof data249 !== "string"){
+if(valid136){
+if(data249.heldBy !== undefined){
+let data251 = data249.heldBy;
+const _errs534 = errors;
+if(typeof data251 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data249 === "pause") || (data249 === "dailyLimit")) || (data249 === "overload"))){
+if(!(((data251 === "pause") || (data251 === "dailyLimit")) || (data251 === "overload"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/enum",keyword:"enum",params:{allowedValues: schema_d557c4e0fc15.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid134 = _errs529 === errors;
+var valid136 = _errs534 === errors;
 }
 else {
-var valid134 = true;
+var valid136 = true;
 }
 }
 }
@@ -14882,69 +14922,69 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs524 === errors;
+var valid0 = _errs529 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.released"] !== undefined){
-const _errs532 = errors;
+const _errs537 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs532 === errors;
+var valid0 = _errs537 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.started"] !== undefined){
-const _errs533 = errors;
+const _errs538 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs533 === errors;
+var valid0 = _errs538 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.waiting"] !== undefined){
-const _errs534 = errors;
+const _errs539 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs534 === errors;
+var valid0 = _errs539 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.decided"] !== undefined){
-let data253 = data["automation_run.decided"];
-const _errs535 = errors;
-if(errors === _errs535){
-if(data253 && typeof data253 == "object" && !Array.isArray(data253)){
-let missing59;
-if(((data253.runId === undefined) && (missing59 = "runId")) || ((data253.approved === undefined) && (missing59 = "approved"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing59},message:"must have required property '"+missing59+"'"}];
+let data255 = data["automation_run.decided"];
+const _errs540 = errors;
+if(errors === _errs540){
+if(data255 && typeof data255 == "object" && !Array.isArray(data255)){
+let missing60;
+if(((data255.runId === undefined) && (missing60 = "runId")) || ((data255.approved === undefined) && (missing60 = "approved"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing60},message:"must have required property '"+missing60+"'"}];
 return false;
 }
 else {
-if(data253.runId !== undefined){
-let data254 = data253.runId;
-const _errs537 = errors;
-const _errs538 = errors;
-if(typeof data254 === "string"){
-func_223810ecdb56(data254, data253, "runId");
+if(data255.runId !== undefined){
+let data256 = data255.runId;
+const _errs542 = errors;
+const _errs543 = errors;
+if(typeof data256 === "string"){
+func_223810ecdb56(data256, data255, "runId");
 }
-if(errors === _errs538){
-if(typeof data254 === "string"){
-if(!pattern_7048d6116204.test(data254)){
+if(errors === _errs543){
+if(typeof data256 === "string"){
+if(!pattern_7048d6116204.test(data256)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14954,22 +14994,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid137 = _errs537 === errors;
+var valid139 = _errs542 === errors;
 }
 else {
-var valid137 = true;
+var valid139 = true;
 }
-if(valid137){
-if(data253.approved !== undefined){
-const _errs540 = errors;
-if(typeof data253.approved !== "boolean"){
+if(valid139){
+if(data255.approved !== undefined){
+const _errs545 = errors;
+if(typeof data255.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid137 = _errs540 === errors;
+var valid139 = _errs545 === errors;
 }
 else {
-var valid137 = true;
+var valid139 = true;
 }
 }
 }
@@ -14979,45 +15019,45 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs535 === errors;
+var valid0 = _errs540 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.succeeded"] !== undefined){
-const _errs542 = errors;
+const _errs547 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs542 === errors;
+var valid0 = _errs547 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.posted"] !== undefined){
-let data257 = data["automation_run.posted"];
-const _errs543 = errors;
-if(errors === _errs543){
-if(data257 && typeof data257 == "object" && !Array.isArray(data257)){
-let missing60;
-if(((data257.runId === undefined) && (missing60 = "runId")) || ((data257.url === undefined) && (missing60 = "url"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing60},message:"must have required property '"+missing60+"'"}];
+let data259 = data["automation_run.posted"];
+const _errs548 = errors;
+if(errors === _errs548){
+if(data259 && typeof data259 == "object" && !Array.isArray(data259)){
+let missing61;
+if(((data259.runId === undefined) && (missing61 = "runId")) || ((data259.url === undefined) && (missing61 = "url"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing61},message:"must have required property '"+missing61+"'"}];
 return false;
 }
 else {
-if(data257.runId !== undefined){
-let data258 = data257.runId;
-const _errs545 = errors;
-const _errs546 = errors;
-if(typeof data258 === "string"){
-func_223810ecdb56(data258, data257, "runId");
+if(data259.runId !== undefined){
+let data260 = data259.runId;
+const _errs550 = errors;
+const _errs551 = errors;
+if(typeof data260 === "string"){
+func_223810ecdb56(data260, data259, "runId");
 }
-if(errors === _errs546){
-if(typeof data258 === "string"){
-if(!pattern_7048d6116204.test(data258)){
+if(errors === _errs551){
+if(typeof data260 === "string"){
+if(!pattern_7048d6116204.test(data260)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15027,18 +15067,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid139 = _errs545 === errors;
+var valid141 = _errs550 === errors;
 }
 else {
-var valid139 = true;
+var valid141 = true;
 }
-if(valid139){
-if(data257.url !== undefined){
-let data259 = data257.url;
-const _errs548 = errors;
-if(errors === _errs548){
-if(typeof data259 === "string"){
-if(data259.length > 2000 && func_0044e423799d(data259) > 2000){
+if(valid141){
+if(data259.url !== undefined){
+let data261 = data259.url;
+const _errs553 = errors;
+if(errors === _errs553){
+if(typeof data261 === "string"){
+if(data261.length > 2000 && func_0044e423799d(data261) > 2000){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/url",schemaPath:"#/properties/automation_run.posted/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -15048,10 +15088,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid139 = _errs548 === errors;
+var valid141 = _errs553 === errors;
 }
 else {
-var valid139 = true;
+var valid141 = true;
 }
 }
 }
@@ -15061,33 +15101,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs543 === errors;
+var valid0 = _errs548 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
-let data260 = data["automation_run.failed"];
-const _errs550 = errors;
-if(errors === _errs550){
-if(data260 && typeof data260 == "object" && !Array.isArray(data260)){
-let missing61;
-if(((data260.runId === undefined) && (missing61 = "runId")) || ((data260.code === undefined) && (missing61 = "code"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing61},message:"must have required property '"+missing61+"'"}];
+let data262 = data["automation_run.failed"];
+const _errs555 = errors;
+if(errors === _errs555){
+if(data262 && typeof data262 == "object" && !Array.isArray(data262)){
+let missing62;
+if(((data262.runId === undefined) && (missing62 = "runId")) || ((data262.code === undefined) && (missing62 = "code"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing62},message:"must have required property '"+missing62+"'"}];
 return false;
 }
 else {
-if(data260.runId !== undefined){
-let data261 = data260.runId;
-const _errs552 = errors;
-const _errs553 = errors;
-if(typeof data261 === "string"){
-func_223810ecdb56(data261, data260, "runId");
+if(data262.runId !== undefined){
+let data263 = data262.runId;
+const _errs557 = errors;
+const _errs558 = errors;
+if(typeof data263 === "string"){
+func_223810ecdb56(data263, data262, "runId");
 }
-if(errors === _errs553){
-if(typeof data261 === "string"){
-if(!pattern_7048d6116204.test(data261)){
+if(errors === _errs558){
+if(typeof data263 === "string"){
+if(!pattern_7048d6116204.test(data263)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15097,27 +15137,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid141 = _errs552 === errors;
+var valid143 = _errs557 === errors;
 }
 else {
-var valid141 = true;
+var valid143 = true;
 }
-if(valid141){
-if(data260.code !== undefined){
-let data262 = data260.code;
-const _errs555 = errors;
-if(typeof data262 !== "string"){
+if(valid143){
+if(data262.code !== undefined){
+let data264 = data262.code;
+const _errs560 = errors;
+if(typeof data264 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data262 === "INVALID_JSON") || (data262 === "INVALID_MESSAGE")) || (data262 === "INVALID_REQUEST")) || (data262 === "METHOD_NOT_FOUND")) || (data262 === "REQUEST_CANCELLED")) || (data262 === "MESSAGE_TOO_LARGE")) || (data262 === "UNAUTHENTICATED")) || (data262 === "AUTH_FAILED")) || (data262 === "AUTH_TIMEOUT")) || (data262 === "AUTH_RATE_LIMITED")) || (data262 === "FORBIDDEN")) || (data262 === "STEP_UP_REQUIRED")) || (data262 === "RATE_LIMITED")) || (data262 === "PROTOCOL_VERSION_MISMATCH")) || (data262 === "SESSION_NOT_FOUND")) || (data262 === "SESSION_ARCHIVED")) || (data262 === "INVALID_STATE")) || (data262 === "TURN_IN_PROGRESS")) || (data262 === "NO_ACTIVE_TURN")) || (data262 === "QUESTION_NOT_FOUND")) || (data262 === "FILE_NOT_FOUND")) || (data262 === "ITERATION_NOT_FOUND")) || (data262 === "PATH_OUTSIDE_WORKSPACE")) || (data262 === "FILE_TOO_LARGE")) || (data262 === "RANGE_NOT_SATISFIABLE")) || (data262 === "QUOTA_EXCEEDED")) || (data262 === "UNSUPPORTED_MEDIA_TYPE")) || (data262 === "OBJECTS_UNAVAILABLE")) || (data262 === "QUEUE_FULL")) || (data262 === "TURN_NOT_QUEUED")) || (data262 === "TURN_STOPPED")) || (data262 === "TURN_TIMED_OUT")) || (data262 === "OUTPUT_INVALID")) || (data262 === "AGENT_NOT_FOUND")) || (data262 === "AGENT_UNAVAILABLE")) || (data262 === "AGENT_FAILED")) || (data262 === "UPSTREAM_TIMEOUT")) || (data262 === "GATEWAY_RESTARTED")) || (data262 === "INSUFFICIENT_CREDITS")) || (data262 === "BUDGET_EXCEEDED")) || (data262 === "ROOM_NOT_FOUND")) || (data262 === "ROOM_EXISTS")) || (data262 === "ROOM_FULL")) || (data262 === "JOIN_DENIED")) || (data262 === "EVENT_NOT_ALLOWED")) || (data262 === "VALIDATION_FAILED")) || (data262 === "MEMBER_NOT_FOUND")) || (data262 === "LAST_OWNER")) || (data262 === "TENANT_SUSPENDED")) || (data262 === "TENANT_ARCHIVED")) || (data262 === "NOT_FOUND")) || (data262 === "CONFLICT")) || (data262 === "VERSION_CONFLICT")) || (data262 === "PRECONDITION_FAILED")) || (data262 === "INTEGRATION_NOT_CONNECTED")) || (data262 === "INTEGRATION_REFUSED")) || (data262 === "INTEGRATION_UNAVAILABLE")) || (data262 === "CONFIG_UNAVAILABLE")) || (data262 === "COMPACTED")) || (data262 === "SLOW_CONSUMER")) || (data262 === "SHUTTING_DOWN")) || (data262 === "OWNER_UNAVAILABLE")) || (data262 === "OUTCOME_UNKNOWN")) || (data262 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data264 === "INVALID_JSON") || (data264 === "INVALID_MESSAGE")) || (data264 === "INVALID_REQUEST")) || (data264 === "METHOD_NOT_FOUND")) || (data264 === "REQUEST_CANCELLED")) || (data264 === "MESSAGE_TOO_LARGE")) || (data264 === "UNAUTHENTICATED")) || (data264 === "AUTH_FAILED")) || (data264 === "AUTH_TIMEOUT")) || (data264 === "AUTH_RATE_LIMITED")) || (data264 === "FORBIDDEN")) || (data264 === "STEP_UP_REQUIRED")) || (data264 === "RATE_LIMITED")) || (data264 === "PROTOCOL_VERSION_MISMATCH")) || (data264 === "SESSION_NOT_FOUND")) || (data264 === "SESSION_ARCHIVED")) || (data264 === "INVALID_STATE")) || (data264 === "TURN_IN_PROGRESS")) || (data264 === "NO_ACTIVE_TURN")) || (data264 === "QUESTION_NOT_FOUND")) || (data264 === "FILE_NOT_FOUND")) || (data264 === "ITERATION_NOT_FOUND")) || (data264 === "PATH_OUTSIDE_WORKSPACE")) || (data264 === "FILE_TOO_LARGE")) || (data264 === "RANGE_NOT_SATISFIABLE")) || (data264 === "QUOTA_EXCEEDED")) || (data264 === "UNSUPPORTED_MEDIA_TYPE")) || (data264 === "OBJECTS_UNAVAILABLE")) || (data264 === "QUEUE_FULL")) || (data264 === "TURN_NOT_QUEUED")) || (data264 === "TURN_STOPPED")) || (data264 === "TURN_TIMED_OUT")) || (data264 === "OUTPUT_INVALID")) || (data264 === "AGENT_NOT_FOUND")) || (data264 === "AGENT_UNAVAILABLE")) || (data264 === "AGENT_FAILED")) || (data264 === "UPSTREAM_TIMEOUT")) || (data264 === "GATEWAY_RESTARTED")) || (data264 === "INSUFFICIENT_CREDITS")) || (data264 === "BUDGET_EXCEEDED")) || (data264 === "ROOM_NOT_FOUND")) || (data264 === "ROOM_EXISTS")) || (data264 === "ROOM_FULL")) || (data264 === "JOIN_DENIED")) || (data264 === "EVENT_NOT_ALLOWED")) || (data264 === "VALIDATION_FAILED")) || (data264 === "MEMBER_NOT_FOUND")) || (data264 === "LAST_OWNER")) || (data264 === "TENANT_SUSPENDED")) || (data264 === "TENANT_ARCHIVED")) || (data264 === "NOT_FOUND")) || (data264 === "CONFLICT")) || (data264 === "VERSION_CONFLICT")) || (data264 === "PRECONDITION_FAILED")) || (data264 === "INTEGRATION_NOT_CONNECTED")) || (data264 === "INTEGRATION_REFUSED")) || (data264 === "INTEGRATION_UNAVAILABLE")) || (data264 === "CONFIG_UNAVAILABLE")) || (data264 === "COMPACTED")) || (data264 === "SLOW_CONSUMER")) || (data264 === "SHUTTING_DOWN")) || (data264 === "OWNER_UNAVAILABLE")) || (data264 === "OUTCOME_UNKNOWN")) || (data264 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid141 = _errs555 === errors;
+var valid143 = _errs560 === errors;
 }
 else {
-var valid141 = true;
+var valid143 = true;
 }
 }
 }
@@ -15127,84 +15167,84 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs550 === errors;
+var valid0 = _errs555 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.cancelled"] !== undefined){
-const _errs558 = errors;
+const _errs563 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs558 === errors;
+var valid0 = _errs563 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.created"] !== undefined){
-const _errs559 = errors;
+const _errs564 = errors;
 if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
 vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs559 === errors;
+var valid0 = _errs564 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.completed"] !== undefined){
-const _errs560 = errors;
+const _errs565 = errors;
 if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs560 === errors;
+var valid0 = _errs565 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.failed"] !== undefined){
-let data266 = data["export.failed"];
-const _errs561 = errors;
-if(errors === _errs561){
-if(!(data266 && typeof data266 == "object" && !Array.isArray(data266))){
+let data268 = data["export.failed"];
+const _errs566 = errors;
+if(errors === _errs566){
+if(!(data268 && typeof data268 == "object" && !Array.isArray(data268))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs561 === errors;
+var valid0 = _errs566 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.created"] !== undefined){
-let data267 = data["import.created"];
-const _errs563 = errors;
-if(errors === _errs563){
-if(data267 && typeof data267 == "object" && !Array.isArray(data267)){
-let missing62;
-if(((data267.fileId === undefined) && (missing62 = "fileId")) || ((data267.dryRun === undefined) && (missing62 = "dryRun"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing62},message:"must have required property '"+missing62+"'"}];
+let data269 = data["import.created"];
+const _errs568 = errors;
+if(errors === _errs568){
+if(data269 && typeof data269 == "object" && !Array.isArray(data269)){
+let missing63;
+if(((data269.fileId === undefined) && (missing63 = "fileId")) || ((data269.dryRun === undefined) && (missing63 = "dryRun"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing63},message:"must have required property '"+missing63+"'"}];
 return false;
 }
 else {
-if(data267.fileId !== undefined){
-let data268 = data267.fileId;
-const _errs565 = errors;
-const _errs566 = errors;
-if(typeof data268 === "string"){
-func_223810ecdb56(data268, data267, "fileId");
+if(data269.fileId !== undefined){
+let data270 = data269.fileId;
+const _errs570 = errors;
+const _errs571 = errors;
+if(typeof data270 === "string"){
+func_223810ecdb56(data270, data269, "fileId");
 }
-if(errors === _errs566){
-if(typeof data268 === "string"){
-if(!pattern_7048d6116204.test(data268)){
+if(errors === _errs571){
+if(typeof data270 === "string"){
+if(!pattern_7048d6116204.test(data270)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15214,22 +15254,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid144 = _errs565 === errors;
+var valid146 = _errs570 === errors;
 }
 else {
-var valid144 = true;
+var valid146 = true;
 }
-if(valid144){
-if(data267.dryRun !== undefined){
-const _errs568 = errors;
-if(typeof data267.dryRun !== "boolean"){
+if(valid146){
+if(data269.dryRun !== undefined){
+const _errs573 = errors;
+if(typeof data269.dryRun !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid144 = _errs568 === errors;
+var valid146 = _errs573 === errors;
 }
 else {
-var valid144 = true;
+var valid146 = true;
 }
 }
 }
@@ -15239,37 +15279,38 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid0 = _errs563 === errors;
+var valid0 = _errs568 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.completed"] !== undefined){
-const _errs570 = errors;
+const _errs575 = errors;
 if(!(validate_type_TransferEntryData(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs570 === errors;
+var valid0 = _errs575 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.failed"] !== undefined){
-let data271 = data["import.failed"];
-const _errs571 = errors;
-if(errors === _errs571){
-if(!(data271 && typeof data271 == "object" && !Array.isArray(data271))){
+let data273 = data["import.failed"];
+const _errs576 = errors;
+if(errors === _errs576){
+if(!(data273 && typeof data273 == "object" && !Array.isArray(data273))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs571 === errors;
+var valid0 = _errs576 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -37,6 +37,7 @@ import type {
   FileList,
   FileRestored,
   FileSaved,
+  FilesLost,
   FilesSkipped,
   FlagsChanged,
   GetEvents,
@@ -236,6 +237,7 @@ export type AnyServerEvent =
   | FilesSkipped
   | CheckpointCreated
   | CheckpointFailed
+  | FilesLost
   | ChangesDiscarded
   | ChangesRestored
   | CommitCreated
@@ -318,6 +320,7 @@ export const DURABLE_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   "files_skipped",
   "checkpoint.created",
   "checkpoint.failed",
+  "files_lost",
   "changes.discarded",
   "changes.restored",
   "commit.created",

@@ -137,6 +137,7 @@ import type {
   FileSaved,
   FileUsage,
   FileVersion,
+  FilesLost,
   FilesSkipped,
   Finding,
   FindingRun,
@@ -2282,6 +2283,7 @@ export function serializeNotificationChannels(value: NotificationChannels): stri
   if (value.budgetExceeded !== undefined) json += ",\"budgetExceeded\":" + (JSON.stringify(value.budgetExceeded) ?? "null");
   if (value.approval !== undefined) json += ",\"approval\":" + (JSON.stringify(value.approval) ?? "null");
   if (value.report !== undefined) json += ",\"report\":" + (JSON.stringify(value.report) ?? "null");
+  if (value.filesLost !== undefined) json += ",\"filesLost\":" + (JSON.stringify(value.filesLost) ?? "null");
   return `{${json.slice(1)}}`;
 }
 
@@ -3067,6 +3069,12 @@ function logCheckpointFailed(value: LogBody<CheckpointFailed>, head: string): st
   return json + "}";
 }
 
+function logFilesLost(value: LogBody<FilesLost>, head: string): string {
+  let json = "{\"type\":\"files_lost\"" + head + ",\"afterSeq\":" + jsonNumber(value.afterSeq);
+  if (value.storedAt !== undefined) json += ",\"storedAt\":" + jsonNumber(value.storedAt);
+  return json + "}";
+}
+
 function logChangesDiscarded(value: LogBody<ChangesDiscarded>, head: string): string {
   let json = "{\"type\":\"changes.discarded\"" + head + ",\"discardId\":\"" + value.discardId + "\",\"path\":" + JSON.stringify(value.path) + ",\"before\":" + JSON.stringify(value.before) + ",\"after\":" + JSON.stringify(value.after) + ",\"userId\":" + JSON.stringify(value.userId);
   if (value.oldPath !== undefined) json += ",\"oldPath\":" + JSON.stringify(value.oldPath);
@@ -3255,6 +3263,8 @@ export function serializeDurable(event: DurableEventBody, head: string): string 
       return logCheckpointCreated(event, head);
     case "checkpoint.failed":
       return logCheckpointFailed(event, head);
+    case "files_lost":
+      return logFilesLost(event, head);
     case "changes.discarded":
       return logChangesDiscarded(event, head);
     case "changes.restored":

@@ -3265,7 +3265,7 @@ export interface DraftProblem {
 }
 
 /** Any event of a session's log. */
-export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | ConversationStarted | CheckpointCreated | CheckpointFailed | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ReviewUpdated | ProcessStarted | ProcessOutput | ProcessExited;
+export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | ConversationStarted | CheckpointCreated | CheckpointFailed | FilesLost | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ReviewUpdated | ProcessStarted | ProcessOutput | ProcessExited;
 
 /**
  * Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in
@@ -3863,6 +3863,22 @@ export interface FileVersion {
   path: string;
   /** Number of the version, as listed by `GET /api/v1/sessions/{sessionId}/files/history`. */
   iteration: Iteration;
+}
+
+/**
+ * The session has lost its worker, which may have had changes that were not stored yet. It continues with the files that were stored last.
+ * No event is lost, but file versions and checkpoints of the events between `afterSeq` and this one may be missing.
+ */
+export interface FilesLost {
+  type: "files_lost";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  /** The files include the effects of all events up to this one. */
+  afterSeq: Count;
+  /** The files include all changes before this time. Absent if nothing was stored. */
+  storedAt?: UnixMillis;
 }
 
 /** The turn changed files whose versions could not be stored. The next turn stores them if it can. */
@@ -5243,6 +5259,11 @@ export interface JournalData {
   /** A user undid a discard. */
   "session.changes_restored": {
     discardId: DiscardId;
+  };
+  /** The session lost its worker, and may have lost changes to files. See `files_lost`. */
+  "session.files_lost": {
+    /** The files include the effects of all events up to this one. */
+    afterSeq: Count;
   };
   /** A user committed files of the workspace. */
   "session.committed": {
@@ -6998,6 +7019,8 @@ export interface NotificationChannels {
   approval?: NotificationChannel[];
   /** An automation reports a result. */
   report?: NotificationChannel[];
+  /** A session may have lost files. */
+  filesLost?: NotificationChannel[];
 }
 
 /** Data of entries about a notification. */
@@ -7006,7 +7029,7 @@ export interface NotificationData {
 }
 
 /** Kinds of events that people are notified of. New versions of the gateway add kinds. */
-export type NotificationKind = string | "request" | "turnEnded" | "jobDead" | "webhookDisabled" | "automationFailed" | "budgetExceeded" | "approval" | "report" | "diskLow" | "test";
+export type NotificationKind = string | "request" | "turnEnded" | "filesLost" | "jobDead" | "webhookDisabled" | "automationFailed" | "budgetExceeded" | "approval" | "report" | "diskLow" | "test";
 
 /** Notification settings of a person. Stored as the preference `notifications`. */
 export interface NotificationSettings {
@@ -9514,7 +9537,7 @@ export interface SessionState {
 export type SessionStatus = "inactive" | "activating" | "ready" | "running" | "waiting" | "deactivating" | "error";
 
 /** An event of a session's stream. */
-export type SessionStreamEvent = StateSnapshot | SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | ConversationStarted | CheckpointCreated | CheckpointFailed | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ReviewUpdated | ProcessStarted | ProcessOutput | ProcessExited | SessionSynced | TurnQueued | SessionDeleted | ServerShutdown | Error;
+export type SessionStreamEvent = StateSnapshot | SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | ConversationStarted | CheckpointCreated | CheckpointFailed | FilesLost | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ReviewUpdated | ProcessStarted | ProcessOutput | ProcessExited | SessionSynced | TurnQueued | SessionDeleted | ServerShutdown | Error;
 
 /** The replay is complete. Events after `seq` are live. */
 export interface SessionSynced {

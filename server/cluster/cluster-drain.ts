@@ -48,6 +48,8 @@ export class ClusterDrain {
     await Promise.all([this.#moveSessions(connections), this.#closeClients(connections), services]);
     // Services may have created sessions.
     await this.#moveSessions(connections);
+    // The disk may end with this gateway.
+    while (cluster.storage.files.sessions.failing().length > 0) await delay(LOOK_MS);
   }
 
   /** The last gateway that serves clients keeps them while turns run: they could neither answer a question nor see the end elsewhere. */

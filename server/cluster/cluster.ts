@@ -1,6 +1,8 @@
 import { readdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { LIMITS } from "../../generated/gateway/limits.ts";
+import { waitAtMost } from "../../packages/async/timeout.ts";
 import type { ClusterConfig } from "../core/config/cluster.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import { removeTree } from "../core/storage/data-folder/remove-tree.ts";
@@ -278,6 +280,7 @@ export class Cluster implements Gateways {
     this.#isClosed = true;
     await Promise.all(this.#beforeLeaving.map((listener) => listener()));
     if (!this.hosts.areHandedOver) await this.hosts.end();
+    await waitAtMost(this.storage.files.sessions.storeAll(), LIMITS.shutdownTime / 2);
     this.storage.committer.close();
     this.changes.close();
     this.fence.disarm();
@@ -291,6 +294,7 @@ export class Cluster implements Gateways {
     this.#isClosed = true;
     this.adoption.stop();
     for (const timer of this.#timers) clearInterval(timer);
+    this.storage.files.sessions.close();
     this.peerServer.close();
     this.#calls.close();
     this.database.close();

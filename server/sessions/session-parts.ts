@@ -105,7 +105,10 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
   const sandboxes = new GitSandboxes({
     layout: storage.layout,
     policy: sandboxPolicy,
-    admit: (id) => assertPlaced(placement.heldFor(id)),
+    admit(id) {
+      assertPlaced(placement.heldFor(id));
+      return storage.files.sessions.restore(id);
+    },
     logger,
   });
   const { workspaces } = sandboxes;

@@ -322,6 +322,23 @@ model CheckpointFailed {
   message: ErrorMessage;
 }
 
+/**
+ * The session has lost its worker, which may have had changes that were not stored yet. It continues with the files that were stored last.
+ * No event is lost, but file versions and checkpoints of the events between `afterSeq` and this one may be missing.
+ */
+@event
+@durable
+@chapter("Git")
+model FilesLost {
+  ...SessionEvent<"files_lost">;
+
+  /** The files include the effects of all events up to this one. */
+  afterSeq: Count;
+
+  /** The files include all changes before this time. Absent if nothing was stored. */
+  storedAt?: UnixMillis;
+}
+
 /** ID of a discard, assigned by the gateway. */
 scalar DiscardId extends Uuid;
 

@@ -12,6 +12,9 @@ union NotificationKind {
   /** A turn of the person ended while nobody had the session open. */
   turnEnded: "turnEnded",
 
+  /** A session of the person may have lost changes to files together with its worker. */
+  filesLost: "filesLost",
+
   /** A job failed permanently. */
   jobDead: "jobDead",
 

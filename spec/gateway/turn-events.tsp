@@ -670,6 +670,7 @@ union DurableEvent {
   ConversationStarted,
   CheckpointCreated,
   CheckpointFailed,
+  FilesLost,
   ChangesDiscarded,
   ChangesRestored,
   CommitCreated,

@@ -53,6 +53,10 @@ model NotificationChannels {
   /** An automation reports a result. */
   @maxItems(4)
   report?: NotificationChannel[];
+
+  /** A session may have lost files. */
+  @maxItems(4)
+  filesLost?: NotificationChannel[];
 }
 
 /** Hours in which emails, push messages and webhooks wait. The inbox is always up to date. */

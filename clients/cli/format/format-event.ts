@@ -17,6 +17,7 @@ import { updateText } from "../../shared/branch-text.ts";
 import { summaryOf } from "../../shared/call-summary.ts";
 import { creditText, moneyText } from "../../shared/cost-text.ts";
 import { type DiffLine, diffLines } from "../../shared/line-diff.ts";
+import { lossText } from "../../shared/loss-text.ts";
 import { readableTitle, subjectOf } from "../../shared/request-subject.ts";
 import { failureText, withoutFence } from "../../shared/turn-text.ts";
 import { fewLines, harmless, oneLine, type Style } from "../style.ts";
@@ -168,6 +169,8 @@ function eventLines(
       return event.exitCode === 0 ? "" : style("red", `  The command failed: ${harmless(event.message ?? `exit code ${event.exitCode}`)}`);
     case "checkpoint.failed":
       return style("yellow", `No checkpoint was stored. ${harmless(event.message)}`);
+    case "files_lost":
+      return style("yellow", lossText(event));
     case "changes.discarded":
       return style("dim", `  ${harmless(`${event.userId} discarded changes of ${event.path} (${event.discardId})`)}`);
     case "changes.restored":

@@ -41,6 +41,15 @@ export async function copySignInFields(home: string, { path, fields, source }: S
   if (!isDeepStrictEqual(before, after)) await writeHomeFile(home, path, JSON.stringify(after, null, 2));
 }
 
+/** Returns the text of an agent's settings without some fields. See `HomeFacts.signInFields`. */
+export async function withoutFields(text: string, fields: readonly string[]): Promise<string> {
+  return JSON.stringify(
+    fields.reduce((record, field) => withField(record, {}, field.split(".")), await recordIn(text)),
+    null,
+    2,
+  );
+}
+
 function withField(record: Fields, original: unknown, [name = "", ...deeper]: readonly string[]): Fields {
   const { [name]: present, ...others } = record;
   const wanted = isRecord(original) ? original[name] : undefined;

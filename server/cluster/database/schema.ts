@@ -20,6 +20,7 @@ import { REGISTRY_TRIGGERS } from "./tables/registry-triggers.ts";
 import { BRANCH_PATTERN_COLUMN, REPOSITORY_SETUP_COLUMNS, WORKER_LABELS_COLUMN } from "./tables/repository-setup.ts";
 import { ROOM_TABLES, VISITOR_USE_COLUMN } from "./tables/rooms.ts";
 import { SEARCH_TABLES } from "./tables/search.ts";
+import { SESSION_FILE_TABLES } from "./tables/session-files.ts";
 import { SQLITE_FUNCTIONS } from "./tables/sqlite-functions.ts";
 import { UPLOAD_PIECE_TABLE } from "./tables/upload-pieces.ts";
 
@@ -48,7 +49,9 @@ export const MIGRATIONS: readonly string[] = [
   BRANCH_PATTERN_COLUMN,
   REVIEW_TABLE,
   VISITOR_USE_COLUMN,
-  [BUCKET_COLUMN, MIRROR_TABLES, UPLOAD_PIECE_TABLE, PLACEMENT_TABLES, KEY_FILE_TABLE, WORKER_LABELS_COLUMN].join("\n"),
+  [BUCKET_COLUMN, SESSION_FILE_TABLES, MIRROR_TABLES, UPLOAD_PIECE_TABLE, PLACEMENT_TABLES, KEY_FILE_TABLE, WORKER_LABELS_COLUMN].join(
+    "\n",
+  ),
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

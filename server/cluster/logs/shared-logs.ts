@@ -53,7 +53,7 @@ export class SharedLogs {
   constructor(options: SharedLogsOptions) {
     this.#options = options;
     options.changes.subscribe(DELETED, (sessionId: string) => {
-      this.#removeCopy(sessionId).catch((error: unknown) =>
+      Promise.all([this.#removeCopy(sessionId), options.storage.files.sessions.removeCopy(sessionId)]).catch((error: unknown) =>
         options.logger.warn({ sessionId, error }, "removing the copy of a session failed"),
       );
     });

@@ -27,6 +27,11 @@ export class ClusterHealth {
       "Time since this gateway sent its last heartbeat that PostgreSQL has stored.",
       () => this.#heartbeatAge / 1000,
     );
+    gauge(
+      "unstored_sessions",
+      "Sessions whose files this gateway has failed to store in the bucket.",
+      () => cluster.storage.files.sessions.failing().length,
+    );
     gauge("change_position", "Number of the last shared change that this gateway has applied.", () => cluster.changes.position);
     metrics.addGauges(
       "diminuendo_cluster_waiting_turns",

@@ -1,3 +1,4 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type Claim, OwnedElsewhereError } from "../../core/util/gateways.ts";
@@ -9,10 +10,23 @@ import { claimedSessionId, SESSION, sessionKey } from "./session-ownership.ts";
 /** Time at rest after which a session is released, and interval of the check, in ms. */
 const REST_MS = 60_000;
 const CHECK_MS = 10_000;
+/** Interval of the removal of unused objects and local copies, in ms. */
+const TIDY_MS = 300_000;
 
 /** Continues the sessions of gateways that are gone, and releases those of this one that rest. */
 export function moveSessions(cluster: Cluster, directory: SessionDirectory, gate: TenantGate): void {
-  cluster.every(CHECK_MS, "releasing sessions failed", () => directory.releaseIdle(REST_MS));
+  const files = cluster.storage.files.sessions;
+  cluster.every(CHECK_MS, "releasing sessions failed", () => {
+    for (const [sessionId, tenantId] of cluster.sessions.unreleased) {
+      if (directory.loaded(tenantId, sessionId) === undefined && !files.failing().includes(sessionId))
+        directory.forget(tenantId, sessionId);
+    }
+    return directory.releaseIdle(REST_MS);
+  });
+  const tidy = () => files.tidy(Date.now() - LIMITS.workspaceIdle);
+  cluster.every(TIDY_MS, "removing old files of sessions failed", tidy);
+  // Sessions may have been deleted while this gateway was down. The next run reports a failure.
+  tidy().catch(() => undefined);
   const idleKeys = async () => {
     const tenantIds = (await tenantsWithLiveSessions(cluster.storage)).filter((tenantId) => gate.isActive(tenantId));
     // A registry that cannot be read is reported when its sessions are adopted.

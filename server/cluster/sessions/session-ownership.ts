@@ -22,6 +22,8 @@ export function claimedSessionId({ key }: Pick<Claim, "key">): string {
 
 /** Claims sessions for this gateway, and prepares their logs. */
 export class SessionOwnership implements SessionOwners {
+  /** Tenants of the sessions that have kept their claim, because their files could not be stored. */
+  readonly unreleased = new Map<string, string>();
   readonly #claims: Claims;
   readonly #placement: ClusterPlacement;
   readonly #storage: SharedStorage;
@@ -43,6 +45,7 @@ export class SessionOwnership implements SessionOwners {
       if (row === null) throw new Error(`The registry lacks the new session ${sessionId}.`);
       await this.#placement.arrive({ tenantId, sessionId }, row, true);
       await this.#storage.logs.open(sessionId, tenantId, { epoch: row.epoch, isNew: true });
+      this.#storage.files.sessions.open(tenantId, sessionId, true);
       this.#tally(row, null);
     } catch (error) {
       await this.release(tenantId, sessionId);
@@ -58,6 +61,9 @@ export class SessionOwnership implements SessionOwners {
     const [row] = await Promise.all([readSession(storage, tenantId, sessionId), storage.changes.sync()]);
     if (row === null) return null;
     await this.#placement.arrive({ tenantId, sessionId }, row);
+    storage.files.sessions.open(tenantId, sessionId, false);
+    // The log stays readable without the files. The failure has been logged, and each use of them repeats it.
+    if (this.#placement.runsHere(sessionId)) await storage.files.sessions.restore(sessionId)?.catch(() => undefined);
     await storage.logs.open(sessionId, tenantId, { epoch: row.epoch });
     const hydrated = await storage.hydrate(tenantId, sessionId);
     if (hydrated !== null) this.#tally(row, hydrated);
@@ -66,11 +72,20 @@ export class SessionOwnership implements SessionOwners {
 
   async release(tenantId: string, sessionId: string): Promise<void> {
     const key = sessionKey(sessionId);
+    if (!this.#claims.has(key)) this.unreleased.delete(sessionId);
     if (this.#claims.tenantOf(key) !== tenantId) return;
     this.#storage.logs.close(sessionId);
     this.#placement.depart(sessionId);
     // Only a session that was loaded has ended its agent by itself.
-    if (await this.endInherited(sessionId)) await this.#claims.release(key);
+    if (!(await this.endInherited(sessionId))) return;
+    // The registry of a tenant that is purged cannot be read.
+    const isDeleted = async () => (await readSession(this.#storage, tenantId, sessionId).catch(() => undefined)) === null;
+    await this.#storage.files.sessions.release(tenantId, sessionId, isDeleted).catch((error: unknown) => {
+      this.unreleased.set(sessionId, tenantId);
+      throw error;
+    });
+    this.unreleased.delete(sessionId);
+    await this.#claims.release(key);
   }
 
   endInherited(sessionId: string): Promise<boolean> {

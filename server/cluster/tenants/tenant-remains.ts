@@ -24,7 +24,7 @@ export class TenantRemains implements PurgeStep {
     const { database, logs, membership } = cluster;
     const found = await database.query<{ id: string }>("SELECT log_id AS id FROM log WHERE tenant_id = $1 GROUP BY log_id", [tenantId]);
     for (let at = 0; at < found.length; at += LOGS_AT_ONCE) await logs.remove(found.slice(at, at + LOGS_AT_ONCE).map(({ id }) => id));
-    for (const table of ["claims", "takeovers", "mirrors", "upload_pieces", "key_files"])
+    for (const table of ["claims", "takeovers", "session_files", "unused_segments", "mirrors", "upload_pieces", "key_files"])
       await database.query(`DELETE FROM ${table} WHERE tenant_id = $1`, [tenantId]);
     await database.persist(() => database.transaction((query) => removeFromSnapshots(query, tenantId)));
     await purgeIndex(database, tenantId);

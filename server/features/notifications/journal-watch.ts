@@ -86,6 +86,8 @@ export class JournalWatch {
       }
       case "budget.exceeded":
         return this.#budgetExceeded(tenantId, subject, (data as JournalData["budget.exceeded"]).period, time);
+      case "session.files_lost":
+        return this.#filesLost(tenantId, subject, time);
       case "job.dead":
         return this.#jobDead(tenantId, subject, data as JournalData["job.dead"]);
       case "webhook.disabled":
@@ -157,6 +159,15 @@ export class JournalWatch {
       ({ isWatched }) => isWatched,
       () => false,
     );
+  }
+
+  /** Notifies the creator of a session and the user of its last turn. */
+  async #filesLost(tenantId: string, subject: string, time: number): Promise<Statement[]> {
+    const session = await readSession(this.#options.storage, tenantId, subject.slice("sessions/".length));
+    if (session === null) return [];
+    const text = "The session has lost its worker. The latest changes to its files may be missing.";
+    const users = new Set([session.createdBy, session.turnUser ?? session.createdBy]);
+    return [...users].flatMap((userId) => notify({ userId, kind: "filesLost", title: session.name, text, subject, key: `lost ${time}` }));
   }
 
   /** Notifies whoever a job was for, otherwise the owners of the tenant. */

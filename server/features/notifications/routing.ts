@@ -22,6 +22,7 @@ export const DEFAULT_CHANNELS: Readonly<Record<ChosenKind, NotificationChannel[]
   budgetExceeded: ALL,
   approval: ALL,
   report: ALL,
+  filesLost: ALL,
 };
 
 /** Kinds for which somebody waits. */

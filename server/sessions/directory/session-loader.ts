@@ -14,6 +14,7 @@ import type { DirectoryServices } from "../session-hooks.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { incompleteForks, readSession, type StoredSession } from "../session-store.ts";
 import type { OpenTurn } from "../state/open-turn.ts";
+import { reportLoss } from "./report-loss.ts";
 
 /** Loads stored sessions. */
 export class SessionLoader {
@@ -78,6 +79,11 @@ export class SessionLoader {
     } else {
       runtime.recover(open && (await this.#withUnloggedUsage(runtime, open)));
     }
+    await storage.files.sessions.afterRestore(sessionId, async (loss, isLate) => {
+      if (isLate) await this.#finishRestore(tenantId, row);
+      if (loss !== null) await reportLoss(storage, runtime, loss);
+      if (isLate && !runtime.isHeld) await this.#services.hooks.onLoaded(tenantId, runtime);
+    });
     if (runtime.isHeld) placement.watch(runtime);
     else await this.#services.hooks.onLoaded(tenantId, runtime);
     runtime.resume();

@@ -35,8 +35,8 @@ const MAX_KEPT = 8;
 const MAX_REPORTS = 10;
 
 export interface GitSandboxesOptions extends Pick<ModuleContext, "logger"> {
-  /** Throws if nothing may run for a session on this gateway. */
-  readonly admit?: (sessionId: string) => void;
+  /** Waits for the folder of a session. Throws if nothing may run for it on this gateway. */
+  readonly admit?: (sessionId: string) => Promise<void> | null;
   readonly layout: Layout;
   readonly policy: Pick<SandboxPolicy, "isolationOf">;
 }
@@ -178,6 +178,7 @@ export class GitSandboxes {
   async #plan(tenantId: string, session: GitSession): Promise<Plan> {
     const { layout, policy } = this.#options;
     const [own, workspace] = [layout.workspace(session.id), resolve(workspaceOf(layout, session))];
+    await this.#options.admit?.(session.id);
     await createWorkspace(layout, session.id);
     const { agentType, restrictions } = session;
     const ofAgent = policy.isolationOf(agentType, restrictions?.hosts, tenantId) ?? policy.isolationOf(agentType, undefined, tenantId);
@@ -186,7 +187,6 @@ export class GitSandboxes {
     const mirror = rules === undefined || mountsOtherFolders(rules.launcher) ? await existingMirror(layout, tenantId, session) : null;
     const ignoreRules = await globalIgnoreRules(session);
     const inode = (await stat(workspace).catch(nullIfAbsent))?.ino;
-    this.#options.admit?.(session.id);
     await this.workspaces.restore(tenantId, session);
     return { workspace, mirror, isolation, ignoreRules, inode };
   }

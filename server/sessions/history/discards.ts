@@ -7,14 +7,15 @@ type DiscardEvent = ChangesDiscarded | ChangesRestored;
 const MAX_LISTED = 50;
 
 /** The events since the last prompt that the agent remembers, or since the start of its conversation. A command has no note. */
-const UNREPORTED = `
-  SELECT json FROM events
-  WHERE seq > coalesce((
+const IS_UNREPORTED = `seq > coalesce((
       SELECT seq FROM ${CONVERSATION}
       WHERE type = 'conversation.started'
         OR (type = 'turn_started' AND ${HAS_TEXT} AND json ->> '$.turnId' <> ? AND substr(json ->> '$.text', 1, 1) <> '/')
-      ORDER BY seq DESC LIMIT 1), 0)
-    AND type IN ('changes.discarded', 'changes.restored', 'session_rewound') ORDER BY seq`;
+      ORDER BY seq DESC LIMIT 1), 0)`;
+const UNREPORTED = `SELECT json FROM events WHERE ${IS_UNREPORTED} AND type IN ('changes.discarded', 'changes.restored', 'session_rewound') ORDER BY seq`;
+const UNREPORTED_LOSS = `SELECT seq FROM events WHERE ${IS_UNREPORTED} AND type = 'files_lost' LIMIT 1`;
+const LOSS_NOTE =
+  "[This session has lost its machine, and continues with the files that were stored last. Recent changes and commits may be missing, and no earlier process runs. Check the files before you rely on them.]";
 
 const OF_DISCARD = `
   SELECT json FROM events
@@ -23,6 +24,11 @@ const OF_DISCARD = `
 /** Returns the events of which the agent has not been informed before a turn. */
 export async function unreportedDiscards(query: Query, turnId: string): Promise<DiscardEvent[]> {
   return withoutRewound(await query<{ json: string }>(UNREPORTED, [turnId]));
+}
+
+/** Returns the text that informs an agent of lost files before a turn; null if there is no need. */
+export async function lossNote(query: Query, turnId: string): Promise<string | null> {
+  return (await query(UNREPORTED_LOSS, [turnId])).length === 0 ? null : LOSS_NOTE;
 }
 
 /** Returns the event of a discard, and that of its undo if there is one. */

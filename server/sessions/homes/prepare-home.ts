@@ -71,7 +71,7 @@ export async function prepareHomeForTerminal({ plan, ...preparation }: HomePrepa
   const before = await readHomeRecord(layout, sessionId);
   if (before === null) return prepareHome({ ...preparation, plan: { ...plan, signIns: [], signInFields: [] }, setup: NO_SETUP });
   await createLinkedParts(cache).catch(warn);
-  if (before.links.endsWith(`,${LINKS_VERSION}]`)) return;
+  if (before.links.endsWith(`,${LINKS_VERSION}]`) && before.links.includes(JSON.stringify(`${layout.files}/`).slice(0, -1))) return;
   await unlinkCache(layout.home(sessionId)).catch(warn);
   await Promise.all([linkCache, setPnpmStore].map((set) => set(layout.home(sessionId), cache).catch(warn)));
 }

@@ -40,7 +40,9 @@ export function processesModule({ storage, config, gate, logger, now }: ModuleCo
   return {
     onProcesses(message) {
       service.receive(message);
-      if (message.type === "processes") reaper.schedule();
+      if (message.type !== "processes") return;
+      reaper.schedule();
+      storage.files.sessions.touch(message.sessionId);
     },
     startInBackground: (...command) => startInBackground({ hosts, starter, service, now }, ...command),
     operations: { sessionProcesses: new SessionProcessesOperations({ storage, hosts, starter, service, ports: previews.ports, now }) },

@@ -121,19 +121,25 @@ export class SetupFiles {
     for (const path of paths) if (!signal.aborted && !isTracked(path)) await this.#remove(path);
   }
 
-  /** Returns the folders that a copy of the workspace can omit, and the content of `Layout.setupFiles` for that copy. */
-  async omissions(): Promise<{ readonly paths: readonly string[]; readonly record: string } | null> {
+  /**
+   * Returns the folders that a copy of the workspace can omit, and the content of `Layout.setupFiles` for that copy.
+   *
+   * @param unchanged folders of an earlier result that are not read again
+   */
+  async omissions(unchanged: readonly string[] = []): Promise<{ readonly paths: readonly string[]; readonly record: string } | null> {
     const written = await this.#read();
     if (written === null || !(await this.#hasSucceeded())) return null;
-    const { paths, after } = await this.#plan(written);
+    const { paths, after } = await this.#plan(written, unchanged);
     return { paths: [...paths, TRASH], record: JSON.stringify(after) };
   }
 
-  async #plan(written: Written): Promise<{ paths: string[]; after: Written }> {
+  async #plan(written: Written, unchanged: readonly string[] = []): Promise<{ paths: string[]; after: Written }> {
     const built = new Map(written.folders);
     const paths: string[] = [];
     for (const path of (await listWorkspace(this.#workspace)).folders) {
-      if ((await isBuildCache(this.#workspace, path)) || (await isAsBuilt(this.#workspace, path, built.get(path) ?? 0))) paths.push(path);
+      const isKnown = unchanged.includes(path) && built.has(path);
+      if (isKnown || (await isBuildCache(this.#workspace, path)) || (await isAsBuilt(this.#workspace, path, built.get(path) ?? 0)))
+        paths.push(path);
     }
     return { paths, after: { ...written, isDue: written.isDue === true || paths.some((path) => built.has(path)) } };
   }

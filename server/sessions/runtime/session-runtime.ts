@@ -9,6 +9,7 @@ import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import { uncoveredAgents } from "../../billing/budget.ts";
 import { TurnCharges, type TurnCredits } from "../../billing/turn-charges.ts";
 import type { Logger } from "../../core/observability/logger.ts";
+import type { FileActivity } from "../../core/storage/file-store/session-files.ts";
 import type { OpenTurns } from "../../core/storage/projections/session-database.ts";
 import { FileEditor, type SaveReport } from "../../files/workspace/versions/file-editor.ts";
 import { FileVersions } from "../../files/workspace/versions/file-versions.ts";
@@ -155,11 +156,15 @@ export class SessionRuntime {
       charges,
       files: this.#files,
       telemetry: this.#telemetry,
-      onActivity: () => services.onActivity(tenantId, this),
+      onActivity: () => {
+        services.onActivity(tenantId, this);
+        storage.files.sessions.touch(sessionId);
+      },
       onEffects: (effects) => this.#effects.run(effects),
       now,
     });
     this.#loop = loop;
+    storage.files.sessions.follow(sessionId, () => ({ writer: this.#writer, seq: log.lastSeq }));
     const hosts = this.#hosts;
     for (const { turnId } of queued) hosts.open(turnId);
     this.turn = new TurnControl({ record, loop, log, hosts, approvers, hooks });
@@ -291,6 +296,12 @@ export class SessionRuntime {
     return this.#change !== null || turnsBefore(this.#loop.state, this.#intake.recording) > ofAgent;
   }
 
+  get #writer(): FileActivity["writer"] {
+    if (this.#loop.state.active !== null && this.#loop.state.active.phase !== "starting") return "turn";
+    const processes = this.#services.hosts.processesOf(this.record.id)?.sessions.get(this.record.id)?.items;
+    return this.#change !== null || processes?.some(({ exitCode }) => exitCode === undefined) ? "other" : null;
+  }
+
   /** Whether the session can be dropped from memory without losing state. */
   get canUnload(): boolean {
     return this.#loop.state.queue.length === 0 && this.runningRequests === 0 && !this.#hasLeftTurn && this.isSettled;
@@ -405,9 +416,11 @@ export class SessionRuntime {
       if (how === "hold") this.#loop.dispatch({ kind: "hold", isHeld: true });
       if (how === "close") await this.close("rewound");
       await this.restoreWorkspace();
+      await this.#services.storage.files.sessions.expectChanges(this.record.id);
       await change();
     } finally {
       this.#change = null;
+      this.touchFolder();
       if (this.#loop.state.closing === "rewound") this.reopen();
       complete.resolve();
       if (how === "hold") this.#loop.dispatch({ kind: "hold", isHeld: false });
@@ -440,9 +453,26 @@ export class SessionRuntime {
       const appended = this.log.append(event);
       this.#projection.apply(event, appended);
       this.lastSettings.apply(event, appended);
-      this.mayHaveDiscards ||= event.type === "session_rewound" || event.type.startsWith("changes.");
+      this.mayHaveDiscards ||= event.type === "session_rewound" || event.type === "files_lost" || event.type.startsWith("changes.");
       this.mayBeCleared ||= event.type === "conversation.started";
+      if (event.type !== "process.output") this.#services.storage.files.sessions.touch(this.record.id);
     }
+  }
+
+  /** Reports that a person may have changed the session's folder. */
+  touchFolder(): void {
+    this.#services.storage.files.sessions.touch(this.record.id, true);
+  }
+
+  /** Whether `restoreFolder` has anything to do. */
+  get lacksFolder(): boolean {
+    return this.isHeld || this.#services.storage.files.sessions.isMissing(this.record.id);
+  }
+
+  /** See `SessionFiles.restore`. @throws GatewayError OWNER_UNAVAILABLE, OBJECTS_UNAVAILABLE */
+  restoreFolder(): Promise<void> {
+    this.assertPlaced();
+    return this.#services.storage.files.sessions.restore(this.record.id);
   }
 
   /**
@@ -455,8 +485,13 @@ export class SessionRuntime {
 
   /** See `ReducedWorkspaces.restore`. */
   async restoreWorkspace(): Promise<void> {
-    this.assertPlaced();
+    if (this.lacksFolder) await this.restoreFolder();
     return this.#services.workspaces.restore(this.log.tenantId, this.record);
+  }
+
+  /** See `SessionFiles.store`. */
+  storeFolder(): Promise<void> | null {
+    return this.#services.storage.files.sessions.store(this.log.tenantId, this.record.id);
   }
 
   /** Records that a clone has filled the workspace. Before the first turn, the start of the agent reads all files anyway. */

@@ -1,3 +1,4 @@
+import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import type { AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
@@ -13,7 +14,7 @@ import type { LastSettings } from "../agent/settings/last-settings.ts";
 import { readChoices } from "../agent/settings/read-choices.ts";
 import { readingOf } from "../git/checkpoint-files.ts";
 import type { CheckpointedSession } from "../git/checkpoints.ts";
-import { discardNote, unreportedDiscards } from "../history/discards.ts";
+import { discardNote, lossNote, unreportedDiscards } from "../history/discards.ts";
 import { EarlierConversation } from "../history/earlier-conversation.ts";
 import { countMessagesBefore, readConversationStart, upToDateQuery } from "../history/history.ts";
 import { summaryNote } from "../history/summaries.ts";
@@ -30,6 +31,9 @@ export interface SessionWorkspaceOptions {
   readonly logger: Logger;
 }
 
+/** Share of its duration for which the end of a turn waits for the bucket, and the shortest wait that can succeed, in ms. */
+const STORE_WAIT = { share: 0.07, minMs: 50 };
+
 /** Prepares the workspace of a session for its agent, and records it before and after each turn, as file versions and checkpoints. */
 export class SessionWorkspace {
   readonly #options: SessionWorkspaceOptions;
@@ -45,6 +49,7 @@ export class SessionWorkspace {
     const { layout } = storage;
     const { tenantId, id: sessionId } = session.log;
     const workspace = workspaceOf(layout, session.record);
+    await storage.files.sessions.restore(sessionId);
     await createWorkspace(layout, sessionId);
     const filesPlaced = (folder: string) => files.captureBaseline(folder, signal);
     const report = (elapsedMs: number, output?: string) => loop.dispatch({ kind: "starting", elapsedMs, ...omitUndefined({ output }) });
@@ -82,6 +87,15 @@ export class SessionWorkspace {
    * it, when it may; null if it may at once.
    */
   beforeTurn(turn: AcceptedTurn, stop: AbortSignal): Promise<AcceptedTurn> | null {
+    const { services, session } = this.#options;
+    const expected = services.storage.files.sessions.expectChanges(session.record.id);
+    const recorded = this.#recordStart(turn, stop);
+    if (expected === null || turn.startedBy === "agent") return recorded;
+    // Only a repository has discards, but any workspace can have lost files.
+    return Promise.all([recorded, expected]).then(([prepared]) => this.#withDiscards(prepared ?? turn));
+  }
+
+  #recordStart(turn: AcceptedTurn, stop: AbortSignal): Promise<AcceptedTurn> | null {
     const { services, session, files, logger } = this.#options;
     const { record, log } = session;
     const taking = services.checkpoints.beforeTurn(log.tenantId, session, turn, stop);
@@ -102,15 +116,16 @@ export class SessionWorkspace {
       .then(() => (taking === null ? turn : this.#withDiscards(turn)));
   }
 
-  /** Informs the agent of the changes that users have discarded since its last prompt. Never rejects. */
+  /** Informs the agent of the changes that users have discarded since its last prompt, and of lost files. Never rejects. */
   async #withDiscards(turn: AcceptedTurn): Promise<AcceptedTurn> {
     const { services, session, logger } = this.#options;
     // Agents expect a command at the start of the prompt.
     if (!session.mayHaveDiscards || turn.text.startsWith("/")) return turn;
     try {
-      const note = discardNote(await unreportedDiscards(await upToDateQuery(services.storage, session.record.id), turn.turnId));
+      const query = await upToDateQuery(services.storage, session.record.id);
+      const notes = [discardNote(await unreportedDiscards(query, turn.turnId)), await lossNote(query, turn.turnId)];
       session.mayHaveDiscards = false;
-      return note === null ? turn : { ...turn, text: `${note}\n\n${turn.text}` };
+      return { ...turn, text: [...notes.filter((note) => note !== null), turn.text].join("\n\n") };
     } catch (error) {
       logger.warn({ error }, "reading the discards failed");
       return turn;
@@ -130,6 +145,11 @@ export class SessionWorkspace {
     // The end of the turn follows.
     session.log.deferCommit(capturing);
     await capturing;
+    const waitMs = STORE_WAIT.share * (services.now() - (session.state.active?.startedAt ?? services.now()));
+    if (waitMs < STORE_WAIT.minMs) return;
+    const storing = services.storage.files.sessions.store(session.log.tenantId, session.record.id);
+    // The store reports and repeats what fails.
+    await waitAtMost(untilAborted(storing, stop), waitMs).catch(() => undefined);
   }
 
   /** Returns what the agent gets of the conversations before its own. Never rejects. */

@@ -223,6 +223,8 @@ async function recordAttachments(
   attachments: readonly Attachment[],
   options: AttachOptions,
 ): Promise<Required<Pick<AcceptedTurn, "attachments" | "shown">>> {
+  const [files, { tenantId, id }] = [options.services.storage.files.sessions, options.log];
+  await files.restore(id);
   let room = INLINE_ATTACHMENT_UNITS;
   const attached: Attached[] = [];
   for (const attachment of attachments) {
@@ -230,6 +232,8 @@ async function recordAttachments(
     room -= next.shown.data?.length ?? 0;
     attached.push(next);
   }
+  // Another gateway may run the turn.
+  if (attached.some(({ shown }) => shown.url !== undefined)) await files.store(tenantId, id);
   return { attachments: attached.map(({ recorded }) => recorded), shown: attached.map(({ shown }) => shown) };
 }
 

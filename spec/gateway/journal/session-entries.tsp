@@ -88,6 +88,13 @@ model SessionEntries {
     discardId: DiscardId;
   };
 
+  /** The session lost its worker, and may have lost changes to files. See `files_lost`. */
+  @withoutContent
+  `session.files_lost`: {
+    /** The files include the effects of all events up to this one. */
+    afterSeq: Count;
+  };
+
   /** A user committed files of the workspace. */
   @withoutContent
   `session.committed`: {

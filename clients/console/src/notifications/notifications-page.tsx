@@ -21,6 +21,7 @@ const KIND_NAMES: Record<Kind, string> = {
   automationFailed: "An automation has failed",
   turnEnded: "A turn has ended while I was away",
   jobDead: "A job has failed permanently",
+  filesLost: "A session may have lost files",
   webhookDisabled: "A webhook was disabled",
   budgetExceeded: "A budget was exceeded",
 };

@@ -3,6 +3,7 @@ import { useMemo } from "preact/hooks";
 import type { ConversationStarted, ProcessStarted } from "#sdk";
 import { processOf, type TurnView, type WorkspaceEvent } from "#sdk/view";
 import { updateText } from "../../../shared/branch-text.ts";
+import { lossText } from "../../../shared/loss-text.ts";
 import { Terminal } from "../content/terminal.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { agentTitle } from "../gateway/agents.ts";
@@ -48,6 +49,13 @@ function Line({ event, events }: { event: Exclude<ShownEvent, ProcessStarted>; e
         <p class="note">
           <Icon name="alert" />
           <span>{visibleText(`No checkpoint was stored, so a rewind to here does not restore commits. ${event.message}`)}</span>
+        </p>
+      );
+    case "files_lost":
+      return (
+        <p class="note">
+          <Icon name="alert" />
+          <span>{lossText(event)}</span>
         </p>
       );
     case "commit.created":

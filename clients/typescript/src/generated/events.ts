@@ -29,6 +29,7 @@ import type {
   FileList,
   FileRestored,
   FileSaved,
+  FilesLost,
   FilesSkipped,
   FlagsChanged,
   Heartbeat,
@@ -157,6 +158,7 @@ export interface EventMap {
   files_skipped: FilesSkipped;
   "checkpoint.created": CheckpointCreated;
   "checkpoint.failed": CheckpointFailed;
+  files_lost: FilesLost;
   "changes.discarded": ChangesDiscarded;
   "changes.restored": ChangesRestored;
   "commit.created": CommitCreated;
@@ -244,6 +246,7 @@ export type DurableEventMap = Pick<
   | "files_skipped"
   | "checkpoint.created"
   | "checkpoint.failed"
+  | "files_lost"
   | "changes.discarded"
   | "changes.restored"
   | "commit.created"

@@ -34,6 +34,7 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "session.rewound": "rewound the session",
   "session.file_restored": "restored a file in the session",
   "session.file_saved": "saved a file in the session",
+  "session.files_lost": "may have lost files of the session",
   "session.changes_discarded": "discarded changes in the session",
   "session.changes_restored": "undid a discard in the session",
   "session.committed": "committed files in the session",

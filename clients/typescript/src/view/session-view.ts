@@ -17,6 +17,7 @@ import type {
   FileChanged,
   FileRestored,
   FileSaved,
+  FilesLost,
   FilesSkipped,
   McpServerFailed,
   Media,
@@ -119,6 +120,7 @@ export type WorkspaceEvent =
   | ChangesDiscarded
   | ChangesRestored
   | CheckpointFailed
+  | FilesLost
   | CommitCreated
   | CommitDelivered
   | BranchUpdated

@@ -113,6 +113,7 @@ export class ViewDraft {
       case "changes.discarded":
       case "changes.restored":
       case "checkpoint.failed":
+      case "files_lost":
       case "commit.created":
       case "commit.delivered":
       case "branch.updated":

@@ -27,7 +27,7 @@ export interface StoredSession {
   readonly program?: string;
   /** Changes before each turn, so that a fork notices later turns. Absent if the agent cannot fork. */
   readonly revision?: string;
-  /** Workspace of a fork, until the agent was notified that the paths in its session are those of the original. */
+  /** Workspace of a fork or a moved session, until the agent was notified that the paths in its session are outdated. */
   readonly movedTo?: string;
   /** Hashes of the notices about the agent's set-up that the session has shown, and that still applied at its last start. */
   readonly notices?: readonly string[];

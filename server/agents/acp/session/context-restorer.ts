@@ -105,7 +105,7 @@ export class ContextRestorer {
   /** Reports its workspace to the agent of a fork. It would otherwise change the original's files, by the paths of its earlier tool calls. */
   #withMove(prompt: ContentBlock[]): ContentBlock[] {
     if (this.#movedTo === undefined) return prompt;
-    const note = `This conversation was forked. It continues in ${this.#movedTo}, which has copies of the files. The working directory of the earlier messages belongs to another session now: do not use its absolute paths.`;
+    const note = `This conversation was forked or moved. It continues in ${this.#movedTo}, which has copies of the files. The working directory of the earlier messages no longer belongs to this session: do not use its absolute paths.`;
     return this.#with(prompt, "workspace:///fork.txt", note);
   }
 

@@ -83,7 +83,7 @@ const RULES: readonly FolderRule[] = [
   { ...OMITTED, paths: ["encryption-keys", "api-keys/secret", ACCOUNT_SECRETS, "sandbox-defaults"].map((path) => `${path}.${ANY_UUID}`) },
   { ...OMITTED, paths: ["assistant.json.new", "concordance-keys.json.new", "git-proxy.new", "identity/*.new", "sessions/*/*.new"] },
   { ...OMITTED, paths: ["audiences.json.new", "authorities.pem.new", "open-logs.new", "process.new", "restart-rejected.new"] },
-  { ...OMITTED, paths: ["sandbox-switch.*", "grantable-hosts.new", "tenants/*/host-grants.json.new"] },
+  { ...OMITTED, paths: ["sandbox-switch.*", "session-copies", "grantable-hosts.new", "tenants/*/host-grants.json.new"] },
   // Scratch space, and copies of the accounts from before an upgrade.
   { ...OMITTED, paths: [...below("sessions/*", "delivery", "git-*", "lfs-push"), "tenants/*/configuration.part*"] },
   { ...OMITTED, paths: ["identity/identity.db.before-*"] },

@@ -2,6 +2,7 @@ import type { SealedRecords } from "../../security/sealed-secrets.ts";
 import { ON_DISK, type SmallFiles } from "../../util/small-files.ts";
 import type { Layout } from "../data-folder/layout.ts";
 import type { ObjectStore } from "./object-store.ts";
+import { type SessionFiles, sessionsInFolder } from "./session-files.ts";
 import type { UploadBytes } from "./upload-bytes.ts";
 
 /**
@@ -21,16 +22,6 @@ export interface FileStore {
   readonly mirrors: MirrorFiles;
 
   readonly keys: KeyFileStore;
-}
-
-/** The folders of sessions. */
-export interface SessionFiles {
-  /** Brings the local folder up to date. Only for the owner. The workspace may be reduced afterwards. */
-  restore(tenantId: string, sessionId: string): Promise<void>;
-  /** Stores what has changed in the local folder. Only for the owner. */
-  store(tenantId: string, sessionId: string): Promise<void>;
-  /** Calls a function with a layout in which it can read the folder of a session that any gateway may own. */
-  read<T>(tenantId: string, sessionId: string, use: (layout: Layout) => Promise<T>): Promise<T>;
 }
 
 /** The git objects that sessions borrow from mirrors. */
@@ -80,7 +71,7 @@ export function folderStore(layout: Layout): FileStore {
     uploads: null,
     removeTenant: done,
 
-    sessions: { restore: done, store: done, read: (_tenantId, _sessionId, use) => use(layout) },
+    sessions: sessionsInFolder(layout),
 
     mirrors: FOLDER_MIRRORS,
 

@@ -23,6 +23,7 @@ const RECORDED = new Set<string>([
   "conversation.started",
   "file_restored",
   "file_saved",
+  "files_lost",
   "changes.discarded",
   "changes.restored",
   "commit.created",
@@ -156,6 +157,8 @@ function toEventEntry(event: DurableEvent): EventEntry | null {
       const { iteration, size, hash, userId } = event;
       return { type: `session.${event.type}`, data: { iteration }, before: null, after: { iteration, size, hash }, userId };
     }
+    case "files_lost":
+      return { type: "session.files_lost", data: { afterSeq: event.afterSeq } };
     case "changes.discarded":
     case "changes.restored": {
       const data = { discardId: event.discardId };

@@ -6,6 +6,7 @@ const REASONS: Readonly<Partial<Record<NotificationKind, string>>> = {
   request: "An agent waits for you",
   turnEnded: "A turn has ended",
   jobDead: "A job has failed",
+  filesLost: "A session may have lost files",
   webhookDisabled: "A webhook was switched off",
   automationFailed: "An automation has failed",
   budgetExceeded: "A budget is spent",

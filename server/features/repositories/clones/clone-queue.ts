@@ -127,6 +127,8 @@ export class CloneQueue {
       });
       await git.checkpoints.take(tenantId, session, signal, checkout).catch(warn("the first checkpoint of a clone failed"));
       await session.cloned(signal).catch(warn("storing the first versions of files failed"));
+      // A clone that is ready is never made again.
+      await session.storeFolder();
       // Directly before the report, from which on `renameBranch` changes the clone itself.
       if (record.source !== null && record.source.branch !== first) await this.#moveBranch(tenantId, record, first, record.source.branch);
       if (signal.aborted) return CANCELLED;

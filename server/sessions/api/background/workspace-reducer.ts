@@ -110,6 +110,8 @@ export class WorkspaceReducer {
   async #sweep(): Promise<void> {
     const { storage, platform, directory, now } = this.#options;
     if (this.#closed.signal.aborted) return;
+    // A copy of what the bucket has is removed whole.
+    if (this.#isLow) await storage.files.sessions.tidy(now() - LIMITS.workspaceIdleOnLowDisk);
     const since = Number(await addFact(platform, "reducingSince", String(this.#startedAt)));
     const isInGrace = (updatedAt: number) => updatedAt < since && now() < since + LIMITS.workspaceIdle;
     for (const tenantId of await directory.tenants()) {

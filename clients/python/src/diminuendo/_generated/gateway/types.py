@@ -2107,6 +2107,22 @@ class CheckpointFailed(TypedDict):
     message: ErrorMessage
 
 
+class FilesLost(TypedDict):
+    """The session has lost its worker, which may have had changes that were not stored yet. It continues with the files that were stored last.
+    No event is lost, but file versions and checkpoints of the events between `afterSeq` and this one may be missing.
+    """
+
+    type: Literal["files_lost"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    afterSeq: Count
+    """The files include the effects of all events up to this one."""
+    storedAt: NotRequired[UnixMillis]
+    """The files include all changes before this time. Absent if nothing was stored."""
+
+
 DiscardId: TypeAlias = str
 """ID of a discard, assigned by the gateway."""
 
@@ -2386,6 +2402,7 @@ DurableEvent: TypeAlias = Union[
     ConversationStarted,
     CheckpointCreated,
     CheckpointFailed,
+    FilesLost,
     ChangesDiscarded,
     ChangesRestored,
     CommitCreated,
@@ -6332,6 +6349,7 @@ NotificationKind: TypeAlias = Union[
     str,
     Literal["request"],
     Literal["turnEnded"],
+    Literal["filesLost"],
     Literal["jobDead"],
     Literal["webhookDisabled"],
     Literal["automationFailed"],
@@ -7870,6 +7888,8 @@ class NotificationChannels(TypedDict):
     """An automation waits for a decision."""
     report: NotRequired[list[NotificationChannel]]
     """An automation reports a result."""
+    filesLost: NotRequired[list[NotificationChannel]]
+    """A session may have lost files."""
 
 
 QuietHours = TypedDict(
@@ -9432,6 +9452,7 @@ SessionStreamEvent: TypeAlias = Union[
     ConversationStarted,
     CheckpointCreated,
     CheckpointFailed,
+    FilesLost,
     ChangesDiscarded,
     ChangesRestored,
     CommitCreated,

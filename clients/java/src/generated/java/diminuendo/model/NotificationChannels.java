@@ -14,6 +14,7 @@ import java.util.List;
  * @param budgetExceeded A soft limit of the budget was exceeded. Optional.
  * @param approval An automation waits for a decision. Optional.
  * @param report An automation reports a result. Optional.
+ * @param filesLost A session may have lost files. Optional.
  */
 public record NotificationChannels(
     List<String> request,
@@ -23,7 +24,8 @@ public record NotificationChannels(
     List<String> automationFailed,
     List<String> budgetExceeded,
     List<String> approval,
-    List<String> report) {
+    List<String> report,
+    List<String> filesLost) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
@@ -35,6 +37,7 @@ public record NotificationChannels(
     private List<String> budgetExceeded;
     private List<String> approval;
     private List<String> report;
+    private List<String> filesLost;
 
     private Builder() {}
 
@@ -54,7 +57,9 @@ public record NotificationChannels(
     public Builder approval(List<String> value) { this.approval = value; return this; }
     /** An automation reports a result. Optional. */
     public Builder report(List<String> value) { this.report = value; return this; }
+    /** A session may have lost files. Optional. */
+    public Builder filesLost(List<String> value) { this.filesLost = value; return this; }
 
-    public NotificationChannels build() { return new NotificationChannels(request, turnEnded, jobDead, webhookDisabled, automationFailed, budgetExceeded, approval, report); }
+    public NotificationChannels build() { return new NotificationChannels(request, turnEnded, jobDead, webhookDisabled, automationFailed, budgetExceeded, approval, report, filesLost); }
   }
 }

@@ -1,0 +1,132 @@
+import { closeSync, constants, fstatSync, lstatSync, openSync, read, readdirSync, readlinkSync, readSync, type Stats } from "node:fs";
+import { realpath } from "node:fs/promises";
+import { promisify } from "node:util";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
+import { nullIfAbsent } from "../../../core/util/files.ts";
+import { OpenFolder } from "../../../core/util/open-folder.ts";
+import { yieldIfBusy } from "../../../core/util/time-slice.ts";
+import { nullIfUnreadable } from "../../../sessions/reduction/rebuildable.ts";
+import { locate } from "./manifest.ts";
+
+/* The disk is local, so small calls are synchronous, in slices: that takes a fifth of the CPU time. */
+
+/** Metadata by path. An entry with the same stamp is unchanged; an empty stamp proves nothing. */
+export type Stamps = Map<string, string>;
+
+/** An entry that may have changed. */
+export interface Found {
+  readonly path: string;
+  readonly stats: Stats;
+  readonly target?: string;
+}
+
+/** Time within which a file can change again without getting another stamp, in ms. */
+const TICK_MS = 20;
+/** Leaves room for the path of the session's folder. */
+const MAX_PATH_BYTES = 3500;
+const PIECE_BYTES = 256 * 1024;
+
+const readPiece = promisify(read);
+
+export function stampOf(stats: Stats): string {
+  return stats.isDirectory() ? String(stats.mode) : [stats.ino, stats.size, Math.round(stats.ctimeMs * 1000)].join();
+}
+
+/** Reads the folder of a session while its programs may change it. Follows no link in it. */
+export class FolderScan {
+  readonly #root: string;
+  /** It may be in `Layout.workspaces`. */
+  readonly #workspace: string;
+
+  private constructor(root: string, workspace: string) {
+    this.#root = root;
+    this.#workspace = workspace;
+  }
+
+  /** Returns null if the session has no folder. */
+  static async of(layout: Layout, sessionId: string): Promise<FolderScan | null> {
+    const root = await realpath(layout.session(sessionId)).catch(nullIfAbsent);
+    return root === null ? null : new FolderScan(root, layout.workspace(sessionId));
+  }
+
+  /** Returns the stamps of all folders, files and links, and the entries whose stamp is not the known one. */
+  async list(known: Stamps, omits: (path: string, stats: Stats) => boolean): Promise<{ stamps: Stamps; changed: Found[] }> {
+    const [stamps, changed]: [Stamps, Found[]] = [new Map(), []];
+    const walk = async (folder: OpenFolder, prefix: string): Promise<void> => {
+      const names = orNull(() => readdirSync(folder.location, "latin1")) ?? [];
+      for (const name of prefix === "" ? new Set([...names, "workspace"]) : names) {
+        const pause = yieldIfBusy();
+        if (pause !== undefined) await pause;
+        const path = prefix + name;
+        const location = path === "workspace" ? this.#workspace : locate(folder.location, name);
+        const stats = path.length > MAX_PATH_BYTES ? null : orNull(() => lstatSync(location));
+        if (stats === null || !(stats.isFile() || stats.isDirectory() || stats.isSymbolicLink()) || omits(path, stats)) continue;
+        const stamp = stampOf(stats);
+        if (stamp !== known.get(path)) {
+          const target = stats.isSymbolicLink() ? orNull(() => readlinkSync(location, "latin1")) : undefined;
+          if (target === null) continue;
+          changed.push({ path, stats, ...(target !== undefined && { target }) });
+        }
+        stamps.set(path, !stats.isDirectory() && isRecent(stats) ? "" : stamp);
+        if (stats.isDirectory()) await orNull(() => OpenFolder.openUnlessLinkSync(location))?.use((child) => walk(child, `${path}/`));
+      }
+    };
+    await OpenFolder.openUnlessLinkSync(this.#root).use((root) => walk(root, ""));
+    return { stamps, changed };
+  }
+
+  /** Passes the content of a file to a function. Returns null if it is no readable file any more. */
+  async read<Result>({ path, stats }: Found, use: (pieces: AsyncIterable<Buffer>) => Promise<Result>): Promise<Result | null> {
+    await yieldIfBusy();
+    const file = orNull(() => this.#open(path));
+    if (file === null) return null;
+    try {
+      const opened = fstatSync(file);
+      // It may have grown since it was listed, also by terabytes of holes.
+      return opened.isFile() ? await use(piecesOf(file, Math.min(opened.size, 2 * stats.size + PIECE_BYTES))) : null;
+    } finally {
+      closeSync(file);
+    }
+  }
+
+  #open(path: string): number {
+    const isInWorkspace = path.startsWith("workspace/");
+    const names = path.split("/").slice(isInWorkspace ? 1 : 0);
+    let folder = OpenFolder.openUnlessLinkSync(isInWorkspace ? this.#workspace : this.#root);
+    try {
+      for (const name of names.slice(0, -1)) {
+        const parent = folder;
+        folder = OpenFolder.openUnlessLinkSync(locate(parent.location, name));
+        parent.close();
+      }
+      return openSync(locate(folder.location, names.at(-1) ?? ""), constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
+    } finally {
+      folder.close();
+    }
+  }
+}
+
+/** Some file systems store whole seconds. */
+function isRecent({ ctimeMs }: Stats): boolean {
+  return Math.abs(Date.now() - ctimeMs) < TICK_MS + (ctimeMs % 1000 === 0 ? 1000 : 0);
+}
+
+async function* piecesOf(file: number, size: number): AsyncGenerator<Buffer> {
+  for (let at = 0; at < size; ) {
+    const piece = Buffer.allocUnsafe(Math.min(PIECE_BYTES, size - at));
+    const length = size <= PIECE_BYTES ? readSync(file, piece) : (await readPiece(file, piece, 0, piece.length, null)).bytesRead;
+    if (length === 0) return;
+    at += length;
+    yield piece.subarray(0, length);
+  }
+}
+
+/** Returns null for an entry that is gone or unreadable, or has become one of another kind. */
+function orNull<Result>(call: () => Result): Result | null {
+  try {
+    return call();
+  } catch (error) {
+    const failure = error as NodeJS.ErrnoException;
+    return failure.code === "EINVAL" || failure.code === "ENXIO" ? null : nullIfUnreadable(failure);
+  }
+}

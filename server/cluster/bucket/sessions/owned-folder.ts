@@ -1,0 +1,218 @@
+import { randomUUID } from "node:crypto";
+import { existsSync } from "node:fs";
+import { mkdir, rename } from "node:fs/promises";
+import type { Logger } from "../../../core/observability/logger.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
+import { removeSessionFiles } from "../../../core/storage/data-folder/remove-tree.ts";
+import type { MirrorFiles } from "../../../core/storage/file-store/file-store.ts";
+import type { ObjectStore } from "../../../core/storage/file-store/object-store.ts";
+import type { FileActivity, FileLoss } from "../../../core/storage/file-store/session-files.ts";
+import { syncDisk } from "../../../core/util/durable-files.ts";
+import { SerialQueue } from "../../../core/util/queues.ts";
+import type { Query } from "../../database/database.ts";
+import type { CopyRecords } from "./copy-records.ts";
+import { FolderScan, type Stamps } from "./folder-scan.ts";
+import { Manifest } from "./manifest.ts";
+import { adaptToPlace, realWorkspace } from "./moved-folder.ts";
+import { packFolder } from "./pack-folder.ts";
+import { DamagedFilesError, SegmentReader } from "./segment-reader.ts";
+import { borrowedMirror, SETUP_FILES, selectFiles } from "./selection.ts";
+import { announceSegment, NO_ROW, readRow, type StateRow, type StoredState, writeRow } from "./state-rows.ts";
+import { unpackFolder } from "./unpack-folder.ts";
+
+export interface FolderServices {
+  /** ID of the gateway. */
+  readonly id: string;
+  readonly layout: Layout;
+  readonly query: Query;
+  readonly objects: ObjectStore;
+  readonly mirrors: Pick<MirrorFiles, "store" | "restore">;
+  readonly records: CopyRecords;
+  readonly logger: Logger;
+}
+
+/** The local folder of a session that this gateway owns. Calls of `restore`, `store` and `rest` must not overlap. */
+export class OwnedFolder {
+  readonly tenantId: string;
+  /** Returns what the session is doing. */
+  activity: () => FileActivity = () => ({ writer: null, seq: this.#row.seq });
+  readonly #services: FolderServices;
+  readonly #sessionId: string;
+  readonly #reader: SegmentReader;
+  readonly #writes = new SerialQueue();
+  #row = NO_ROW;
+  #copyId: string = randomUUID();
+  #hasRecord = false;
+  /** That of the row; null until it is needed. */
+  #manifest: Manifest | null = null;
+  /** Those of the entries that the row's state has. */
+  #stamps: Stamps = new Map();
+  #rebuildable: readonly string[] = [];
+  /** Number of calls of `expectChanges`. */
+  #announced = 0;
+  /** The last moment at which the bucket is known to have had everything. A look that finds nothing writes no row. */
+  #storedUntil: Partial<Pick<StateRow, "seq" | "storedAt">> = {};
+
+  constructor(services: FolderServices, tenantId: string, sessionId: string) {
+    this.#services = services;
+    this.tenantId = tenantId;
+    this.#sessionId = sessionId;
+    this.#reader = new SegmentReader(services.objects, tenantId);
+  }
+
+  /** The loss that the log does not report yet. */
+  get loss(): FileLoss | null {
+    const { isLost, seq, storedAt } = this.#row;
+    return isLost ? { afterSeq: seq, ...(storedAt !== null && { storedAt }) } : null;
+  }
+
+  /** Call it when the session continues with the restored folder, and its log reports `loss`. */
+  resume(): Promise<void> {
+    if (this.#row.unstoredIn === null) this.#storedUntil = { seq: this.activity().seq, storedAt: Date.now() };
+    return this.#write(() => (this.#row.isLost ? { isLost: false } : null));
+  }
+
+  /** Replaces the folder unless it is current. */
+  async restore(): Promise<void> {
+    const [{ layout, query, records, mirrors }, id] = [this.#services, this.#sessionId];
+    const row = await readRow(query, this.tenantId, id);
+    this.#row = row;
+    if (row === NO_ROW) return;
+    const current = row.state === null || existsSync(layout.session(id)) ? await records.current(id, row) : null;
+    const mirror = row.state?.mirror ?? null;
+    if (current === null) await records.remove(id);
+    if (mirror !== null && (current === null || !existsSync(layout.mirror(this.tenantId, mirror))))
+      await mirrors.restore(this.tenantId, mirror);
+    if (current !== null) [this.#copyId, this.#hasRecord, this.#stamps] = [current.id, true, await records.readStamps(id, row.revision)];
+    else if (row.state !== null) await this.#download(row.state);
+    // The new revision outdates the lost copy, in case that its disk returns.
+    if (row.unstoredIn !== null && row.unstoredIn !== this.#copyId)
+      await this.#write(() => ({ revision: randomUUID(), unstoredIn: null, isLost: true }));
+  }
+
+  /** Records that the folder may differ from the bucket from now on. */
+  expectChanges(): Promise<void> {
+    this.#announced++;
+    return this.#markUnstored();
+  }
+
+  /** Stores the changes. @param isThorough whether to look for changes in the output of the set-up command, too */
+  async store(isThorough: boolean): Promise<void> {
+    const [announced, { writer, seq }, storedAt] = [this.#announced, this.activity(), Date.now()];
+    if (writer !== null) await this.#markUnstored();
+    const wasMarked = this.#row.unstoredIn !== null;
+    const progress = (): Partial<StateRow> => {
+      const rests = writer === null && announced === this.#announced && this.activity().writer === null;
+      return { ...(!this.#row.isLost && { seq, storedAt }), ...(rests && { unstoredIn: null }) };
+    };
+    const hasChanged = await this.#upload(isThorough || (wasMarked && writer === null), progress);
+    if (!hasChanged && this.#row.unstoredIn !== null) await this.#write(progress);
+    if (!this.#row.isLost) this.#storedUntil = { seq, storedAt };
+  }
+
+  /** Prepares a stored folder for its next use on this disk. */
+  async rest(): Promise<void> {
+    if (this.#hasRecord) await this.#services.records.writeStamps(this.#sessionId, this.#row.revision, this.#stamps);
+  }
+
+  /** Resolves when no change of the row is under way. */
+  settled(): Promise<void> {
+    return this.#write(() => null);
+  }
+
+  async #download(state: StoredState): Promise<void> {
+    const [{ layout, records }, id] = [this.#services, this.#sessionId];
+    const mirror = state.mirror === null ? null : layout.mirror(this.tenantId, state.mirror);
+    const manifest = await this.#reader.manifest(state.segments);
+    await records.withScratch(async (folder) => {
+      this.#stamps = await unpackFolder({ reader: this.#reader, manifest, folder, mirror });
+      await this.#record([]);
+      await mkdir(layout.sessions, { recursive: true });
+      await removeSessionFiles(layout, id);
+      await rename(folder, layout.session(id));
+    });
+    await adaptToPlace(layout, id, mirror, state.workspace);
+    await syncDisk(layout.session(id));
+    await this.#record([this.#row.revision]);
+    this.#manifest = manifest;
+  }
+
+  /** Returns false if the bucket has the present state already. */
+  async #upload(isThorough: boolean, progress: () => Partial<StateRow>): Promise<boolean> {
+    const [{ layout, query, objects, mirrors, records }, id, { tenantId }] = [this.#services, this.#sessionId, this];
+    const scan = await FolderScan.of(layout, id);
+    if (scan === null) return this.#assertIntact().then(() => false);
+    const selection = await selectFiles(layout, id, isThorough ? [] : this.#rebuildable);
+    if (selection.rebuildable.join() !== this.#rebuildable.join() && this.#stamps.has(SETUP_FILES)) this.#stamps.set(SETUP_FILES, "");
+    this.#rebuildable = selection.rebuildable;
+    const found = await scan.list(this.#stamps, selection.omits);
+    if (found.changed.length === 0 && found.stamps.size === this.#stamps.size) return false;
+    // Sessions of agents that use no files cost no object.
+    if (this.#row.state === null && found.stamps.size === 1 && found.stamps.has("workspace")) return false;
+    const manifest = await this.#takeBase();
+    const isShortened = manifest.segments.length < (this.#row.state?.segments.length ?? 0);
+    const listing = isShortened ? await scan.list(new Map(), selection.omits) : found;
+    return records.withScratch(async (file) => {
+      const { segment, stamps } = await packFolder({ scan, selection, checkpoints: layout.checkpoints(id), manifest, listing, file });
+      const hasChanged = segment !== null || isShortened;
+      if (hasChanged) {
+        await this.#markUnstored();
+        const mirror = (await borrowedMirror(layout, tenantId, id)) ?? this.#row.state?.mirror ?? null;
+        if (mirror !== null) await mirrors.store(tenantId, mirror);
+        if (segment !== null) await announceSegment(query, tenantId, segment).then(() => objects.put(tenantId, segment.hash, file));
+        await this.#assertIntact();
+        const state = { segments: [...manifest.segments], mirror, workspace: realWorkspace(layout, id) };
+        await this.#write(() => ({ ...progress(), revision: randomUUID(), state }));
+      }
+      [this.#manifest, this.#stamps] = [manifest, stamps];
+      return hasChanged;
+    });
+  }
+
+  /** Returns the manifest on which the next segment builds. If the bucket has lost an index, this copy replaces all segments. */
+  async #takeBase(): Promise<Manifest> {
+    const [known, segments] = [this.#manifest, this.#row.state?.segments ?? []];
+    this.#manifest = null;
+    try {
+      const manifest = known ?? (await this.#reader.manifest(segments));
+      const kept = manifest.segmentsToKeep();
+      return kept === segments.length ? manifest : await this.#reader.manifest(segments.slice(0, kept));
+    } catch (error) {
+      await this.#markUnstored();
+      if (!(error instanceof DamagedFilesError)) throw error;
+      this.#services.logger.error(
+        { tenantId: this.tenantId, sessionId: this.#sessionId, error },
+        "replacing the damaged files of a session",
+      );
+      return new Manifest();
+    }
+  }
+
+  /** Keeps a disk that was emptied under a running gateway from replacing the stored files. */
+  async #assertIntact(): Promise<void> {
+    const [{ layout, records }, id] = [this.#services, this.#sessionId];
+    if (this.#row.state === null || (existsSync(layout.session(id)) && (await records.read(id))?.id === this.#copyId)) return;
+    throw new Error("The local copy of the session has disappeared.");
+  }
+
+  #markUnstored(): Promise<void> {
+    return this.#write(() => (this.#row.unstoredIn === null ? { ...this.#storedUntil, unstoredIn: this.#copyId } : null));
+  }
+
+  /** Changes the row. The record comes first, so that the copy is current whether or not a killed gateway has committed. */
+  #write(change: () => Partial<StateRow> | null): Promise<void> {
+    return this.#writes.run("", async () => {
+      const [before, fields] = [this.#row, change()];
+      if (fields === null) return;
+      const after = { ...before, ...fields };
+      if (!this.#hasRecord || after.revision !== before.revision) await this.#record([before.revision, after.revision]);
+      await writeRow(this.#services.query, [this.#services.id, this.tenantId, this.#sessionId], before, after);
+      this.#row = after;
+    });
+  }
+
+  async #record(revisions: readonly string[]): Promise<void> {
+    await this.#services.records.write(this.#sessionId, { tenantId: this.tenantId, id: this.#copyId, revisions });
+    this.#hasRecord = true;
+  }
+}

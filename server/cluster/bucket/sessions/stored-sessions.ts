@@ -1,0 +1,255 @@
+import { mkdir, symlink } from "node:fs/promises";
+import { join } from "node:path";
+import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
+import type { FileActivity, RestoreListener, SessionFiles } from "../../../core/storage/file-store/session-files.ts";
+import { BoundedMap } from "../../../core/util/bounded-map.ts";
+import { CoalescedTask, SerialQueue } from "../../../core/util/queues.ts";
+import { CopyRecords } from "./copy-records.ts";
+import type { Manifest } from "./manifest.ts";
+import { adaptToPlace } from "./moved-folder.ts";
+import { type FolderServices, OwnedFolder } from "./owned-folder.ts";
+import { SegmentReader } from "./segment-reader.ts";
+import { NotOwnerError, readRow, removeRow, type StateRow } from "./state-rows.ts";
+import { StoreTimer } from "./store-timer.ts";
+import { entriesAt, unpackFolder } from "./unpack-folder.ts";
+
+/** A session that runs on this gateway. */
+interface Owned {
+  readonly folder: OwnedFolder;
+  readonly timer: StoreTimer;
+  readonly stores: CoalescedTask;
+  /** Nothing is stored before that. */
+  isRestored: boolean;
+  restoring?: Promise<void>;
+  resume?: (isLate: boolean) => Promise<void>;
+  /** Whether the last store has failed. */
+  isFailing: boolean;
+}
+
+/** Number of manifests that `read` keeps. */
+const CACHED_MANIFESTS = 8;
+/** Takes objects that are due. Another gateway repeats the removal after some minutes. */
+const TAKE_UNUSED = `
+  UPDATE unused_segments SET remove_at = now() + interval '5 minutes'
+  WHERE hash = ANY (ARRAY(SELECT hash FROM unused_segments WHERE remove_at <= now() ORDER BY remove_at LIMIT 100 FOR UPDATE SKIP LOCKED))
+  RETURNING hash, tenant_id AS "tenantId"`;
+const REVISIONS = `SELECT session_id AS id, revision, unstored_in AS "unstoredIn" FROM session_files WHERE session_id = ANY ($1)`;
+
+/** The folders of sessions in a bucket, and their copies on this disk. */
+export class StoredSessions implements SessionFiles {
+  readonly #services: FolderServices;
+  readonly #owned = new Map<string, Owned>();
+  /** Orders all work on the folder of a session. */
+  readonly #queue = new SerialQueue();
+  /** By revision. */
+  readonly #manifests = new BoundedMap<string, Manifest>(CACHED_MANIFESTS);
+  readonly #removals = new CoalescedTask(() => this.#removeUnused());
+
+  constructor(services: Omit<FolderServices, "records">) {
+    this.#services = { ...services, records: new CopyRecords(services.layout) };
+  }
+
+  failing(): string[] {
+    return [...this.#owned].flatMap(([id, { isFailing }]) => (isFailing ? [id] : []));
+  }
+
+  open(tenantId: string, sessionId: string, isNew: boolean): void {
+    if (this.#owned.has(sessionId)) return;
+    const folder = new OwnedFolder(this.#services, tenantId, sessionId);
+    const stores = new CoalescedTask(() => this.#store(sessionId, false));
+    const timer = new StoreTimer(
+      () => stores.run(),
+      () => folder.activity().writer,
+    );
+    this.#owned.set(sessionId, { folder, timer, stores, isRestored: isNew, isFailing: false });
+    this.touch(sessionId);
+  }
+
+  isMissing(sessionId: string): boolean {
+    return this.#owned.get(sessionId)?.isRestored === false;
+  }
+
+  restore(sessionId: string): Promise<void> | null {
+    const owned = this.#owned.get(sessionId);
+    if (owned === undefined || owned.isRestored) return null;
+    owned.restoring ??= this.#restore(sessionId, owned).finally(() => delete owned.restoring);
+    return owned.restoring;
+  }
+
+  follow(sessionId: string, activity: () => FileActivity): void {
+    const owned = this.#owned.get(sessionId);
+    if (owned !== undefined) owned.folder.activity = activity;
+  }
+
+  async afterRestore(sessionId: string, listener: RestoreListener): Promise<void> {
+    const owned = this.#owned.get(sessionId);
+    if (owned === undefined) return;
+    owned.resume = async (isLate) => {
+      await listener(owned.folder.loss, isLate);
+      await owned.folder.resume();
+      owned.timer.touch(false);
+    };
+    if (owned.isRestored) await owned.resume(false);
+  }
+
+  expectChanges(sessionId: string): Promise<void> | null {
+    const warn = (error: unknown) => this.#services.logger.warn({ sessionId, error }, "announcing changes of files failed");
+    this.touch(sessionId);
+    return this.#restored(sessionId)?.folder.expectChanges().catch(warn) ?? null;
+  }
+
+  touch(sessionId: string, isByPerson = false): void {
+    this.#restored(sessionId)?.timer.touch(isByPerson);
+  }
+
+  store(tenantId: string, sessionId: string): Promise<void> {
+    const storeOnce = () => new OwnedFolder(this.#services, tenantId, sessionId).store(true);
+    return this.#owned.get(sessionId)?.stores.run() ?? this.#queue.run(sessionId, storeOnce);
+  }
+
+  async release(tenantId: string, sessionId: string, isDeleted: () => Promise<boolean>): Promise<void> {
+    if (await isDeleted()) return this.remove(tenantId, sessionId);
+    const owned = this.#owned.get(sessionId);
+    if (owned === undefined) return;
+    // Its log is closed, and nothing of it runs.
+    const { seq } = owned.folder.activity();
+    owned.folder.activity = () => ({ writer: null, seq });
+    delete owned.resume;
+    await this.#store(sessionId, true);
+  }
+
+  async read<T>(tenantId: string, sessionId: string, use: (layout: Layout) => Promise<T>, only?: readonly string[]): Promise<T> {
+    const { layout, query, objects, mirrors, records } = this.#services;
+    if (this.#restored(sessionId)?.folder.tenantId === tenantId) return use(layout);
+    const { revision, state } = await readRow(query, tenantId, sessionId);
+    return records.withScratch(async (root) => {
+      const copy = new Layout({ root: layout.root, shared: { root, gatewayId: this.#services.id } });
+      await mkdir(root);
+      await symlink(join(layout.files, "tenants"), join(root, "tenants"));
+      if (state === null) return use(copy);
+      const reader = new SegmentReader(objects, tenantId);
+      const manifest = await this.#manifests.cached(revision, () => reader.manifest(state.segments));
+      const entries = only === undefined ? [...manifest.entries] : entriesAt(manifest, only);
+      const name = entries.some(([path]) => path === "checkpoints") ? state.mirror : null;
+      if (name !== null) await mirrors.restore(tenantId, name);
+      const mirror = name === null ? null : layout.mirror(tenantId, name);
+      await unpackFolder({ reader, manifest, folder: copy.session(sessionId), mirror }, entries);
+      await adaptToPlace(copy, sessionId, mirror, null);
+      return use(copy);
+    });
+  }
+
+  async sizes(tenantId: string): Promise<Map<string, number>> {
+    const sql = "SELECT session_id AS id, bytes FROM session_files WHERE tenant_id = $1";
+    return new Map((await this.#services.query<{ id: string; bytes: number }>(sql, [tenantId])).map(({ id, bytes }) => [id, bytes]));
+  }
+
+  async remove(tenantId: string, sessionId: string): Promise<void> {
+    await this.removeCopy(sessionId);
+    // `tidy` repeats it.
+    if (await removeRow(this.#services.query, tenantId, sessionId)) this.#removals.run().catch(() => undefined);
+  }
+
+  removeCopy(sessionId: string): Promise<void> {
+    const folder = this.#forget(sessionId);
+    return this.#queue.run(sessionId, async () => {
+      await folder?.settled();
+      await this.#services.records.remove(sessionId);
+    });
+  }
+
+  async removeCopiesOf(tenantId: string): Promise<void> {
+    const { records } = this.#services;
+    this.#manifests.clear();
+    for (const id of new Set([...this.#owned.keys(), ...(await records.sessionIds())])) {
+      if ((this.#owned.get(id)?.folder ?? (await records.read(id)))?.tenantId === tenantId) await this.removeCopy(id);
+    }
+  }
+
+  async tidy(unusedSince: number): Promise<void> {
+    const { query, records, logger } = this.#services;
+    type Row = Pick<StateRow, "revision" | "unstoredIn"> & { id: string };
+    const isNeeded = async (id: string, row: Row | undefined) => {
+      const record = row && (await records.current(id, row));
+      return record != null && (record.id === row?.unstoredIn || (await records.usedAt(id)) > unusedSince);
+    };
+    await records.removeOldScratch();
+    const ids = (await records.sessionIds()).filter((id) => !this.#owned.has(id));
+    const rows = new Map((ids.length === 0 ? [] : await query<Row>(REVISIONS, [ids])).map((row) => [row.id, row]));
+    for (const id of ids) {
+      if (await isNeeded(id, rows.get(id))) continue;
+      // The session may have been here since the rows were read.
+      const evict = async () => this.#owned.has(id) || (await isNeeded(id, (await query<Row>(REVISIONS, [[id]]))[0])) || records.remove(id);
+      await this.#queue.run(id, evict).catch((error: unknown) => logger.warn({ sessionId: id, error }, "removing a local copy failed"));
+    }
+    await this.#removals.run();
+  }
+
+  async storeAll(): Promise<void> {
+    await Promise.allSettled([...this.#owned.keys()].map((id) => this.#store(id, true)));
+  }
+
+  close(): void {
+    for (const id of this.#owned.keys()) this.#forget(id);
+  }
+
+  async #restore(sessionId: string, owned: Owned): Promise<void> {
+    await this.#queue
+      .run(sessionId, () => owned.folder.restore())
+      .catch((error: unknown) => {
+        this.#services.logger.error({ tenantId: owned.folder.tenantId, sessionId, error }, "restoring the files of a session failed");
+        throw error instanceof GatewayError ? error : toStorageError(error);
+      });
+    owned.isRestored = true;
+    if (this.#owned.get(sessionId) === owned) await owned.resume?.(true);
+  }
+
+  #restored(sessionId: string): Owned | undefined {
+    const owned = this.#owned.get(sessionId);
+    return owned?.isRestored ? owned : undefined;
+  }
+
+  #forget(sessionId: string): OwnedFolder | undefined {
+    const owned = this.#owned.get(sessionId);
+    this.#owned.delete(sessionId);
+    owned?.timer.stop();
+    return owned?.folder;
+  }
+
+  /** @param isLast whether this gateway then leaves the folder */
+  #store(sessionId: string, isLast: boolean): Promise<void> {
+    const { objects, logger } = this.#services;
+    return this.#queue.run(sessionId, async () => {
+      const owned = this.#restored(sessionId);
+      try {
+        // That is cheaper than packing in vain.
+        if (owned?.isFailing) await objects.check();
+        await owned?.folder.store(isLast);
+      } catch (error) {
+        if (owned === undefined || this.#owned.get(sessionId) !== owned) return;
+        if (!owned.isFailing) logger.error({ tenantId: owned.folder.tenantId, sessionId, error }, "storing the files of a session failed");
+        if (isLast && error instanceof NotOwnerError) return void this.#forget(sessionId);
+        owned.isFailing = true;
+        owned.timer.retry();
+        throw error;
+      }
+      if (owned !== undefined) owned.isFailing = false;
+      if (!isLast) return;
+      this.#forget(sessionId);
+      // Without the stamps, the next use reads all files.
+      await owned?.folder.rest().catch(() => undefined);
+    });
+  }
+
+  async #removeUnused(): Promise<void> {
+    const { query, objects } = this.#services;
+    for (;;) {
+      const due = await query<{ hash: string; tenantId: string }>(TAKE_UNUSED);
+      if (due.length === 0) return;
+      for (const { hash, tenantId } of due) await objects.remove(tenantId, hash);
+      await query("DELETE FROM unused_segments WHERE hash = ANY ($1)", [due.map(({ hash }) => hash)]);
+    }
+  }
+}

@@ -1,0 +1,25 @@
+import { readStoredSession } from "../../agents/acp/session/agent-memory.ts";
+import type { FileLoss } from "../../core/storage/file-store/session-files.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { MemoryFile } from "../agent/agent-files.ts";
+import { upToDateQuery } from "../history/history.ts";
+import type { SessionRuntime } from "../runtime/session-runtime.ts";
+
+const LATER = `
+  SELECT DISTINCT type FROM events WHERE seq > ? AND type IN ('files_lost', 'turn_started', 'session_rewound', 'conversation.started')`;
+
+/** Continues a session whose folder is older than its log. Can be repeated. */
+export async function reportLoss(storage: Storage, session: SessionRuntime, loss: FileLoss): Promise<void> {
+  const { log } = session;
+  const query = await upToDateQuery(storage, log.id);
+  const later = new Set((await query<{ type: string }>(LATER, [loss.afterSeq])).map(({ type }) => type));
+  const isReported = later.delete("files_lost");
+  const memory = new MemoryFile(storage.layout, log.id);
+  const stored = later.size === 0 ? null : await readStoredSession(memory);
+  // The agent's own copy of the conversation is outdated, so it receives that of the log.
+  if (stored !== null) await memory.write(JSON.stringify({ ...stored, attempts: 0 }));
+  // Otherwise the next turn reports the older files as its own changes.
+  await session.filesPlaced("").catch(() => undefined);
+  if (!isReported) session.append([{ type: "files_lost", ...loss }]);
+  await log.whenCommitted(log.lastSeq);
+}
