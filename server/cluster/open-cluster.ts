@@ -17,6 +17,7 @@ import { MIGRATIONS } from "../features/migrations.ts";
 import type { SessionDirectory } from "../sessions/directory/session-directory.ts";
 import { DatabaseKeyFiles } from "./bucket/key-files/database-key-files.ts";
 import { KeyRows } from "./bucket/key-files/key-rows.ts";
+import { removeLeftSignIns } from "./bucket/key-files/left-sign-ins.ts";
 import { Cluster } from "./cluster.ts";
 import { prepareDatabase } from "./database/checks/check-database.ts";
 import { CONNECTIONS, Database } from "./database/database.ts";
@@ -147,7 +148,10 @@ export async function openCluster({
     await storage.tables.load();
     if (fenced !== undefined) throw fenced;
     cluster = new Cluster({ id, config, database, fence, membership, peerServer, storage, bucket, inheritance, unlock, logger });
-    if (bucket !== null && keys !== undefined) await keyFiles.join(cluster);
+    if (bucket !== null && keys !== undefined) {
+      await keyFiles.join(cluster);
+      await removeLeftSignIns(layout, inheritance.claims, logger);
+    }
     return cluster;
   } catch (error) {
     const cause = fenced ?? error;

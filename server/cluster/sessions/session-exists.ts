@@ -5,7 +5,7 @@ import type { Cluster } from "../cluster.ts";
 const CALL = "sessions.has-folder";
 const CALL_MS = 5000;
 
-/** Returns a function that tells whether any tenant has a session, or any gateway a scratch session. In doubt, it does. */
+/** Returns a function that reports whether any tenant has a session, or any gateway a scratch session. In doubt, it does. */
 export function sessionExists(cluster: Cluster): (sessionId: string) => Promise<boolean> {
   const hasFolder = (sessionId: string) => existsSync(cluster.storage.layout.session(sessionId));
   cluster.serve(CALL, hasFolder);

@@ -7,7 +7,7 @@ import { namesIn, readIfExists, syncUpTo } from "./files.ts";
 export interface SmallFiles {
   /** Returns null if there is no such file. */
   read(path: string): Promise<string | null>;
-  /** Returns the names in a folder that has only files. */
+  /** Returns the names in a folder; none if it does not exist. */
   list(folder: string): Promise<string[]>;
   /** Creates a file unless it exists, also if several gateways try at the same time. Returns the text that it has. */
   create(path: string, text: string): Promise<string>;

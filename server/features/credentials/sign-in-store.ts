@@ -1,5 +1,4 @@
 import { readdirSync } from "node:fs";
-import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { SignInFiles } from "../../agents/runtime/sign-in-context.ts";
 import type { Person } from "../../core/request/membership.ts";
@@ -37,7 +36,9 @@ export class SignInStore {
 
   /** Lists the newest sign-in of each agent. */
   async list(owner: Person | null): Promise<StoredSignIn[]> {
-    const complete = (await this.#folders(owner)).filter(({ isComplete }) => isComplete);
+    if (await isMissing(this.#layout.hasLocalFiles, this.#rootOf(owner))) return [];
+    // Agents can use only those on this disk.
+    const complete = (await this.#folders(owner, ON_DISK)).filter(({ isComplete }) => isComplete);
     return [...new Map(complete.map((signIn) => [signIn.agentType, signIn])).values()];
   }
 
@@ -66,10 +67,9 @@ export class SignInStore {
   }
 
   /** Returns all folders, oldest first, including the copies of tenants and those that a crash has left. */
-  async #folders(owner: Person | null): Promise<(StoredSignIn & { readonly isComplete: boolean })[]> {
+  async #folders(owner: Person | null, files = this.#files): Promise<(StoredSignIn & { readonly isComplete: boolean })[]> {
     const root = this.#rootOf(owner);
-    if (await isMissing(this.#layout.hasLocalFiles, root)) return [];
-    const found = ((await readdir(root).catch(nullIfMissing)) ?? []).flatMap((name) => {
+    const found = ((await files.list(root).catch(nullIfMissing)) ?? []).flatMap((name) => {
       const [, agentType, time, suffix] = FOLDER_NAME.exec(name) ?? [];
       return agentType === undefined
         ? []

@@ -80,7 +80,8 @@ export class DatabaseKeyFiles implements KeyFileStore {
   }
 
   async list(folder: string): Promise<string[]> {
-    return (await this.#rows.at(this.#pathOf(folder))).map(({ path }) => posix.basename(path));
+    const root = this.#pathOf(folder);
+    return [...new Set((await this.#rows.at(root)).flatMap(({ path }) => posix.relative(root, path).split("/", 1)))];
   }
 
   create(file: string, text: string): Promise<string> {

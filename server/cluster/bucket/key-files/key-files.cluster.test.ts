@@ -65,7 +65,10 @@ test("copies of sign-ins get the newest tokens and end with their rows, also on 
   await keysOf(one).storeCopy(at(one, outdated, ".agent/token"));
   await keysOf(one).remove(at(one, removed));
   await one.cluster.dropTenant("acme");
+  await ON_DISK.write(at(two, "sessions/killed/home.json"), JSON.stringify({ signIns: ["token"] }));
+  await ON_DISK.write(at(two, "sessions/killed/home/token"), "first");
   const again = await cluster.start({ dataDir: two.dataDir });
+  expect(await ON_DISK.list(at(again, "sessions/killed/home"))).toEqual([]);
   await one.cluster.sync();
   for (const gateway of [one, again]) expect(await tokensAt(gateway)).toEqual(["of one", "of two", null, null, null]);
   await keysOf(one).remove(at(one, unstored));

@@ -107,7 +107,8 @@ export class LocalCopies {
       if (text === null) return this.#remove(unit);
       copies.push({ ...row, text: runsAgents || !isSignIn(unit) ? text : "" });
     }
-    if (isSignIn(unit) && !existsSync(this.#locate(unit))) {
+    // A new sign-in appears as a whole. The copy of a tenant grows file by file.
+    if (isSignIn(unit) && !dirname(unit).endsWith(".tenants") && !existsSync(this.#locate(unit))) {
       await ON_DISK.addFolder(this.#locate(unit), new Map(copies.map(({ path, text }) => [relative(unit, path), text])));
     }
     for (const { path, version, text } of copies) {
