@@ -1,13 +1,7 @@
 import { hkdfSync } from "node:crypto";
 import { decodeProtectedHeader, errors, FlattenedEncrypt, type FlattenedJWE, flattenedDecrypt } from "jose";
+import type { SecretOwner } from "../util/sealed-record.ts";
 import type { EncryptionKey, EncryptionKeys } from "./encryption-keys.ts";
-
-/** Owner of a secret. A secret cannot be decrypted for another tenant or under another name. */
-export interface SecretOwner {
-  readonly tenantId: string;
-  /** Path of the resource that the secret belongs to, unique within the tenant. */
-  readonly name: string;
-}
 
 /** A stored secret cannot be decrypted. */
 export class SealedSecretError extends Error {
@@ -77,17 +71,3 @@ function keyOfTenant({ value }: EncryptionKey, tenantId: string): Uint8Array {
 function associatedData({ tenantId, name }: SecretOwner): Uint8Array {
   return new TextEncoder().encode(JSON.stringify([tenantId, name]));
 }
-
-/** A stored secret that can be re-encrypted. */
-export interface SealedRecord {
-  readonly owner: SecretOwner;
-  /** The secret as `SealedSecrets` has encrypted it. */
-  readonly sealed: string;
-  /** Its keys, if they are not those of the other secrets. */
-  readonly secrets?: SealedSecrets;
-  /** Stores the secret in another encryption. Returns false if it was changed or deleted meanwhile. */
-  replace(sealed: string): Promise<boolean>;
-}
-
-/** Reads the encrypted secrets of a tenant that are stored in one place. */
-export type SealedRecords = (tenantId: string) => Promise<readonly SealedRecord[]>;

@@ -1,6 +1,6 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { Person } from "../../core/request/membership.ts";
-import type { SealedRecords } from "../../core/security/sealed-secrets.ts";
+import type { SealedRecords } from "../../core/util/sealed-record.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { LaunchSettingsSource, StartingSession } from "../../sessions/agent/launch-settings.ts";
 import type { Grant, OAuthSecrets, PendingSignIn } from "../../sessions/mcp/oauth-grant.ts";

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import type { Entry } from "#concordance-client";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { isWriteConflict, retryOnConflict } from "../../core/request/resource.ts";
-import type { SealedRecords, SecretOwner } from "../../core/security/sealed-secrets.ts";
+import type { SealedRecords, SecretOwner } from "../../core/util/sealed-record.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import { credentialsNamespace, credentialUsesNamespace } from "../settings/namespaces.ts";
 

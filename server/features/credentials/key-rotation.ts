@@ -2,10 +2,10 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import type { OperatorAuthority } from "../../core/platform/operator-authority.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
-import type { SealedRecord, SealedRecords } from "../../core/security/sealed-secrets.ts";
 import { SealedSecretError, type SealedSecrets } from "../../core/security/sealed-secrets.ts";
 import { type Actor, eventEntry } from "../../core/storage/journal-entry.ts";
 import { onAllGateways, Unreachable } from "../../core/util/gateways.ts";
+import type { SealedRecord, SealedRecords } from "../../core/util/sealed-record.ts";
 import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 
 /** A secret that cannot be decrypted, and so keeps its key. */

@@ -7,10 +7,10 @@ import type { EncryptedColumn, ModuleContext } from "../../core/modules/module.t
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Person } from "../../core/request/membership.ts";
 import { checkPreconditions, found, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
-import type { SecretOwner } from "../../core/security/sealed-secrets.ts";
 import { type Columns, fromRows, type Row } from "../../core/storage/columns.ts";
 import { type Actor, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import type { SecretOwner } from "../../core/util/sealed-record.ts";
 import { transactAsMember } from "../../identity/people/members/holdings.ts";
 import type { PersonalLookup, PersonalSummary } from "../../sessions/credential-scope.ts";
 import { USE_INTERVAL_MS } from "./credentials.ts";

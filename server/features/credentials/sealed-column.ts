@@ -1,6 +1,6 @@
 import type { EncryptedColumn } from "../../core/modules/module.ts";
-import type { SealedRecords } from "../../core/security/sealed-secrets.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import type { SealedRecords } from "../../core/util/sealed-record.ts";
 
 /** Returns the secrets in a column, for their encryption with another key. */
 export function sealedColumn(storage: Pick<Storage, "query" | "transact">, { table, column, path, names }: EncryptedColumn): SealedRecords {

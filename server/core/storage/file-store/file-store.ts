@@ -1,4 +1,4 @@
-import type { SealedRecords } from "../../security/sealed-secrets.ts";
+import type { SealedRecords } from "../../util/sealed-record.ts";
 import { ON_DISK, type SmallFiles } from "../../util/small-files.ts";
 import type { Layout } from "../data-folder/layout.ts";
 import type { ObjectStore } from "./object-store.ts";
