@@ -1,6 +1,6 @@
 import { methods } from "@agentclientprotocol/sdk";
 import { expect, onTestFinished, test } from "vitest";
-import { DiminuendoClient, RestClient } from "#sdk";
+import { DiminuendoClient, RestClient, type TurnResult } from "#sdk";
 import { ScriptedAgents, type ScriptedTurn } from "../../agents/testing/scripted-agents.ts";
 import { AT_ONCE, answer, PERMISSION } from "../../features/turn-calls/testing/run-turn.ts";
 import { CWD, prompt } from "../../transports/acp/testing/acp-gateway.ts";
@@ -59,7 +59,13 @@ test("no turn ends with its front, whichever protocol has begun it, and the SDK 
     const turns: ScriptedTurn[] = [asking];
     while (turns.length < 5) turns.push(await agents.next());
 
-    if (way === "SIGKILL") await post(front.url, "turns", { agentType: "large", text: "Go" }, AT_ONCE);
+    if (way === "SIGKILL") {
+      const { sessionId } = (await (await post(front.url, "turns", { agentType: "large", text: "Go" }, AT_ONCE)).json()) as TurnResult;
+      const waiting = await spare.connect();
+      await waiting.join(sessionId, { afterSeq: 0 });
+      await expect.poll(() => waiting.heard).toContainEqual(expect.objectContaining({ workerLabels: ["gpu"] }));
+    }
+
     balancer.follow(Number(new URL(spare.url).port));
     if (way === "drain") await spare.request("POST", `/api/v1/gateways/${await cluster.idOf(front)}/drain`);
     await Promise.all([way === "drain" ? front.ended() : front.end(way), interrupted]);
