@@ -1,7 +1,8 @@
 # An ACP agent for bash 5, which takes 3 MiB and little CPU time, so that many of them leave the machine to the server.
 # For the prompt "pieces=N" it writes N pieces of text, 50 a second, and a tool call per 100 pieces or shorter turn.
 # Pieces and tool calls contain "@" and the time of their write, in µs.
-# For the prompt "edit=N" it changes N files of the benchmark's repository.
+# For the prompt "edit=N" it changes N files of the benchmark's repository. With "commit=1" it commits them.
+# For the prompt "copy=FOLDER" it copies that folder into its workspace.
 LC_ALL=C
 # Reading this pipe with a timeout sleeps without starting a process.
 exec 9<> <(:)
@@ -44,6 +45,8 @@ while IFS= read -r line; do
   *'"session/prompt"'*)
     [[ $line =~ pieces=([0-9]+) ]] && stream "${BASH_REMATCH[1]}"
     [[ $line =~ edit=([0-9]+) ]] && edit "${BASH_REMATCH[1]}"
+    [[ $line == *commit=1* ]] && git -c user.name=Bench -c user.email=bench@example.com commit -qam Edit
+    [[ $line =~ copy=([^\"]+) ]] && cp -r "${BASH_REMATCH[1]}" .
     result='{"stopReason":"end_turn"}'
     ;;
   *) result='{}' ;;

@@ -164,7 +164,11 @@ export class SessionRuntime {
       now,
     });
     this.#loop = loop;
-    storage.files.sessions.follow(sessionId, () => ({ writer: this.#writer, seq: log.lastSeq }));
+    storage.files.sessions.follow(sessionId, () => ({
+      writer: this.#writer,
+      seq: log.lastSeq,
+      isCloning: (record.source ?? record.repository)?.state === "cloning",
+    }));
     const hosts = this.#hosts;
     for (const { turnId } of queued) hosts.open(turnId);
     this.turn = new TurnControl({ record, loop, log, hosts, approvers, hooks });

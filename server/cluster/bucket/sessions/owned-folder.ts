@@ -9,6 +9,7 @@ import type { ObjectStore } from "../../../core/storage/file-store/object-store.
 import type { FileActivity, FileLoss } from "../../../core/storage/file-store/session-files.ts";
 import { syncDisk } from "../../../core/util/durable-files.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
+import { hasDependencies } from "../../../sessions/reduction/rebuildable.ts";
 import type { Query } from "../../database/database.ts";
 import type { CopyRecords } from "./copy-records.ts";
 import { FolderScan, type Stamps } from "./folder-scan.ts";
@@ -100,12 +101,14 @@ export class OwnedFolder {
   async store(isThorough: boolean): Promise<void> {
     const [announced, { writer, seq }, storedAt] = [this.#announced, this.activity(), Date.now()];
     if (writer !== null) await this.#markUnstored();
-    const wasMarked = this.#row.unstoredIn !== null;
+    const readsAll = isThorough || (this.#row.unstoredIn !== null && writer === null);
     const progress = (): Partial<StateRow> => {
       const rests = writer === null && announced === this.#announced && this.activity().writer === null;
       return { ...(!this.#row.isLost && { seq, storedAt }), ...(rests && { unstoredIn: null }) };
     };
-    const hasChanged = await this.#upload(isThorough || (wasMarked && writer === null), progress);
+    // Reading the dependencies takes seconds, for which the other changes must not wait.
+    if (readsAll && this.#rebuildable.some(hasDependencies)) await this.#upload(false, () => ({}));
+    const hasChanged = await this.#upload(readsAll, progress);
     if (!hasChanged && this.#row.unstoredIn !== null) await this.#write(progress);
     if (!this.#row.isLost) this.#storedUntil = { seq, storedAt };
   }

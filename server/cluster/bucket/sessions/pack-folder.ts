@@ -41,7 +41,8 @@ export async function packFolder(packing: Packing): Promise<{ segment: Segment |
     for (const found of changed) {
       const entry = await entryOf(packing, writer, found, objects.get(found.path));
       if (entry === null) stamps.delete(found.path);
-      if (writer.setEntry(found.path, entry)) paths.push(found.path);
+      // A pack that has vanished was combined into one that the listing may lack.
+      if (writer.setEntry(found.path, entry) || (entry === null && found.path.startsWith("checkpoints/"))) paths.push(found.path);
     }
     for (const path of manifest.entries.keys()) if (!stamps.has(path) && writer.setEntry(path, null)) paths.push(path);
     const isSettled = paths.length === 0 || (pass >= PASSES.enough && !paths.some((path) => OF_GIT.test(path)));

@@ -30,11 +30,13 @@ interface Owned {
 
 /** Number of manifests that `read` keeps. */
 const CACHED_MANIFESTS = 8;
+/** Age at which the parts of an unfinished upload are removed, in ms. */
+const MAX_UPLOAD_MS = 12 * 3_600_000;
 /** Takes objects that are due. Another gateway repeats the removal after some minutes. */
 const TAKE_UNUSED = `
   UPDATE unused_segments SET remove_at = now() + interval '5 minutes'
   WHERE hash = ANY (ARRAY(SELECT hash FROM unused_segments WHERE remove_at <= now() ORDER BY remove_at LIMIT 100 FOR UPDATE SKIP LOCKED))
-  RETURNING hash, tenant_id AS "tenantId"`;
+  RETURNING hash, tenant_id AS "tenantId", session_id IS NULL AS "isAbandoned"`;
 const REVISIONS = `SELECT session_id AS id, revision, unstored_in AS "unstoredIn" FROM session_files WHERE session_id = ANY ($1)`;
 
 /** The folders of sessions in a bucket, and their copies on this disk. */
@@ -60,11 +62,10 @@ export class StoredSessions implements SessionFiles {
     const folder = new OwnedFolder(this.#services, tenantId, sessionId);
     const stores = new CoalescedTask(() => this.#store(sessionId, false));
     const timer = new StoreTimer(
-      () => stores.run(),
+      async () => (folder.activity().isCloning && !this.#owned.get(sessionId)?.isFailing ? undefined : stores.run()),
       () => folder.activity().writer,
     );
     this.#owned.set(sessionId, { folder, timer, stores, isRestored: isNew, isFailing: false });
-    this.touch(sessionId);
   }
 
   isMissing(sessionId: string): boolean {
@@ -81,6 +82,7 @@ export class StoredSessions implements SessionFiles {
   follow(sessionId: string, activity: () => FileActivity): void {
     const owned = this.#owned.get(sessionId);
     if (owned !== undefined) owned.folder.activity = activity;
+    this.touch(sessionId);
   }
 
   async afterRestore(sessionId: string, listener: RestoreListener): Promise<void> {
@@ -246,9 +248,11 @@ export class StoredSessions implements SessionFiles {
   async #removeUnused(): Promise<void> {
     const { query, objects } = this.#services;
     for (;;) {
-      const due = await query<{ hash: string; tenantId: string }>(TAKE_UNUSED);
+      const due = await query<{ hash: string; tenantId: string; isAbandoned: boolean }>(TAKE_UNUSED);
       if (due.length === 0) return;
       for (const { hash, tenantId } of due) await objects.remove(tenantId, hash);
+      const interrupted = new Set(due.flatMap(({ tenantId, isAbandoned }) => (isAbandoned ? [tenantId] : [])));
+      for (const tenantId of interrupted) await objects.removeUnfinished(tenantId, Date.now() - MAX_UPLOAD_MS);
       await query("DELETE FROM unused_segments WHERE hash = ANY ($1)", [due.map(({ hash }) => hash)]);
     }
   }

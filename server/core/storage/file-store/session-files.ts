@@ -5,6 +5,8 @@ import type { Layout } from "../data-folder/layout.ts";
 export interface FileActivity {
   /** What may be changing its files: `other` is a terminal, a command or a person's change. */
   readonly writer: "turn" | "other" | null;
+  /** A part of a clone is not worth storing. */
+  readonly isCloning?: boolean;
   /** Sequence number of its last event. */
   readonly seq: number;
 }

@@ -111,7 +111,8 @@ export class WorkspaceReducer {
     const { storage, platform, directory, now } = this.#options;
     if (this.#closed.signal.aborted) return;
     // A copy of what the bucket has is removed whole.
-    if (this.#isLow) await storage.files.sessions.tidy(now() - LIMITS.workspaceIdleOnLowDisk);
+    if (this.#isLow)
+      await storage.files.sessions.tidy(now() - LIMITS.workspaceIdleOnLowDisk).catch((error: unknown) => this.#warn({ error }));
     const since = Number(await addFact(platform, "reducingSince", String(this.#startedAt)));
     const isInGrace = (updatedAt: number) => updatedAt < since && now() < since + LIMITS.workspaceIdle;
     for (const tenantId of await directory.tenants()) {
@@ -147,7 +148,7 @@ export class WorkspaceReducer {
     const session = await directory.find(tenantId, id);
     const { record } = session;
     const isCloned = ((record.source ?? record.repository)?.state ?? "ready") === "ready";
-    if (record.inPlaceFolder !== null || !isCloned || !this.#hasFiles(id)) return true;
+    if (record.inPlaceFolder !== null || !isCloned || session.lacksFolder || !this.#hasFiles(id)) return true;
     if (typeof reason === "number" && Math.max(workspaces.usedAt(id), record.archived ? 0 : record.updatedAt) > reason) return true;
     if (!this.#rests(session, reason)) return false;
     const checkpoint = await git.checkpoints.take(tenantId, session, signal);
