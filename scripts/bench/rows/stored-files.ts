@@ -75,9 +75,9 @@ async function begin(client: GatewayClient, source?: SourceReference): Promise<s
 async function measure({ folder, env }: Stage, bucketUrl: string | null): Promise<Figure[]> {
   const [origin, agents] = [join(folder, "origin"), join(folder, "agents.json")];
   await generateRepository(origin, FILES);
-  await writeFile(agents, JSON.stringify({ agents: { measured: { runtime: "acp", ...SHELL_AGENT } } }));
+  await writeFile(agents, JSON.stringify({ measured: { runtime: "acp", ...SHELL_AGENT } }));
   const files = bucketUrl === null ? {} : { FILES_DIR: "", OBJECTS_URL: bucketUrl };
-  const environment = { ...env, ...files, AGENTS_FILE: agents, REPOSITORY_ROOTS: folder, TAKEOVER_TIME: "60000" };
+  const environment = { ...env, ...files, AGENTS_FILE: agents, REPOSITORY_ROOTS: `*=${folder}`, TAKEOVER_TIME: "60000" };
   const figures: Figure[] = [];
   let sessionId = "";
   const first = async (gateway: MeasuredGateway) => {

@@ -1,3 +1,4 @@
+import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -5,6 +6,8 @@ import { buffer } from "node:stream/consumers";
 import { expect, onTestFinished, test } from "vitest";
 import type { ObjectStore } from "../../../core/storage/file-store/object-store.ts";
 import { apiOf } from "../../../features/tenants/testing/test-tenants.ts";
+import { SetupFiles } from "../../../sessions/reduction/setup-files.ts";
+import { writeSetup } from "../../../sessions/reduction/setup-record.ts";
 import { FIRST_COMMIT, filesOf, gitStateOf, sh } from "../../../sessions/restoring/testing/git-work.ts";
 import { startCuttingProxy } from "../../testing/cutting-proxy.ts";
 import { useBucketClusters } from "../../testing/seaweedfs-cluster.ts";
@@ -114,4 +117,35 @@ test.each(["its own", "another"])("changes that the bucket has missed, and a sta
   const last = await continueOn(first.dataDir);
   await last.client.runTurn(id, "Six");
   expect([stateAt(last.gateway), last.losses().length]).toEqual([stored, 1]);
+});
+
+test("the output of the set-up command is stored only once it is edited, and unused chunks and copies go", async () => {
+  const { cluster, first, client, id, workspace, continueOn } = await startSession();
+  const { layout } = first.cluster.storage;
+  const install = async () =>
+    sh(workspace(first), "for f in node_modules .venv; do mkdir $f; echo built > $f/a; echo $f >> .gitignore; done");
+  await writeSetup(layout, id, { command: "true", processId: id });
+  await new SetupFiles(layout, id).during(install, () => true);
+  await writeSetup(layout, id, { command: "true", report: "" });
+  await writeFile(join(workspace(first), "large"), randomBytes(17 * 1024 * 1024));
+  for (const command of ["true", "rm large", "echo edited > .venv/a; echo new > new"]) {
+    sh(workspace(first), command);
+    await filesAt(first).store("dev", id);
+  }
+  expect((await filesAt(first).sizes("dev"))?.get(id)).toBeLessThan(100_000);
+  await client.close();
+  await first.close();
+
+  const again = await cluster.start({ dataDir: first.dataDir });
+  await filesAt(again).tidy(0);
+  expect(existsSync(workspace(again))).toBe(true);
+  await cluster.query("UPDATE unused_segments SET remove_at = now()");
+  await filesAt(again).tidy(Date.now());
+  expect(existsSync(workspace(again))).toBe(false);
+  const { state } = await readRow(again.cluster.database.query, "dev", id);
+  expect(await Array.fromAsync(objectsAt(again).list("dev"))).toHaveLength(state?.segments.length ?? 0);
+  await again.close();
+  const { gateway } = await continueOn(first.dataDir);
+  expect(sh(workspace(gateway), "test ! -e node_modules && cat .venv/a new")).toBe("edited\nnew\n");
+  expect(await new SetupFiles(layout, id).isDue()).toBe(true);
 });
