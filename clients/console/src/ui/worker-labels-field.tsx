@@ -8,7 +8,7 @@ export function WorkerLabelsField({ labels = [] }: { labels: readonly string[] |
       <summary>Workers (optional)</summary>
       <Field
         label="Worker labels"
-        hint="In a cluster, sessions wait for a worker that has all of these. Separate them with commas."
+        hint="In a cluster, sessions wait for a worker that has all of these. Use lower case, and commas between them."
         name="workerLabels"
         placeholder="gpu, zone=eu"
         required={false}
