@@ -182,7 +182,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     githubResults: githubResultsModule(contextOf("githubResults"), { people, integrations, automations, repositories }),
     leavers: leaversModule(contextOf("leavers"), { parts }),
     processes: processesModule(contextOf("processes"), { parts, people, previews }),
-    search: searchModule(contextOf("search"), { files, settings, sharedIndexes: shared?.searchIndexes ?? null }),
+    search: searchModule(contextOf("search"), { parts, files, settings, sharedIndexes: shared?.searchIndexes ?? null }),
     setup,
     storage: storageModule(contextOf("storage"), { sessions, diskMonitor }),
     turnCalls,
@@ -207,6 +207,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     tenants,
     gateways,
     diskMonitor,
+    leftFiles: shared?.leftFiles ?? {},
     health: healthModule(contextOf("health"), { parts, settings, verifier, cluster, identity }),
   };
   for (const [name, module] of Object.entries(modules)) all.push({ ...module, name });

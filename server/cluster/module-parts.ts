@@ -1,4 +1,4 @@
-import type { ModuleContext, PurgeStep } from "../core/modules/module.ts";
+import type { Module, ModuleContext, PurgeStep } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import { Drain } from "../features/gateways/drain.ts";
 import { ANSWER_MS, type GatewaySetup } from "../features/gateways/gateways-module.ts";
@@ -17,6 +17,7 @@ import { ClusterSessions } from "./relay/cluster-sessions.ts";
 import { OwnerSearch } from "./relay/owner-search.ts";
 import { sharedIndexes } from "./search/shared-indexes.ts";
 import { joinTenants } from "./tenants/join-tenants.ts";
+import { leftFilesModule } from "./tenants/left-files.ts";
 import { TenantRemains } from "./tenants/tenant-remains.ts";
 
 /** The parts that modules use in a cluster in place of local ones. */
@@ -28,6 +29,7 @@ export interface ModuleParts {
   readonly gateway: (context: ModuleContext, parts: SessionParts, name: string) => GatewaySetup;
   readonly sessions: (parts: SessionParts) => ClusterSessions;
   readonly lastPurgeStep: PurgeStep;
+  readonly leftFiles: Pick<Module, "start" | "sweep">;
   readonly joinTenants: typeof joinTenants;
 }
 
@@ -41,6 +43,7 @@ export function moduleParts(cluster: Cluster, logger: Logger, connections: () =>
     new (await import("./rooms/room-table.ts")).RoomTable(cluster.database.query, cluster.id, tenantId);
   return {
     joinTenants,
+    leftFiles: leftFilesModule(cluster, logger),
     lastPurgeStep: new TenantRemains(cluster),
     sessions({ directory, list, activity, broadcaster }) {
       const peers = { gateways: cluster, search: new OwnerSearch(cluster, cluster.config.takeoverMs) };
@@ -49,7 +52,7 @@ export function moduleParts(cluster: Cluster, logger: Logger, connections: () =>
     configStore: async () =>
       (await import("./configuration/database-store.ts")).databaseStore({ database: cluster.database, gateways: cluster, logger }),
     sessionStore: async () =>
-      new (await import("./tenants/shared-session-store.ts")).SharedSessionStore(cluster.storage.layout, cluster.logs),
+      new (await import("./tenants/shared-session-store.ts")).SharedSessionStore(cluster.storage, cluster.database.query),
     searchIndexes: (context) => sharedIndexes(cluster, context),
     rooms: {
       async logsOf(tenantId, options) {

@@ -18,6 +18,7 @@ import { agentOutdater, type OutdateAgents } from "./directory/outdate-agents.ts
 import { OwnerCalls } from "./directory/owner-calls.ts";
 import { SessionDirectory, SessionRecords } from "./directory/session-directory.ts";
 import { SessionList } from "./directory/session-list.ts";
+import { filesStorer, type StoreFiles } from "./directory/store-files.ts";
 import { assertPlaced } from "./errors.ts";
 import { Checkpoints } from "./git/checkpoints.ts";
 import { GitSandboxes } from "./git/git-sandboxes.ts";
@@ -50,6 +51,7 @@ export interface SessionParts {
   directory: SessionDirectory;
   /** Reaches sessions that other gateways own. */
   owners: OwnerCalls;
+  storeFiles: StoreFiles;
   list: SessionList;
   records: SessionRecords;
   activity: ActivityFeed;
@@ -158,6 +160,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
     agentLimit,
     directory,
     owners,
+    storeFiles: filesStorer(storage, owners, cluster?.sessions),
     list,
     records,
     activity,

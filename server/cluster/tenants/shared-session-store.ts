@@ -1,26 +1,31 @@
 import { mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
-import { join } from "node:path";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
+import type { SessionFiles } from "../../core/storage/file-store/session-files.ts";
 import { readDatabase } from "../../core/storage/sqlite/open-database.ts";
 import { removeAtOnce, type SessionStore } from "../../features/import-export/session-store.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
+import type { Query } from "../database/database.ts";
 import type { NumberedSection } from "../logs/log-table.ts";
 import { eventsAfter, turnSections } from "../logs/session-sections.ts";
 import type { SharedLogs } from "../logs/shared-logs.ts";
+import type { SharedStorage } from "../shared-storage.ts";
 
 /** Size of the sections that one statement stores, in bytes. Reading them blocks the event loop for about a millisecond. */
 const WRITE_BYTES = 1024 * 1024;
-/** File with the tenant of a session that is not registered yet. */
-const MARK = "importing";
+const FOREIGN_LOG = "SELECT FROM log WHERE log_id = $1 AND number = 1 AND tenant_id <> $2";
 
-/** Stores imported sessions of a cluster: their files in the shared folder, and then their logs in PostgreSQL. */
+/** Stores imported sessions of a cluster: their files in `Layout.files`, and then their logs in PostgreSQL. */
 export class SharedSessionStore implements SessionStore {
   readonly #layout: Layout;
+  readonly #files: SessionFiles;
+  readonly #query: Query;
   readonly #logs: Pick<SharedLogs, "write" | "remove">;
 
-  constructor(layout: Layout, logs: Pick<SharedLogs, "write" | "remove">) {
+  constructor({ layout, files, logs }: Pick<SharedStorage, "layout" | "files" | "logs">, query: Query) {
+    this.#files = files.sessions;
+    this.#query = query;
     this.#layout = layout;
     this.#logs = logs;
   }
@@ -32,7 +37,9 @@ export class SharedSessionStore implements SessionStore {
     for (const record of records) {
       // The folder keeps other imports from taking the ID, also if the session has no files.
       await mkdir(staging.session(record.id), { recursive: true });
-      await writeFile(join(staging.session(record.id), MARK), tenantId);
+      await writeFile(staging.importMark(record.id), tenantId);
+      // Another gateway may have discarded an attempt of this one.
+      if (this.#layout.hasFileCopies && (await this.#isMarked(tenantId, record.id))) await removeAtOnce(this.#layout, record.id);
       await rename(staging.session(record.id), this.#layout.session(record.id));
       for (const section of sectionsOf(tenantId, record, staging)) {
         sections.push(section);
@@ -45,17 +52,21 @@ export class SharedSessionStore implements SessionStore {
     }
     if (sections.length > 0) await this.#logs.write(sections);
     await register();
-    for (const { id } of records) await rm(this.#markOf(id), { force: true });
+    for (const { id } of records) await rm(this.#layout.importMark(id), { force: true });
   }
 
   async discard(tenantId: string, sessionId: string): Promise<void> {
-    if ((await readFile(this.#markOf(sessionId), "utf8").catch(nullIfMissing)) !== tenantId) return;
+    const isMarked = await this.#isMarked(tenantId, sessionId);
+    // The mark may be on another disk.
+    const isOwn = this.#layout.hasFileCopies ? (await this.#query(FOREIGN_LOG, [sessionId, tenantId])).length === 0 : isMarked;
+    if (!isOwn) return;
     await this.#logs.remove([sessionId]);
-    await removeAtOnce(this.#layout, sessionId);
+    if (isMarked) await removeAtOnce(this.#layout, sessionId);
+    await this.#files.remove(tenantId, sessionId);
   }
 
-  #markOf(sessionId: string): string {
-    return join(this.#layout.session(sessionId), MARK);
+  async #isMarked(tenantId: string, sessionId: string): Promise<boolean> {
+    return (await readFile(this.#layout.importMark(sessionId), "utf8").catch(nullIfMissing)) === tenantId;
   }
 }
 

@@ -26,6 +26,8 @@ export interface JobRunnerOptions {
   readonly storage: Pick<Storage, "transact" | "transactAndRead" | "query" | "tenantsWhere" | "onNotification">;
   /** `ALONE` by default. */
   readonly gateways?: Gateways;
+  /** See `JobDefinition.needsWorker`. False by default. */
+  readonly isFront?: boolean;
   /** Logs a failure that is not reported to a client. */
   readonly logger: Logger;
   /** Returns the time in Unix milliseconds. */
@@ -270,13 +272,13 @@ export class JobRunner {
 
   /** Takes due jobs of a tenant: in each pool as many as there is room for, and no more than `max`. */
   async #take(tenant: TenantJobs, max = Number.POSITIVE_INFINITY): Promise<void> {
-    const { storage, now } = this.#options;
+    const { storage, now, isFront } = this.#options;
     const room = this.#pools.map(({ total, perTenant, used }, pool) => Math.min(max, total - used, perTenant - (tenant.used[pool] ?? 0)));
     const owner = `${this.#id}.${++this.#takes}`;
     const time = now();
-    const waiting = [...this.#definitions.values()].filter(({ waitsFor }) => waitsFor !== undefined);
+    const apart = [...this.#definitions.values()].filter(({ waitsFor, needsWorker }) => waitsFor !== undefined || (needsWorker && isFront));
     const take = this.#pools.map(({ waitsFor }, pool) => {
-      const types = waiting.filter((definition) => waitsFor === undefined || definition.waitsFor === waitsFor).map(({ type }) => type);
+      const types = apart.filter((definition) => waitsFor === undefined || definition.waitsFor === waitsFor).map(({ type }) => type);
       return takeJobs(owner, time, waitsFor === undefined ? { not: types } : { only: types }, room[pool] ?? 0);
     });
     tenant.isTaking = true;

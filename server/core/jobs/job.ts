@@ -36,6 +36,8 @@ export interface JobDefinition<Input> {
    * few for commands, which use the CPU of the gateway's host. Jobs that wait for `turns` which run without them have no limit.
    */
   readonly waitsFor?: "agents" | "endpoints" | "commands" | "turns";
+  /** Whether fronts leave the job to other gateways. Not together with `waitsFor`. */
+  readonly needsWorker?: boolean;
   /** Whether a job is removed as soon as it is done, because there are many, and something else records them. */
   readonly removeWhenDone?: boolean;
   /** Set if people cannot cancel the job, for example because it adds the next one: the message that says what to do instead. */

@@ -14,7 +14,7 @@ interface Needs {
   readonly parts: { readonly broadcaster: { members(tenantId: string): { readonly size: number } } };
 }
 
-export function jobsModule({ storage, gate, gateways, metrics, logger, now }: ModuleContext, { parts }: Needs) {
+export function jobsModule({ storage, config, gate, gateways, metrics, logger, now }: ModuleContext, { parts }: Needs) {
   const isActive = (tenantId: string) => gate.isActive(tenantId);
   const hasClients = (tenantId: string) => parts.broadcaster.members(tenantId).size > 0;
   const onAttempt = (type: string, delayMs: number | null) => {
@@ -27,7 +27,7 @@ export function jobsModule({ storage, gate, gateways, metrics, logger, now }: Mo
       metrics.jobDuration.observe({ type }, (performance.now() - begin) / 1000);
     };
   };
-  const runner = new JobRunner({ storage, gateways, logger, now, isActive, onAttempt });
+  const runner = new JobRunner({ storage, gateways, logger, now, isActive, onAttempt, isFront: config.role === "front" });
   return {
     runner,
     journalReaders: new JournalReaders({ storage, gateways, logger, isActive, hasClients }),

@@ -6,6 +6,7 @@ import type { UploadedFile } from "../../../generated/gateway/types.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { maySee } from "../../core/request/session-access.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { projectFolder } from "../../files/workspace/project-folder.ts";
 import { readServerNames } from "../../sessions/mcp/mcp-server-store.ts";
@@ -16,16 +17,16 @@ import type { ArchiveExport } from "./archive/archive-export.ts";
 import { sessionEntries } from "./archive/archive-format.ts";
 import { both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
 import type { ExtractedVersions, PackedCheckpoints } from "./archive/session-export.ts";
-import { extractVersions, packCheckpoints } from "./exported-checkpoints.ts";
+import { checkpointForExport, extractVersions, packCheckpoints } from "./exported-checkpoints.ts";
 import { FIRST_PARTS, PARTS } from "./parts/all-parts.ts";
 import type { ExportContext } from "./parts/archive-part.ts";
 import { credentialNames, memberList } from "./parts/people.ts";
 import { requireExporting } from "./transfer-access.ts";
 import { TransferError } from "./transfer-error.ts";
-import type { TransferRun } from "./transfer-services.ts";
+import type { ExportedState, TransferRun } from "./transfer-services.ts";
 import { type ExportInput, endTransfer, expireArchive, exportIdsOf } from "./transfer-store.ts";
 
-/** Number of sessions that the thread gets at once. */
+/** Number of sessions that the thread gets at once, unless each has to be fetched. */
 const BATCH = 50;
 /** Shares of the progress at which the sessions, and all other items, are written. */
 const [SESSIONS_DONE, PARTS_DONE] = [0.8, 0.95];
@@ -109,48 +110,72 @@ async function exportSessions({ sessionId }: ExportInput, context: Omit<ExportCo
     throw new TransferError(`The tenant has ${listed.length} sessions. An archive can have ${limits.archiveItems}. Delete some first.`);
   }
   const exported: string[] = [];
+  const size = storage.layout.hasFileCopies ? 1 : BATCH;
   const add = async (thread: ThreadCall<ArchiveExport>, from: number) => {
-    const batch = listed.slice(from, from + BATCH);
+    const batch = listed.slice(from, from + size);
     const live = batch.filter(({ status }) => LIVE_SESSION_STATUS.has(status)).map(({ id }) => id);
     await directory.recovery.complete(tenantId, live);
-    const ids = batch.map(({ id }) => id);
-    const packs = new Map<string, PackedCheckpoints>();
-    const versions = new Map<string, ExtractedVersions>();
-    const folder = join(context.folder, `versions-${from}`);
-    const denied = new Set<string>();
-    for (const record of await readSessions(storage, tenantId, ids)) {
-      if (await isProjectDenied(record, context)) denied.add(record.id);
-      const packed = denied.has(record.id) ? null : await packCheckpoints(record, context);
-      if (packed !== null) packs.set(record.id, packed);
-      const extracted = await extractVersions(record.id, folder, context);
-      if (extracted !== undefined) versions.set(record.id, extracted);
-    }
-    await Promise.all(ids.map((id) => storage.applyWal({ sessionId: id }).catch(unlessCorrupt)));
-    // Access may have been withdrawn since the export began.
-    const records = (await readSessions(storage, tenantId, ids)).filter((record) => maySee(membership.userId, record));
-    const permitted = records.map((record) => (denied.has(record.id) ? { ...record, inPlaceFolder: null } : record));
-    const added = await thread("addSessions", permitted, packs, versions);
-    // Turns have continued until the logs were read.
-    for (const id of added.filter((one) => versions.has(one))) {
-      const later = await extractVersions(id, folder, context, versions.get(id));
-      if (later?.size) await thread("addVersions", id, later);
-    }
-    for (const { path } of packs.values()) await rm(path);
-    await rm(folder, { recursive: true, force: true });
-    return added;
+    return exportBatch(
+      batch.map(({ id }) => id),
+      thread,
+      context,
+    );
   };
   /** A helper writes every second batch to its own file. The archive is the same as without it. */
   const addAll = async (helper: ThreadCall<ArchiveExport> | null) => {
     if (helper !== null) await both(call("giveWay"), helper("giveWay"));
-    for (let from = 0; from < listed.length; from += helper === null ? BATCH : 2 * BATCH) {
+    for (let from = 0; from < listed.length; from += helper === null ? size : 2 * size) {
       progress((SESSIONS_DONE * from) / listed.length, `Exporting session ${from + 1} of ${listed.length}`);
-      exported.push(...(await both(add(call, from), helper === null ? Promise.resolve([]) : add(helper, from + BATCH))).flat());
+      exported.push(...(await both(add(call, from), helper === null ? Promise.resolve([]) : add(helper, from + size))).flat());
       if (helper !== null) await call("addPart", await helper("takePart"));
     }
   };
   await (needsHelper(listed.length) ? withArchiveThread({ exportTo: join(context.folder, "part") }, context, addAll) : addAll(null));
   if (sessionId !== undefined && exported.length === 0) throw new TransferError("The session was deleted, or its database is damaged.");
   return exported;
+}
+
+/** Adds sessions that can be read in the same layout. Returns the IDs of those in the archive. */
+async function exportBatch(ids: readonly string[], thread: ThreadCall<ArchiveExport>, run: TransferRun): Promise<string[]> {
+  const { storage, storeFiles, tenantId, membership, signal } = run;
+  const [first] = ids;
+  if (first === undefined) return [];
+  const folder = join(run.folder, `versions-${first}`);
+  const states = new Map<SessionRecord, ExportedState | null>();
+  const packs = new Map<string, PackedCheckpoints>();
+  const versions = new Map<string, ExtractedVersions>();
+  const denied = new Set<string>();
+  for (const record of await readSessions(storage, tenantId, ids)) {
+    if (await isProjectDenied(record, run)) denied.add(record.id);
+    states.set(record, denied.has(record.id) ? null : await checkpointForExport(record, run));
+  }
+  const store = () => storeFiles({ tenantId, sessionId: first }, signal);
+  const storedSeq = await store();
+  const added = await storage.files.sessions.read(tenantId, first, async (layout) => {
+    for (const [record, state] of states) {
+      const packed = state && (await packCheckpoints(record, state, layout, run));
+      if (packed !== null) packs.set(record.id, packed);
+      const extracted = await extractVersions(record.id, folder, layout, run);
+      if (extracted !== undefined) versions.set(record.id, extracted);
+    }
+    await Promise.all(ids.map((id) => storage.applyWal({ sessionId: id }).catch(unlessCorrupt)));
+    // Access may have been withdrawn since the export began.
+    const records = (await readSessions(storage, tenantId, ids)).filter((record) => maySee(membership.userId, record));
+    const permitted = records.map((record) => (denied.has(record.id) ? { ...record, inPlaceFolder: null } : record));
+    return thread("addSessions", permitted, packs, versions, layout.folders);
+  });
+  // Turns have continued until the logs were read.
+  const { hasFileCopies } = storage.layout;
+  const addLater = async (layout: Layout) => {
+    for (const id of added.filter((one) => versions.has(one))) {
+      const later = await extractVersions(id, folder, layout, run, versions.get(id));
+      if (later?.size || hasFileCopies) await thread("addVersions", id, later, layout.folders);
+    }
+  };
+  if (!hasFileCopies || (await store()) !== storedSeq) await storage.files.sessions.read(tenantId, first, addLater);
+  for (const { path } of packs.values()) await rm(path);
+  await rm(folder, { recursive: true, force: true });
+  return added;
 }
 
 /** Ignores that a database is damaged: the thread reports it when it reads the session. */

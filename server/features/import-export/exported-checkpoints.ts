@@ -2,9 +2,11 @@ import { createWriteStream, existsSync } from "node:fs";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { versionBlobs } from "../../sessions/git/checkpoint-files.ts";
-import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
+import { ALTERNATES, CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { expectSuccess, Git, GitError } from "../../sessions/git/git.ts";
+import { ReducedWorkspaces } from "../../sessions/git/reduced-workspaces.ts";
 import { mirroredRef, sessionBase } from "../../sessions/git/session-base.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionGit } from "../../sessions/session-git.ts";
@@ -27,6 +29,7 @@ export async function takeExportedState(
   signal?: AbortSignal,
 ): Promise<ExportedState> {
   try {
+    if (!session.isHeld) await session.restoreFolder();
     const checkpoint = await git.checkpoints.take(tenantId, session, signal);
     await session.log.whenCommitted(session.log.lastSeq);
     if (!checkpoint?.head || session.record.inPlaceFolder !== null) return { current: checkpoint?.id ?? null, otherRefs: [] };
@@ -40,18 +43,33 @@ export async function takeExportedState(
   }
 }
 
+/** Has the owner take a checkpoint. Returns null if the session has no repository, or if that fails, which is reported. */
+export async function checkpointForExport(record: SessionRecord, run: TransferRun): Promise<ExportedState | null> {
+  const { storage, takeCheckpoint, storeFiles, tenantId, signal } = run;
+  const key = { tenantId, sessionId: record.id };
+  const hasRepository = async (layout: Layout) =>
+    existsSync(layout.checkpoints(record.id)) || existsSync(join(workspaceOf(layout, record), ".git", "HEAD"));
+  await storeFiles(key, signal);
+  if (!(await storage.files.sessions.read(tenantId, record.id, hasRepository, ["checkpoints/HEAD", "workspace/.git/HEAD"]))) return null;
+  return takeCheckpoint(key, signal).catch((error: unknown) => reportFailure(error, record, run));
+}
+
 /**
- * Takes a checkpoint of a session, and writes all of its checkpoints to a pack that borrows nothing. Returns null if the session has no
- * repository, or if that fails, which is reported.
+ * Writes all checkpoints of a session to a pack that borrows nothing. Returns null if there is none, or if that fails, which is reported.
+ *
+ * @param layout see `SessionFiles.read`
  */
-export async function packCheckpoints(record: SessionRecord, run: TransferRun): Promise<PackedCheckpoints | null> {
-  const { storage, takeCheckpoint, git, tenantId, folder, tally, signal } = run;
-  const { layout } = storage;
-  const sessionId = record.id;
-  if (!existsSync(layout.checkpoints(sessionId)) && !existsSync(join(workspaceOf(layout, record), ".git", "HEAD"))) return null;
+export async function packCheckpoints(
+  record: SessionRecord,
+  state: ExportedState,
+  layout: Layout,
+  run: TransferRun,
+): Promise<PackedCheckpoints | null> {
+  const { storage, git, tenantId, folder, signal } = run;
+  const [sessionId, isCopy] = [record.id, layout.files !== storage.layout.files];
   try {
-    const { current, otherRefs } = await takeCheckpoint({ tenantId, sessionId }, signal);
-    const store = await git.checkpoints.storeOf(tenantId, record);
+    const { current, otherRefs } = isCopy ? await completeCopy(record, state, layout, run) : state;
+    const store = await (isCopy ? CheckpointStore.open(layout.checkpoints(sessionId), null) : git.checkpoints.storeOf(tenantId, record));
     const refs = await store.git.text(["for-each-ref", "--format=%(objectname)", CHECKPOINT_REFS]);
     if (refs === "") return null;
     const ids = refs.split("\n");
@@ -62,10 +80,34 @@ export async function packCheckpoints(record: SessionRecord, run: TransferRun): 
     expectSuccess(await store.git.read(pack, { input, signal }, (output) => pipeline(output, createWriteStream(path))));
     return { path, otherRefs, described: { ids, ...(current === null ? {} : { current }), ...(base === null ? {} : { base }) } };
   } catch (error) {
-    if (!(error instanceof GitError || error instanceof GatewayError)) throw error;
-    tally.error({ entry: sessionEntries(sessionId).checkpoints }, `The checkpoints are not exported. ${error.message}`);
-    return null;
+    return reportFailure(error, record, run);
   }
+}
+
+/** Restores the copy of a reduced workspace. Its checkpoint takes the place of one that no worker was there to take. */
+async function completeCopy(
+  record: SessionRecord,
+  state: ExportedState,
+  layout: Layout,
+  { tenantId, tally }: TransferRun,
+): Promise<ExportedState> {
+  const workspaces = new ReducedWorkspaces(layout);
+  const current = (await workspaces.checkpointOf(record.id)) ?? state.current;
+  await workspaces.restore(tenantId, record);
+  if (current === null && existsSync(join(layout.workspace(record.id), ALTERNATES))) {
+    tally.error(
+      { entry: sessionEntries(record.id).checkpoints },
+      "The files are exported, but their repository is incomplete. Export again when a worker can run the session.",
+    );
+  }
+  return { ...state, current };
+}
+
+/** Throws errors again that another attempt of the job may not meet. */
+function reportFailure(error: unknown, { id }: SessionRecord, { tally }: TransferRun): null {
+  if (!(error instanceof GitError || (error instanceof GatewayError && error.code !== "OBJECTS_UNAVAILABLE"))) throw error;
+  tally.error({ entry: sessionEntries(id).checkpoints }, `The checkpoints are not exported. ${error.message}`);
+  return null;
 }
 
 /**
@@ -78,10 +120,11 @@ export async function packCheckpoints(record: SessionRecord, run: TransferRun): 
 export async function extractVersions(
   sessionId: string,
   folder: string,
-  { storage, tally }: TransferRun,
+  layout: Layout,
+  { tally }: TransferRun,
   earlier?: ExtractedVersions,
 ): Promise<ExtractedVersions | undefined> {
-  const blobs = versionBlobs(storage.layout, sessionId);
+  const blobs = versionBlobs(layout, sessionId);
   const hashes = [...(await blobs.references()).keys()].filter((hash) => !earlier?.has(hash));
   return blobs.extract(hashes, join(folder, sessionId)).catch((error: unknown) => {
     if (!(error instanceof GitError)) throw error;

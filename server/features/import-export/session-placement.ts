@@ -34,8 +34,9 @@ export async function placeSessions(read: readonly MeasuredSession[], run: Impor
   await items.begin("sessions", ids);
   await (await sessionStore()).add(tenantId, records, staging, async () => {
     for (const session of sessions) await restoreRepository(session, run);
-    const { layout } = run.storage;
+    const { layout, files } = run.storage;
     for (const id of ids) await restorePermissions(layout.workspace(id), (await PrivatePaths.read(layout, id)).all);
+    for (const id of ids) await files.sessions.store(tenantId, id);
     await commit([...statements(), ...sizes]);
   });
   for (const record of records)

@@ -59,7 +59,8 @@ export class TransferJobs {
       this.#running.set(direction, { tenantId: context.tenantId, ended: Promise.allSettled([attempt]) });
       return attempt.finally(() => this.#running.delete(direction));
     };
-    return { type: JOB_TYPES[direction], timeLimit: TIME_LIMIT_MS, run };
+    // An import runs git in the sandboxes of its sessions.
+    return { type: JOB_TYPES[direction], needsWorker: direction === "import", timeLimit: TIME_LIMIT_MS, run };
   }
 
   #later(direction: Direction): LaterError {

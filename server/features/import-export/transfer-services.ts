@@ -9,6 +9,7 @@ import type { RoleStore } from "../../identity/people/roles/role-store.ts";
 import type { Approvers } from "../../sessions/approvers.ts";
 import type { SessionOperation } from "../../sessions/directory/owner-calls.ts";
 import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
+import type { StoreFiles } from "../../sessions/directory/store-files.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import type { SessionGit } from "../../sessions/session-git.ts";
 import type { SessionRepositories } from "../../sessions/session-repositories.ts";
@@ -39,6 +40,7 @@ export interface TransferServices extends Pick<ModuleContext, "storage" | "gatew
   readonly git: SessionGit;
   /** Takes a checkpoint on the gateway that owns a session. */
   readonly takeCheckpoint: SessionOperation<object, ExportedState>;
+  readonly storeFiles: StoreFiles;
   readonly broadcaster: Pick<Broadcaster, "announceEverywhere">;
   readonly configStore: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
   readonly defaultVisibility: Settings["defaultVisibility"];

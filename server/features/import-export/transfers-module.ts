@@ -29,7 +29,7 @@ interface Needs {
 }
 
 export function transfersModule({ storage, gateways, now }: ModuleContext, needs: Needs) {
-  const { directory, broadcaster, catalogues, git, owners, approvers } = needs.parts;
+  const { directory, broadcaster, catalogues, git, owners, storeFiles, approvers } = needs.parts;
   const { members, roles } = needs.people;
   const { configStore, defaultVisibility } = needs.settings;
   const { registry, repositories: clones } = needs.repositories;
@@ -44,6 +44,7 @@ export function transfersModule({ storage, gateways, now }: ModuleContext, needs
     takeCheckpoint: owners.define("exports.checkpoint", (session, { tenantId }, signal) =>
       takeExportedState(git, tenantId, session, signal),
     ),
+    storeFiles,
     broadcaster,
     configStore,
     defaultVisibility,

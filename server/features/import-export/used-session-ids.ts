@@ -29,6 +29,9 @@ export const USED = `
     (SELECT 1 FROM journal WHERE subject = 'sessions/' || value LIMIT 1),
     (SELECT 1 FROM deleted_private_sessions WHERE id = value)) = 1`;
 
+/** Like `USED`, with the IDs that an import of the tenant has begun to store. */
+const RESERVED = `${USED} OR (SELECT 1 FROM imported_items WHERE kind = 'sessions' AND key = value LIMIT 1) = 1`;
+
 /** Number of IDs in a query, so that those of requests do not wait long. */
 const IDS_AT_ONCE = 200;
 
@@ -40,13 +43,14 @@ export async function usedSessionIds(
   const pages: string[] = [];
   for (let at = 0; at < ids.length; at += IDS_AT_ONCE) pages.push(JSON.stringify(ids.slice(at, at + IDS_AT_ONCE)));
   const others = new Set<string>();
-  if (of === "others") for (const page of pages) for (const other of await storage.tenantsWhere(USED, [page])) others.add(other);
+  if (of === "others") for (const page of pages) for (const other of await storage.tenantsWhere(RESERVED, [page])) others.add(other);
   others.delete(tenantId);
   const used: UsedId[] = [];
   try {
     // Tenant by tenant, because only a limited number of registry files stay open.
     for (const each of of === "own" ? [tenantId] : others) {
-      for (const page of pages) used.push(...(await storage.query<UsedId>({ kind: "registry", tenantId: each }, USED, [page])));
+      for (const page of pages)
+        used.push(...(await storage.query<UsedId>({ kind: "registry", tenantId: each }, of === "own" ? USED : RESERVED, [page])));
     }
   } catch (error) {
     if (of === "own" || toStorageError(error).failure === "away") throw error;

@@ -48,6 +48,7 @@ test("a file is indexed for its uploader and the readers of its sessions, and a 
     storage,
     uploads: new Uploads({ storage, quotaOf: async () => Number.MAX_SAFE_INTEGER, logger: testLog(), now: Date.now }),
     store: stub({}),
+    storeFiles: async () => null,
     logger: testLog(),
   });
   const audiences = await Promise.all(files.map(async (id) => [id, (await sources.load("acme", `files/${id}`))[0]?.audience]));

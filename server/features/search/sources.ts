@@ -1,5 +1,6 @@
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
+import { relative } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { UploadedFile } from "../../../generated/gateway/types.ts";
@@ -9,6 +10,7 @@ import { DocumentReader } from "../../files/documents/document-reader.ts";
 import { toUploadedFile } from "../../files/uploads/file-rows.ts";
 import type { Uploads } from "../../files/uploads/uploads.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import type { StoreFiles } from "../../sessions/directory/store-files.ts";
 import { AutomationStore } from "../automations/automation-store.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import { settingsNamespace } from "../settings/namespaces.ts";
@@ -19,6 +21,7 @@ import { BLANK, type Document, ownerAudience, restrictedAudience } from "./index
 export interface SourcesOptions extends Pick<ModuleContext, "storage" | "logger"> {
   readonly uploads: Pick<Uploads, "row" | "read" | "objects">;
   readonly store: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
+  readonly storeFiles: StoreFiles;
 }
 
 /** Loads the documents of everything except sessions and the journal, which the index thread reads by itself. */
@@ -86,9 +89,19 @@ export class Sources {
 
   /** Returns a document of which only the text is used. See `addAttachment`. */
   async #attachment(tenantId: string, sessionId: string, hash: string): Promise<Document[]> {
-    const { storage, logger } = this.#options;
-    const path = storage.layout.blob(sessionId, hash);
-    const size = (await stat(path).catch(nullIfMissing))?.size ?? 0;
+    const { storage, storeFiles } = this.#options;
+    const only = [relative(storage.layout.session(sessionId), storage.layout.blob(sessionId, hash))];
+    const read = () =>
+      storage.files.sessions.read(tenantId, sessionId, (layout) => this.#keptFile(tenantId, sessionId, layout.blob(sessionId, hash)), only);
+    // A prompt is committed before its files are stored.
+    return (await read()) ?? (await storeFiles({ tenantId, sessionId }).then(read)) ?? [];
+  }
+
+  /** Returns null if the file is missing. */
+  async #keptFile(tenantId: string, sessionId: string, path: string): Promise<Document[] | null> {
+    const { logger } = this.#options;
+    const size = (await stat(path).catch(nullIfMissing))?.size;
+    if (size === undefined) return null;
     if (size === 0) return [];
     const read = (length: number) => buffer(createReadStream(path, { end: length - 1 }));
     try {

@@ -1,13 +1,16 @@
+import { setTimeout as delay } from "node:timers/promises";
 import type { StorageOverview } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { type SessionBytes, totalOf } from "../../core/storage/data-folder/folder-sizes.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
+import { namesIn } from "../../core/util/files.ts";
 import { isResponsible } from "../../core/util/gateways.ts";
-import { countedSessions } from "../../sessions/directory/counted-sessions.ts";
+import { countedSessions, createdBy } from "../../sessions/directory/counted-sessions.ts";
 import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
+import { onEachDisk } from "./each-disk.ts";
 import { PacedRefresh } from "./paced-refresh.ts";
-import { type SizeReport, TenantSizes, type TenantSizesOptions } from "./tenant-sizes.ts";
+import { type SizeReport, sumOfReports, TenantSizes, type TenantSizesOptions } from "./tenant-sizes.ts";
 
 interface StorageMeterOptions extends TenantSizesOptions, Pick<ModuleContext, "storage" | "gateways">, Pick<SessionParts, "directory"> {}
 
@@ -22,8 +25,9 @@ type Overview = Omit<StorageOverview, "disk">;
 
 /** Number of tenants whose sessions' sizes are remembered. */
 const MAX_TENANTS = 1000;
+const REPEAT_MS = 250;
 
-/** The sizes of all tenants. In a cluster, one gateway measures for all, so that they give the same answers. */
+/** The sizes of all tenants. In a cluster, one gateway measures each folder, so that all give the same answers. */
 export class StorageMeter {
   readonly report: (request: ReportRequest) => Promise<SizeReport>;
   readonly overview: (request: { readonly limit: number }) => Promise<Overview>;
@@ -32,6 +36,7 @@ export class StorageMeter {
   readonly #options: StorageMeterOptions;
   readonly #tenants = new BoundedMap<string, TenantSizes>(MAX_TENANTS);
   readonly #totals = new Map<string, number>();
+  readonly #onDisks: (request: ReportRequest) => Promise<(SizeReport | null)[]>;
   readonly #refresh: PacedRefresh;
 
   constructor(options: StorageMeterOptions) {
@@ -39,14 +44,37 @@ export class StorageMeter {
     this.#refresh = new PacedRefresh(options.now);
     this.report = this.#onOneGateway("storage.report", (request) => this.#report(request));
     this.overview = this.#onOneGateway("storage.overview", ({ limit }) => this.#overview(limit));
-    this.reduced = this.#onOneGateway("storage.reduced", async ({ tenantId, sessionId, bytes }) =>
-      this.#tenants.get(tenantId)?.reduced(sessionId, bytes),
+    const reduced: StorageMeter["reduced"] = async ({ tenantId, sessionId, bytes }) =>
+      this.#tenants.get(tenantId)?.reduced(sessionId, bytes);
+    this.reduced = options.storage.layout.hasFileCopies ? reduced : this.#onOneGateway("storage.reduced", reduced);
+    this.#onDisks = onEachDisk(options, "storage.disk-report", (request: ReportRequest) => this.#onThisDisk(request));
+  }
+
+  async #onThisDisk({ tenantId, userId, limit }: ReportRequest): Promise<SizeReport> {
+    const { storage } = this.#options;
+    const sizes = await this.#tenants.cached(tenantId, () => new TenantSizes(tenantId, this.#options));
+    const all = await countedSessions(storage, tenantId);
+    if (!storage.layout.hasFileCopies) return sizes.report(all, userId, limit);
+    const copies = new Set(await namesIn(storage.layout.sessions));
+    return sizes.report(
+      all.filter(({ id }) => copies.has(id)),
+      userId,
+      copies.size,
     );
   }
 
-  async #report({ tenantId, userId, limit }: ReportRequest): Promise<SizeReport> {
-    const sizes = await this.#tenants.cached(tenantId, () => new TenantSizes(tenantId, this.#options));
-    const report = await sizes.report(await countedSessions(this.#options.storage, tenantId), userId, limit);
+  async #inBucket({ tenantId, userId }: ReportRequest): Promise<SizeReport[]> {
+    const { storage } = this.#options;
+    const stored = await storage.files.sessions.sizes(tenantId);
+    if (stored === null) return [];
+    const sessions = createdBy(userId, await countedSessions(storage, tenantId)).map(({ id }) => ({ id, totalBytes: stored.get(id) ?? 0 }));
+    const history = sessions.reduce((sum, { totalBytes }) => sum + totalBytes, 0);
+    return [{ measuring: false, bytes: { workspaces: 0, history }, sessions }];
+  }
+
+  async #report(request: ReportRequest): Promise<SizeReport> {
+    const { tenantId, userId, limit } = request;
+    const report = sumOfReports((await Promise.all([this.#onDisks(request), this.#inBucket(request)])).flat(), limit);
     if (userId === null) this.#totals.set(tenantId, totalOf(report.bytes));
     return report;
   }
@@ -68,6 +96,8 @@ export class StorageMeter {
     const { directory, closed } = this.#options;
     while (!closed.aborted && (await directory.isStored(tenantId))) {
       if (!(await this.#report({ tenantId, userId: null, limit: 0 })).measuring) return;
+      // A gateway that cannot be reached fails at once.
+      await delay(REPEAT_MS, null, { ref: false });
     }
   }
 

@@ -15,7 +15,7 @@ interface Needs {
 
 /** Shows what takes disk space, frees it on request, and limits the package caches. */
 export function storageModule({ storage, gate, gateways, logger, now }: ModuleContext, { sessions, diskMonitor }: Needs) {
-  const { directory, records, reducer } = sessions;
+  const { directory, records, reducer, owners } = sessions;
   const { workspaces } = sessions.git.sandboxes;
   const closing = new AbortController();
   const warn = (fields: object): undefined => {
@@ -24,7 +24,7 @@ export function storageModule({ storage, gate, gateways, logger, now }: ModuleCo
   const threads = new SizeThreads(storage.layout.folders);
   const meter = new StorageMeter({ storage, gateways, directory, workspaces, threads, closed: closing.signal, now, warn });
   const disk = diskMonitor.workspaceDisk;
-  const caches = new CacheLimit({ storage, threads, logger, now, closed: closing.signal });
+  const caches = new CacheLimit({ storage, directory, threads, logger, now, closed: closing.signal });
   const isLow = (space = disk()) => space !== null && diskLevel(space.sizeBytes, space.freeBytes) !== null;
   const limitCaches = async (tenantIds: readonly string[]) => {
     const maxBytes = isLow() ? LIMITS.packageCacheBytesOnLowDisk : LIMITS.packageCacheBytes;
@@ -34,7 +34,7 @@ export function storageModule({ storage, gate, gateways, logger, now }: ModuleCo
   const limitIfLow = () => isLow() && directory.tenants().then(limitCaches, (error: unknown) => warn({ error }));
   const timer = setInterval(limitIfLow, LIMITS.workspaceIdleOnLowDisk).unref();
   return {
-    operations: { storage: new StorageOperations({ storage, gate, records, reducer, meter, threads, disk, warn }) },
+    operations: { storage: new StorageOperations({ storage, gate, gateways, owners, records, reducer, meter, threads, disk, warn }) },
     sweepFolder: limitCaches,
     stop() {
       clearInterval(timer);

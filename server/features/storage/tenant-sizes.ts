@@ -80,3 +80,15 @@ export class TenantSizes {
     this.#shared = (await threads.shared(tenantId).catch((error: unknown) => warn({ tenantId, error }))) ?? this.#shared;
   }
 }
+
+/** Adds up the reports of several places. Pure. @param reports null for one that is missing */
+export function sumOfReports(reports: readonly (SizeReport | null)[], limit: number): SizeReport {
+  const bytes: StorageUsage["bytes"] = { ...EMPTY };
+  const totals = new Map<string, number>();
+  for (const report of reports.filter((one) => one !== null)) {
+    for (const [kind, size] of Object.entries(report.bytes) as [keyof typeof bytes, number][]) bytes[kind] = (bytes[kind] ?? 0) + size;
+    for (const { id, totalBytes } of report.sessions) totals.set(id, (totals.get(id) ?? 0) + totalBytes);
+  }
+  const sessions = [...totals].map(([id, totalBytes]) => ({ id, totalBytes })).sort((one, other) => other.totalBytes - one.totalBytes);
+  return { measuring: reports.some((report) => report?.measuring ?? true), bytes, sessions: sessions.slice(0, limit) };
+}

@@ -255,6 +255,11 @@ export class Layout {
     return join(this.session(sessionId), "checkpoints");
   }
 
+  /** File with the tenant of a session that an import of a cluster has not registered yet. */
+  importMark(sessionId: string): string {
+    return join(this.session(sessionId), "importing");
+  }
+
   /** Empty file that exists until the clone of an imported session is set up. */
   pendingSetup(sessionId: string): string {
     return join(this.session(sessionId), "pending-setup");

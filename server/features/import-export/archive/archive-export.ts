@@ -1,13 +1,14 @@
 import { existsSync } from "node:fs";
 import type { ArchiveManifest } from "../../../../generated/gateway/types.ts";
 import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
+import { type Folders, Layout } from "../../../core/storage/data-folder/layout.ts";
 import { giveWay } from "../../../core/threads/thread-priority.ts";
 import { hasMoreValues } from "../../../core/util/json.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { TransferError } from "../transfer-error.ts";
 import { ARCHIVE_VERSION, contentHashOf, type ListName, listEntry, MANIFEST, roomEventsEntry, sessionEntries } from "./archive-format.ts";
 import { linePieces, readFilePieces } from "./file-pieces.ts";
-import { type ExtractedVersions, exportSession, type PackedCheckpoints } from "./session-export.ts";
+import { type ExtractedVersions, exportSession, joinedPieces, type PackedCheckpoints, versionFiles } from "./session-export.ts";
 import type { ThreadContext } from "./thread-context.ts";
 import { type EntryDetails, type ZipPart, ZipWriter } from "./zip-writer.ts";
 
@@ -27,14 +28,16 @@ export class ArchiveExport {
     records: readonly SessionRecord[],
     packs: ReadonlyMap<string, PackedCheckpoints>,
     versions: ReadonlyMap<string, ExtractedVersions>,
+    folders: Folders,
   ): Promise<string[]> {
     const { tally } = this.#context;
     const added: string[] = [];
+    const layouts = { layout: new Layout(folders), logs: this.#context.layout };
     for (const record of records) {
       const { mark } = this.#zip;
       try {
         const [packed, extracted] = [packs.get(record.id), versions.get(record.id)];
-        await exportSession(record, { ...this.#context, packed, extracted, add: (...entry) => this.#add(...entry) });
+        await exportSession(record, { ...this.#context, ...layouts, packed, extracted, add: (...entry) => this.#add(...entry) });
         tally.count("sessions", "done");
         added.push(record.id);
       } catch (error) {
@@ -50,10 +53,12 @@ export class ArchiveExport {
   }
 
   /** Adds those versions of an added session that the archive lacks. */
-  addVersions(sessionId: string, versions: ExtractedVersions): void {
+  async addVersions(sessionId: string, extracted: ExtractedVersions | undefined, folders: Folders): Promise<void> {
     const added = new Set(this.#zip.entries.map(({ name }) => name));
     const prefix = sessionEntries(sessionId).versions;
-    for (const [hash, path] of versions) if (!added.has(prefix + hash)) this.addFile(prefix + hash, path);
+    for (const [hash, paths] of await versionFiles(new Layout(folders), sessionId, extracted)) {
+      if (!added.has(prefix + hash) && paths.every(existsSync)) this.#add(prefix + hash, joinedPieces(paths));
+    }
   }
 
   takePart(): ZipPart {

@@ -46,7 +46,10 @@ export type ExtractedVersions = ReadonlyMap<string, string>;
 export interface SessionExportOptions {
   readonly packed: PackedCheckpoints | undefined;
   readonly extracted: ExtractedVersions | undefined;
+  /** See `SessionFiles.read`. */
   readonly layout: Layout;
+  /** Layout with the session's database. */
+  readonly logs: Layout;
   readonly limits: ArchiveLimits;
   readonly tally: Tally;
   /** Adds an entry to the archive. */
@@ -75,9 +78,8 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
   const { layout, limits, tally, add, packed, extracted } = options;
   const { id } = record;
   const names = sessionEntries(id);
-  add(names.events, logPieces(layout, id));
-  const versions = await versionBlobs(layout, id).storedFiles();
-  for (const [hash, path] of extracted ?? []) versions.set(hash, [path]);
+  add(names.events, logPieces(options.logs, id));
+  const versions = await versionFiles(layout, id, extracted);
   for (const hash of [...versions.keys()].sort()) add(names.versions + hash, joinedPieces(versions.get(hash) ?? []));
   const baseline = await baselineOf(layout, id);
   const content = join(layout.baseline(id), "content");
@@ -176,7 +178,14 @@ function* logPieces(layout: Layout, sessionId: string): Generator<Buffer> {
   }
 }
 
-function* joinedPieces(files: readonly string[]): Generator<Buffer> {
+/** Returns the files with the pieces of each version, by hash. */
+export async function versionFiles(layout: Layout, sessionId: string, extracted?: ExtractedVersions): Promise<Map<string, string[]>> {
+  const versions = await versionBlobs(layout, sessionId).storedFiles();
+  for (const [hash, path] of extracted ?? []) versions.set(hash, [path]);
+  return versions;
+}
+
+export function* joinedPieces(files: readonly string[]): Generator<Buffer> {
   for (const file of files) yield* readFilePieces(file);
 }
 

@@ -75,13 +75,20 @@ export class SessionIds {
   }
 
   async #firstOf(original: string | null, names: readonly string[]): Promise<ChosenId> {
-    const { usedIds, tenantId, layout } = this.#options;
+    const { usedIds, tenantId } = this.#options;
     for (let attempt = original === null ? 1 : 0; ; attempt++) {
       const id = attempt === 0 && original !== null ? original : derivedId(...names, attempt);
       const [used] = this.#usedInFile?.all(JSON.stringify([id])) ?? (await usedIds({ tenantId, of: "own", ids: [id] }));
       if (used?.present === 1 || this.#added.has(id)) return { id, exists: true };
       if (attempt === 0 && OF_ROOMS.test(id)) continue;
-      if (used === undefined && !this.#foreign.has(id) && !existsSync(layout.session(id))) return { id, exists: false };
+      if (used === undefined && !this.#foreign.has(id) && !(await this.#isTaken(id, attempt === 0))) return { id, exists: false };
     }
+  }
+
+  /** Whether something else has the folder of an ID. A copy of the files does not show that. */
+  async #isTaken(id: string, wasLookedUp: boolean): Promise<boolean> {
+    const { usedIds, tenantId, layout } = this.#options;
+    if (!layout.hasFileCopies) return existsSync(layout.session(id));
+    return !wasLookedUp && (await usedIds({ tenantId, of: "others", ids: [id] })).length > 0;
   }
 }
