@@ -30,7 +30,7 @@ export const USED = `
     (SELECT 1 FROM deleted_private_sessions WHERE id = value)) = 1`;
 
 /** Like `USED`, with the IDs that an import of the tenant has begun to store. */
-const RESERVED = `${USED} OR (SELECT 1 FROM imported_items WHERE kind = 'sessions' AND key = value LIMIT 1) = 1`;
+const RESERVED = `${USED} OR value IN (SELECT key FROM imported_items WHERE kind = 'sessions')`;
 
 /** Number of IDs in a query, so that those of requests do not wait long. */
 const IDS_AT_ONCE = 200;

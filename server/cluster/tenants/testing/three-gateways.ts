@@ -1,13 +1,10 @@
 import { ADA, apiOf, OPERATOR } from "../../../features/tenants/testing/test-tenants.ts";
 import type { TestGatewayOptions } from "../../../test/fixtures/test-gateway.ts";
-import { startTestCluster, type TestCluster } from "../../testing/test-cluster.ts";
+import { startTestCluster } from "../../testing/test-cluster.ts";
 
 /** Starts three gateways whose operator is Olga. `ada` and `operator` are their REST interfaces at each gateway. */
-export async function startThreeGateways(
-  { config, ...options }: TestGatewayOptions = {},
-  startCluster: () => Promise<TestCluster> = startTestCluster,
-) {
-  const cluster = await startCluster();
+export async function startThreeGateways({ config, ...options }: TestGatewayOptions = {}) {
+  const cluster = await startTestCluster();
   const start = async ({ config: own, ...further }: TestGatewayOptions = {}) => {
     const gateway = await cluster.start({ withTokens: true, ...options, ...further, config: { operators: ["olga"], ...config, ...own } });
     return { ...gateway, ada: apiOf(gateway.url, ADA), operator: apiOf(gateway.url, OPERATOR) };
