@@ -98,7 +98,8 @@ test("a front searches, measures, exports and purges the files of a worker; an i
   await fillWorkspace(workspace);
   await client.join(sessionId);
   const attachments = [{ name: "a.txt", mimeType: "text/plain", data: Buffer.from("pumpernickel ".repeat(9000)).toString("base64") }];
-  await client.request({ type: "run_turn", sessionId, text: "Read", attachments }, "turn_complete");
+  const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "Read", attachments }, "ack");
+  await client.turnEnd(turnId);
   expect(readFileSync(join(workspace, ".agents/skills/review/SKILL.md"), "utf8")).toBe(SKILL);
   await expect.poll(async () => JSON.stringify(await ada.call("GET", "search?q=pumpernickel"))).toContain(sessionId);
   writeFileSync(join(workspace, "late.txt"), "late");
