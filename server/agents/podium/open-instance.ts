@@ -52,6 +52,12 @@ export interface StoredInstance {
   readonly isWorking?: boolean;
 }
 
+/** Notes in an outdated memory that its instance may have received further turns. The next start receives its files, and replaces it. */
+export async function markAsWorking(memory: AgentMemory): Promise<void> {
+  const stored = await readStoredInstance(memory);
+  if (stored !== null) await memory.write(JSON.stringify({ ...stored, isWorking: true }));
+}
+
 /** Reads the stored instance. Returns null if there is none. */
 async function readStoredInstance(memory: AgentMemory): Promise<StoredInstance | null> {
   try {

@@ -239,8 +239,10 @@ test("the gateway that takes over receives the files of the instance on Podium, 
   const former = await lost.connect();
   const sessionId = await former.createSession("remote");
   await former.join(sessionId);
-  await former.request({ type: "run_turn", sessionId, text: "hang" }, "ack");
-  await former.next("text_delta");
+  await former.runTurn(sessionId, "greet");
+  await lost.cluster.storage.files.sessions.store("dev", sessionId);
+  const { turnId } = await former.request({ type: "run_turn", sessionId, text: "hang" }, "ack");
+  while ((await former.next("text_delta")).turnId !== turnId);
   const { id } = coordinator.newest;
   let max = 0;
   coordinator.onRequest = () => {

@@ -18,6 +18,7 @@ export async function reportLoss(storage: Storage, session: SessionRuntime, loss
   const stored = later.size === 0 ? null : await readStoredSession(memory);
   // The agent's own copy of the conversation is outdated, so it receives that of the log.
   if (stored !== null) await memory.write(JSON.stringify({ ...stored, attempts: 0 }));
+  await (await import("../../agents/podium/open-instance.ts")).markAsWorking(memory);
   // Otherwise the next turn reports the older files as its own changes.
   await session.filesPlaced("").catch(() => undefined);
   if (!isReported) session.append([{ type: "files_lost", ...loss }]);
