@@ -178,8 +178,8 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
 }
 
 /** Gives a session the rules of its sandbox. Nothing starts in one whose restrictions cannot be enforced. */
-function isolationSource(policy: Pick<SandboxPolicy, "isolationOf">, layout: Layout): LaunchSettingsSource {
-  return async ({ tenantId, session, originalId: id = session.id }) => {
+function isolationSource(policy: Pick<SandboxPolicy, "isolationOf">, own: Layout): LaunchSettingsSource {
+  return async ({ tenantId, session, original: { id, layout } = { id: session.id, layout: own } }) => {
     const { agentType, restrictions } = session;
     const isolation = policy.isolationOf(agentType, restrictions?.hosts, tenantId);
     if (isolation === undefined && isUntrusted({ restrictions })) {

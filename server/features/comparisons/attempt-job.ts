@@ -10,7 +10,7 @@ import { GitError } from "../../sessions/git/git.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { type ComparisonParts, callFor } from "./comparison-parts.ts";
-import { lastingFailure } from "./job-failure.ts";
+import { lacksFiles, lastingFailure } from "./job-failure.ts";
 import { runJobTurn } from "./job-turn.ts";
 import { ATTEMPT_JOB, type AttemptInput, TURN_JOB } from "./job-types.ts";
 import { attemptAt, updateAttempt } from "./progress.ts";
@@ -33,9 +33,13 @@ export function attemptJob(parts: ComparisonParts, forkAttempt: ForkAttempt): Jo
     type: ATTEMPT_JOB,
     async run(given, context) {
       const input = { ...given, tenantId: context.tenantId };
-      const fields = await doStep(input, context.signal).catch(
-        (error: unknown) => ({ state: "failed", snapshot: null, error: lastingFailure(error, context, parts) }) as const,
-      );
+      const fields = await doStep(input, context.signal).catch(async (error: unknown): Promise<Partial<StoredAttempt>> => {
+        // A stop ends the wait for a worker.
+        const isStopped = lacksFiles(error) && attemptAt((await store.read(input))?.progress, input)?.step.isStopped;
+        return isStopped
+          ? { state: "stopped", snapshot: null }
+          : { state: "failed", snapshot: null, error: lastingFailure(error, context, parts) };
+      });
       await store.change(input, (progress) => updateAttempt(progress, input, { ...fields, step: null }));
     },
   };
@@ -94,7 +98,9 @@ async function fork(parts: ComparisonParts, origin: SessionRuntime, input: Compa
   if (!isComplete) {
     if (attempt.step.isStopped) return;
     const call = await callFor(parts, input, attempt.step.requester, origin);
+    await origin.restoreFolder();
     const seq = progress.seq ?? (await presentSeq(parts, call));
+    await origin.storeFolder();
     // An incomplete fork has been deleted, and the ID of a deleted session cannot be used again.
     const sessionId = attempt.fork === "begun" ? randomUUID() : attempt.sessionId;
     await store.change(input, (changed) => {

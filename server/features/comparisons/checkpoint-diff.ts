@@ -4,11 +4,13 @@ import type { ChangedFile, FileDiff } from "../../../generated/gateway/types.ts"
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { decodeCursor, encodeCursor, paginate } from "../../core/request/paging.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import type { SessionFiles } from "../../core/storage/file-store/session-files.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { type DiffPaths, diffPaths, pathDiff, SNIFFED_BYTES } from "../../sessions/changes/file-diff.ts";
 import { markGenerated } from "../../sessions/changes/generated-files.ts";
 import { resolveRevisions } from "../../sessions/changes/store-queries.ts";
 import { changedFiles, changedPaths, changeTotals, fingerprintedFiles, type TreeChange } from "../../sessions/changes/tree-diff.ts";
+import { ONLY_CHECKPOINTS } from "../../sessions/git/checkpoint-store.ts";
 import { decodeLines, Git } from "../../sessions/git/git.ts";
 import { objectHeaders, readObjects } from "../../sessions/git/read-objects.ts";
 import type { FileChange } from "./verdicts/file-change.ts";
@@ -36,6 +38,22 @@ export class CheckpointDiff {
     this.#git = git;
     this.#from = from;
     this.#to = to;
+  }
+
+  /** Like `open`, for sessions that any gateway may own. The difference can be read until `use` has ended. */
+  static read<T>(
+    files: Pick<SessionFiles, "read">,
+    tenantId: string,
+    [from, to]: readonly [DiffSide, DiffSide],
+    use: (diff: CheckpointDiff) => Promise<T>,
+  ): Promise<T> {
+    const withStore = ({ sessionId }: DiffSide, next: (path: string) => Promise<T>) =>
+      files.read(tenantId, sessionId, (layout) => next(layout.checkpoints(sessionId)), ONLY_CHECKPOINTS);
+    return withStore(from, (before) =>
+      withStore(to, async (after) =>
+        use(await CheckpointDiff.open({ checkpoints: (id) => (id === to.sessionId ? after : before) }, from, to)),
+      ),
+    );
   }
 
   /** @throws GatewayError NOT_FOUND if a session or its checkpoint was deleted */

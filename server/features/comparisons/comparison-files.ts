@@ -1,13 +1,14 @@
 import { hash } from "node:crypto";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
-import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { CheckpointHistory } from "../../sessions/changes/checkpoint-history.ts";
 import { noRepository } from "../../sessions/changes/diffs.ts";
 import { changeTotals, type TreeChange } from "../../sessions/changes/tree-diff.ts";
 import type { SessionOperation } from "../../sessions/directory/owner-calls.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
-import { CheckpointDiff } from "./checkpoint-diff.ts";
+import { CheckpointDiff, type DiffSide } from "./checkpoint-diff.ts";
 import type { ComparisonStore } from "./comparison-store.ts";
 import { attemptOf } from "./decisions.ts";
 import { type Cell, matrixOf, resultsOf } from "./progress.ts";
@@ -20,13 +21,15 @@ import { testPathsAmong } from "./verdicts/test-paths.ts";
 import { describeTestChanges, judgeFailure, writeFeedback } from "./verdicts/verdict-tasks.ts";
 
 export interface ComparisonFilesOptions {
-  readonly layout: Layout;
+  readonly storage: Storage;
   readonly store: Pick<ComparisonStore, "output">;
   readonly sessions: Pick<SessionParts, "git" | "records">;
   readonly runner: TestRunner;
   /** Calls `Checkpoints.copyFromFork` on the owner of a session. */
   readonly copyFromFork: SessionOperation<{ readonly forkId: string; readonly id: string; readonly head: string | null }, null>;
 }
+
+type AttemptFiles = Pick<StoredAttempt, "snapshot" | "changes" | "testChanges">;
 
 export type RunResult = Omit<StoredRun, "id" | "key"> & { readonly output: string };
 
@@ -40,11 +43,19 @@ export class ComparisonFiles {
 
   /** Returns the files of a fork before its turn; null if it has no repository. They outlast the fork in the store of its original. */
   async readBase(tenantId: string, { sessionId }: StoredComparison, fork: SessionRuntime, signal: AbortSignal): Promise<Snapshot | null> {
-    const { sessions, copyFromFork } = this.#options;
+    const { storage, sessions, copyFromFork } = this.#options;
+    const unchanged = { sessionId, codeDigest: "", testsDigest: "", hasTests: false };
+    if (fork.isHeld) {
+      // The turn must not wait for the files, because it is what asks for a worker. The log is still that of the original.
+      const copied = await new CheckpointHistory(storage).last(fork);
+      return copied === null ? null : { ...unchanged, checkpoint: copied };
+    }
+    await fork.restoreFolder();
     const checkpoint = await sessions.git.checkpoints.take(tenantId, fork, signal);
     if (checkpoint === null) return null;
+    await fork.storeFolder();
     await copyFromFork({ tenantId, sessionId, forkId: fork.record.id, id: checkpoint.id, head: checkpoint.head }, signal);
-    return { sessionId, checkpoint: checkpoint.id, codeDigest: "", testsDigest: "", hasTests: false };
+    return { ...unchanged, checkpoint: checkpoint.id };
   }
 
   /** Describes the present files of an attempt. */
@@ -53,13 +64,24 @@ export class ComparisonFiles {
     { progress: { base, settings } }: StoredComparison,
     session: SessionRuntime,
     signal: AbortSignal,
-  ): Promise<Pick<StoredAttempt, "snapshot" | "changes" | "testChanges">> {
-    const { layout, sessions } = this.#options;
+  ): Promise<AttemptFiles> {
+    const { storage, sessions } = this.#options;
     if (base === null) return { snapshot: null };
+    await session.restoreFolder();
     const checkpoint = await sessions.git.checkpoints.current(tenantId, session, signal);
     if (checkpoint === null) throw noRepository();
-    const side = { sessionId: session.record.id, checkpoint: checkpoint.id };
-    const diff = await CheckpointDiff.open(layout, base, side);
+    // Other gateways test and show the result.
+    await session.storeFolder();
+    const side = { sessionId: session.record.id, checkpoint: checkpoint.id, skippedPath: checkpoint.skipped[0]?.path };
+    return CheckpointDiff.read(storage.files.sessions, tenantId, [base, side], (diff) => this.#describe(tenantId, settings, side, diff));
+  }
+
+  async #describe(
+    tenantId: string,
+    settings: Progress["settings"],
+    side: DiffSide & Pick<Snapshot, "skippedPath">,
+    diff: CheckpointDiff,
+  ): Promise<AttemptFiles> {
     const [files, paths] = await Promise.all([diff.files(), diff.paths()]);
     const testPaths = await testPathsAmong(paths, settings.paths);
     const isTest = (path: string) => testPaths.has(path);
@@ -77,18 +99,17 @@ export class ComparisonFiles {
         codeDigest: digestOf(paths.filter(({ path }) => !isTest(path))),
         testsDigest: digestOf(paths.filter(({ path }) => affectsTests(path))),
         hasTests: testFiles.length > 0,
-        skippedPath: checkpoint.skipped[0]?.path,
       },
     };
   }
 
   /** Compares two sides. @throws GatewayError NOT_FOUND, INVALID_STATE */
-  between(progress: Progress, from: string, to: string): Promise<CheckpointDiff> {
+  between<T>(tenantId: string, progress: Progress, from: string, to: string, use: (diff: CheckpointDiff) => Promise<T>): Promise<T> {
     const [before, after] = [from, to].map((id) => {
       const attempt = id === BASE ? null : attemptOf(progress, id);
       return attempt === null || attempt.changes?.files === 0 ? progress.base : attempt.snapshot;
     });
-    if (before && after) return CheckpointDiff.open(this.#options.layout, before, after);
+    if (before && after) return CheckpointDiff.read(this.#options.storage.files.sessions, tenantId, [before, after], use);
     throw new GatewayError("INVALID_STATE", "Files can be compared only in a git repository, and after the attempt has ended.");
   }
 
@@ -109,8 +130,8 @@ export class ComparisonFiles {
     const result = { ...ended, ...(ended.message !== undefined && { message: safeMessage(ended.message) }) };
     if (result.status !== "failed" || tests.id === BASE || tests.id === code.id) return result;
     const [authorChanges, testedChanges] = await Promise.all([
-      this.#changes(progress, BASE, tests.id, "code"),
-      this.#changes(progress, BASE, code.id, "code"),
+      this.#changes(tenantId, progress, BASE, tests.id, "code"),
+      this.#changes(tenantId, progress, BASE, code.id, "code"),
     ]);
     const verdict = await judgeFailure(tenantId, { ...result, prompt: task.text, authorChanges, testedChanges });
     return {
@@ -131,7 +152,7 @@ export class ComparisonFiles {
     const failures = failed.map(async ({ tests, run }) => ({
       author: tests.id === BASE ? null : attemptOf(progress, tests.id).name,
       output: await this.#options.store.output({ tenantId, comparisonId }, run.id),
-      files: (await this.#changes(progress, sessionId, tests.id, "tests")).flatMap(({ path, newText: text }) =>
+      files: (await this.#changes(tenantId, progress, sessionId, tests.id, "tests")).flatMap(({ path, newText: text }) =>
         text ? [{ path, text }] : [],
       ),
     }));
@@ -143,12 +164,13 @@ export class ComparisonFiles {
     return this.#options.runner.release(comparisonId);
   }
 
-  async #changes(progress: Progress, from: string, to: string, part: "code" | "tests"): Promise<FileChange[]> {
+  async #changes(tenantId: string, progress: Progress, from: string, to: string, part: "code" | "tests"): Promise<FileChange[]> {
     if (from === to) return [];
-    const diff = await this.between(progress, from, to);
-    const files = await diff.files();
-    const testPaths = await testPathsAmong(files, progress.settings.paths);
-    return diff.contents(files.filter(({ path }) => testPaths.has(path) === (part === "tests")));
+    return this.between(tenantId, progress, from, to, async (diff) => {
+      const files = await diff.files();
+      const testPaths = await testPathsAmong(files, progress.settings.paths);
+      return diff.contents(files.filter(({ path }) => testPaths.has(path) === (part === "tests")));
+    });
   }
 }
 

@@ -9,7 +9,7 @@ import type { ComparisonStore } from "./comparison-store.ts";
 import type { ComparisonKey, Requester } from "./stored-comparison.ts";
 
 /** Services with which the jobs of comparisons and reviews act for a member. */
-export interface JobParts extends MemberCallParts, Pick<ModuleContext, "storage" | "now"> {
+export interface JobParts extends MemberCallParts, Pick<ModuleContext, "storage" | "gateways" | "now"> {
   readonly sessions: Sessions;
 }
 

@@ -23,11 +23,12 @@ interface Needs {
 
 /** Serves comparisons: forks of a session that get one prompt, and test each other. */
 export function comparisonsModule(context: ModuleContext, { sessions, files: { uploads }, people, settings, repositories }: Needs) {
-  const { storage, logger, now } = context;
+  const { storage, gateways, logger, now } = context;
   const store = new ComparisonStore(storage, now);
-  const copyFromFork: ComparisonFilesOptions["copyFromFork"] = sessions.owners.define("comparison.base", async ({ record }, request) => {
-    const fork = await sessions.records.find(request.tenantId, request.forkId);
-    await sessions.git.checkpoints.copyFromFork(request.tenantId, record, fork.record, request);
+  const copyFromFork: ComparisonFilesOptions["copyFromFork"] = sessions.owners.define("comparison.base", async (origin, request) => {
+    await origin.restoreFolder();
+    await sessions.git.checkpoints.copyFromFork(request.tenantId, origin.record, request.forkId, request);
+    await origin.storeFolder();
     return null;
   });
   let loaded: Promise<TestRunner> | undefined;
@@ -37,9 +38,9 @@ export function comparisonsModule(context: ModuleContext, { sessions, files: { u
   };
   const files = async () => {
     const { ComparisonFiles } = await import("./comparison-files.ts");
-    return new ComparisonFiles({ layout: storage.layout, store, sessions, runner: await runner(), copyFromFork });
+    return new ComparisonFiles({ storage, store, sessions, runner: await runner(), copyFromFork });
   };
-  const parts = { store, storage, sessions, uploads, files, members: people.members, logger, now };
+  const parts = { store, storage, gateways, sessions, uploads, files, members: people.members, logger, now };
   const terms = new ComparisonTerms({ sessions, repositories: repositories.registry.store, settings });
   const [forkAttempt, endAttempts] = [attemptForks(parts), attemptEnds(parts)];
   return {

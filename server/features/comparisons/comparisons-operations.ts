@@ -14,6 +14,7 @@ import { CredentialScopeGuard } from "../../sessions/credential-scope.ts";
 import { sessionArchived } from "../../sessions/errors.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import type { ForkAttempt } from "./attempt-job.ts";
+import type { CheckpointDiff } from "./checkpoint-diff.ts";
 import type { ComparisonParts } from "./comparison-parts.ts";
 import type { OutdatedHint } from "./comparison-reader.ts";
 import { ComparisonReader, type VisibleComparison } from "./comparison-reader.ts";
@@ -98,11 +99,11 @@ export class ComparisonsOperations implements rest.ComparisonsOperations<Session
   }
 
   changes(input: rest.ComparisonsChangesInput, call: SessionCall) {
-    return reportingGitErrors(async () => ok(await (await this.#between(input, call)).page(input.limit, input.cursor)));
+    return reportingGitErrors(async () => ok(await this.#between(input, call, (diff) => diff.page(input.limit, input.cursor))));
   }
 
   diff(input: rest.ComparisonsDiffInput, call: SessionCall) {
-    return reportingGitErrors(async () => ok(await (await this.#between(input, call)).diff(input)));
+    return reportingGitErrors(async () => ok(await this.#between(input, call, (diff) => diff.diff(input))));
   }
 
   async feedback({ comparisonId, body: { sessionId } }: rest.ComparisonsFeedbackInput, call: SessionCall) {
@@ -144,9 +145,13 @@ export class ComparisonsOperations implements rest.ComparisonsOperations<Session
     return this.#end(call, comparison, { type: "comparison.stopped", ...aboutComparison(comparison) }, stop);
   }
 
-  async #between({ comparisonId, from, to }: Pick<rest.ComparisonsDiffInput, "comparisonId" | "from" | "to">, call: SessionCall) {
+  async #between<T>(
+    { comparisonId, from, to }: Pick<rest.ComparisonsDiffInput, "comparisonId" | "from" | "to">,
+    call: SessionCall,
+    use: (diff: CheckpointDiff) => Promise<T>,
+  ): Promise<T> {
     const { progress } = await this.#reader.find(call.membership, comparisonId);
-    return (await this.#options.files()).between(progress, from, to);
+    return (await this.#options.files()).between(call.membership.tenantId, progress, from, to, use);
   }
 
   /** Finds a comparison for a change, which concerns all of its attempts. @throws GatewayError NOT_FOUND, FORBIDDEN */

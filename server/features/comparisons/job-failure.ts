@@ -8,6 +8,12 @@ import type { JobParts } from "./comparison-parts.ts";
 /** Fewer than other jobs get, because a person waits for the result. */
 const MAX_JOB_ATTEMPTS = 3;
 const RESTART_MS = 1000;
+const WAIT_MS = 5000;
+
+/** Whether work lacks a worker or the bucket. Pure. */
+export function lacksFiles(error: unknown): boolean {
+  return error instanceof GatewayError && (error.code === "OWNER_UNAVAILABLE" || error.code === "OBJECTS_UNAVAILABLE");
+}
 
 /** Returns the failure to show in a comparison or review. @throws the error instead, if the job should run again */
 export function lastingFailure(
@@ -18,6 +24,7 @@ export function lastingFailure(
   signal.throwIfAborted();
   const known = error instanceof GitError ? new GatewayError("CONFLICT", error.message) : error instanceof GatewayError ? error : null;
   if (known?.code === "SHUTTING_DOWN") throw new LaterError(now() + RESTART_MS);
+  if (lacksFiles(known)) throw new LaterError(now() + WAIT_MS, known?.message);
   if (ERROR_CODES[known?.code ?? "INTERNAL"].status >= 500 && job.attempt < MAX_JOB_ATTEMPTS) throw error;
   if (known !== null) return safeMessage(known.message);
   logger.warn({ tenantId, jobType: job.type, error }, "job failed");

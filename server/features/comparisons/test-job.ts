@@ -1,15 +1,26 @@
 import type { JobDefinition } from "../../core/jobs/job.ts";
+import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
 import type { RunResult } from "./comparison-files.ts";
 import { abortUnless, type ComparisonParts } from "./comparison-parts.ts";
 import { storeOutput } from "./comparison-store.ts";
 import { lastingFailure } from "./job-failure.ts";
 import { COMMAND_JOB, type RunInput, TEST_JOB } from "./job-types.ts";
+import type { Cell } from "./progress.ts";
 import { isOpen, resultsOf } from "./progress.ts";
-import type { Progress, StoredRun } from "./stored-comparison.ts";
+import type { Progress, StoredComparison, StoredRun } from "./stored-comparison.ts";
+import { onTestWorker } from "./test-worker.ts";
+
+interface CellRun extends SessionKey {
+  readonly comparison: StoredComparison;
+  readonly cell: Cell;
+}
 
 /** Returns the job that runs the test command for one combination of code and tests. */
 export function testJob(parts: ComparisonParts): JobDefinition<RunInput> {
   const { store, files } = parts;
+  const test = onTestWorker(parts, TEST_JOB, async ({ tenantId, comparison, cell }: CellRun, signal) =>
+    (await files()).test(tenantId, comparison, cell, signal),
+  );
   return {
     ...COMMAND_JOB,
     type: TEST_JOB,
@@ -24,8 +35,8 @@ export function testJob(parts: ComparisonParts): JobDefinition<RunInput> {
       if (!cell) return;
       // The deletion of its session deletes a comparison, but cancels no jobs.
       const deletion = abortUnless(parts, tenantId, () => store.exists(key));
-      const { output, ...result } = await files()
-        .then((loaded) => loaded.test(tenantId, comparison, cell, AbortSignal.any([signal, deletion.signal])))
+      const request = { tenantId, sessionId: comparison.sessionId, comparison, cell };
+      const { output, ...result } = await test(request, AbortSignal.any([signal, deletion.signal]))
         .catch((error: unknown): RunResult => ({ status: "error", message: lastingFailure(error, context, parts), output: "" }))
         .finally(deletion.close);
       signal.throwIfAborted();

@@ -61,7 +61,7 @@ function hasExited({ status }: TestRunResult): boolean {
   return status === "passed" || status === "failed";
 }
 
-/** Runs the tests that are due, and stores each result. Works on any gateway. */
+/** Runs the tests that are due, and stores each result. Works on any worker. */
 export async function testFindings(
   parts: ReviewParts,
   review: StoredReview,

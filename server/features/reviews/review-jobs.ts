@@ -8,6 +8,7 @@ import { abortUnless, callFor } from "../comparisons/comparison-parts.ts";
 import { lastingFailure } from "../comparisons/job-failure.ts";
 import { costOf, runJobTurn } from "../comparisons/job-turn.ts";
 import { COMMAND_JOB, SHORT_JOB, TURN_JOB } from "../comparisons/job-types.ts";
+import { onTestWorker } from "../comparisons/test-worker.ts";
 import { ANNOUNCE_JOB, ASK_JOB, FIX_JOB, type StepInput, TEST_JOB } from "./review-store.ts";
 import { fixPrompt } from "./review-texts.ts";
 import type { ReviewParts } from "./reviews.ts";
@@ -41,7 +42,7 @@ export function askJob(parts: ReviewParts): JobDefinition<StepInput> {
     async run(input, context) {
       const step = { ...input, tenantId: context.tenantId };
       let sessionId = (await parts.store.read(step))?.reviewerSessionId;
-      await runStep(parts, step, context, async (_review, signal) => {
+      await runStep(parts, step, context, async (signal) => {
         // A stop waits for the fork, which would otherwise stay unarchived.
         sessionId = (await fork(step, context.signal)) ?? sessionId;
         if (sessionId !== undefined) await ask({ ...step, sessionId }, signal);
@@ -52,14 +53,17 @@ export function askJob(parts: ReviewParts): JobDefinition<StepInput> {
 }
 
 export function testJob(parts: ReviewParts): JobDefinition<StepInput> {
+  const test = onTestWorker(parts, TEST_JOB, async (step: Step, signal) => {
+    const review = await parts.store.read(step);
+    if (review?.step === step.step) await (await import("./proof.ts")).testFindings(parts, review, step, signal);
+    return null;
+  });
   return {
     ...COMMAND_JOB,
     type: TEST_JOB,
     run(input, context) {
       const step = { ...input, tenantId: context.tenantId };
-      return runStep(parts, step, context, async (review, signal) =>
-        (await import("./proof.ts")).testFindings(parts, review, step, signal),
-      );
+      return runStep(parts, step, context, (signal) => test(step, signal));
     },
   };
 }
@@ -75,7 +79,7 @@ export function fixJob(parts: ReviewParts): JobDefinition<StepInput> {
     type: FIX_JOB,
     async run(input, context) {
       const step = { ...input, tenantId: context.tenantId };
-      await runStep(parts, step, context, (_review, signal) => fix(step, signal));
+      await runStep(parts, step, context, (signal) => fix(step, signal));
       await stop(step, context.signal).catch(nullIfDeleted);
     },
   };
@@ -107,13 +111,13 @@ async function runStep(
   parts: ReviewParts,
   step: Step,
   context: JobContext,
-  work: (review: StoredReview, signal: AbortSignal) => Promise<unknown>,
+  work: (signal: AbortSignal) => Promise<unknown>,
 ): Promise<void> {
   const { store } = parts;
   const left = abortUnless(parts, step.tenantId, () => store.isAt(step));
   try {
     const review = await store.read(step);
-    if (review?.step === step.step) await work(review, AbortSignal.any([context.signal, left.signal]));
+    if (review?.step === step.step) await work(AbortSignal.any([context.signal, left.signal]));
   } catch (error) {
     if (left.signal.aborted) return;
     const failure = lastingFailure(error, context, parts);
@@ -142,6 +146,8 @@ async function runFix(parts: ReviewParts, author: SessionRuntime, step: Step, si
     signal,
   });
   const checkpoint = end && (await checkpoints.ofTurn(author, end.turnId))?.after;
+  // Another worker may test it.
+  await author.storeFolder();
   await store.change(step, (changed) => {
     spend(changed, costOf(usage));
     if (end === null || state !== "completed") return interrupt(changed, error);

@@ -31,6 +31,7 @@ export async function forkReviewer(parts: ReviewParts, author: SessionRuntime, k
   let sessionId = review.reviewerSessionId;
   if (sessionId === undefined || !(isForked || (await sessions.background.summary({ ...key, sessionId }).catch(nullIfDeleted)))) {
     const call = await callFor(parts, key, review.requester, author);
+    await author.restoreFolder();
     // An incomplete fork has been deleted, and the ID of a deleted session cannot be used again.
     sessionId = randomUUID();
     await store.change(key, (changed) => Object.assign(changed, { reviewerSessionId: sessionId }));
@@ -111,7 +112,7 @@ function withoutRepeats({ findings }: ReviewerAnswer): ReviewerAnswer {
 /** Adds to each claim its test, as the reviewer had it after a turn, or the reason why it has none. Takes nothing else of its files. */
 async function withTests(
   { storage: { layout }, checkpoints }: ReviewParts,
-  { sessionId, work, base, tests }: StoredReview,
+  { work, base, tests }: StoredReview,
   reviewer: SessionRuntime,
   turnId: string,
   answer: ReviewerAnswer,
@@ -122,14 +123,16 @@ async function withTests(
   const relativePath = (path: string) => posix.normalize(path.split(workspace.slice(workspace.indexOf(id)).concat("/")).at(-1) ?? path);
   const paths = answer.findings.map(({ testPath }) => testPath && relativePath(testPath));
   const checkpoint = (await checkpoints.ofTurn(reviewer, turnId))?.after ?? work.checkpoint;
-  const diff = await CheckpointDiff.open(layout, { sessionId, checkpoint: work.checkpoint }, { sessionId: id, checkpoint });
+  await reviewer.restoreFolder();
+  // The store of a fork has all objects of its original.
+  const between = (from: string, to: string) =>
+    CheckpointDiff.open(layout, { sessionId: id, checkpoint: from }, { sessionId: id, checkpoint: to });
+  const diff = await between(work.checkpoint, checkpoint);
   const edits = await diff.paths();
   const created = edits.filter(({ path, before, after }) => paths.includes(path) && !before && after?.mode.startsWith("100"));
   const [contents, isTest] = [await diff.contents(created), testPathMatcher(tests.paths ?? [])];
 
-  const ofWork = await (
-    await CheckpointDiff.open(layout, { sessionId, checkpoint: base }, { sessionId, checkpoint: work.checkpoint })
-  ).paths();
+  const ofWork = await (await between(base, work.checkpoint)).paths();
   // A path that was copied from the diff has a prefix.
   const placeOf = (path: string) => [path, path.replace(/^[ab]\//, "")].find((one) => ofWork.some((file) => file.path === one)) ?? path;
   const testAt = (path: string | undefined): Pick<StoredFinding, "test" | "message"> => {

@@ -89,6 +89,7 @@ export class Reviews {
     const { session, membership } = call;
     const { id = randomUUID(), settings, maxCost, allowance } = request;
     return this.exclusively(call, async () => {
+      if (session.lacksFolder) await session.restoreFolder();
       session.assertBetweenTurns();
       const agentType = request.agentType ?? (await this.#defaultReviewer(call));
       const terms = {
@@ -104,6 +105,7 @@ export class Reviews {
       await sessions.forker.whenCloned(call);
       const { files, ...work } = await reportingGitErrors(() => this.#readWork(call, request, true));
       if (files.length === 0) return null;
+      await session.storeFolder();
       const review: StoredReview = {
         ...{ id, sessionId: session.record.id, ...terms, ...work, state: "reviewing", step: 1, due: [], findings: [] },
         restrictions: restrictionsFor(session.record),

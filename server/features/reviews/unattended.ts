@@ -1,3 +1,4 @@
+import { lacksFiles } from "../comparisons/job-failure.ts";
 /* Reviews that a repository or an automation starts. */
 
 import { v5 as uuidv5 } from "uuid";
@@ -67,6 +68,7 @@ export function automaticJob(parts: ReviewParts, reviews: Reviews): JobDefinitio
       // People name reviews by a prefix, which the IDs of jobs share.
       const reviewId = uuidv5("review", job.id);
       const outcome = await start({ ...input, tenantId, reviewId }, signal).catch((error: unknown) => {
+        if (lacksFiles(error)) return "later";
         // The session, its repository or the member's access is gone, or somebody came first.
         if (!(error instanceof GatewayError) || ERROR_CODES[error.code].status >= 500) throw error;
         return error.code === "TURN_IN_PROGRESS" ? "later" : "done";

@@ -1,6 +1,7 @@
 import type { AgentCatalogue, Catalogues } from "../../agents/catalogue.ts";
 import { MISSING_AGENT } from "../../agents/driven-agent.ts";
 import { type AgentContext, AgentError, type AgentLaunchSettings, NO_LAUNCH_SETTINGS } from "../../agents/runtime/agent-runtime.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import type { SessionRecord } from "../session-record.ts";
 
@@ -8,8 +9,8 @@ import type { SessionRecord } from "../session-record.ts";
 export interface StartingSession {
   readonly tenantId: string;
   readonly session: Readonly<SessionRecord>;
-  /** For a scratch session: the session whose host grants apply. */
-  readonly originalId?: string;
+  /** For a scratch session: the session whose host grants apply, and the layout that has them. */
+  readonly original?: { readonly id: string; readonly layout: Layout };
   /** Set by `LaunchSettings` if the tenant has added the agent: the catalogue that has it. All sources of one start see the same. */
   readonly tenantCatalogue?: AgentCatalogue;
   /** Absolute path of the workspace. It exists. */

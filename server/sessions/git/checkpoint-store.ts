@@ -11,6 +11,8 @@ import { expectSuccess, Git } from "./git.ts";
 export const ALTERNATES = ".git/objects/info/alternates";
 /** Folder of a store with the content of LFS pointers that the mirror lacked, by hash. */
 export const STORED_LFS_CONTENT = "objects/lfs";
+/** Selects the store of a session in `SessionFiles.read`. */
+export const ONLY_CHECKPOINTS = ["checkpoints"];
 const CONFIG = `[core]
 	repositoryformatversion = 0
 	bare = true

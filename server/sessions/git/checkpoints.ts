@@ -8,6 +8,7 @@ import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { nullIfAbsent } from "../../core/util/files.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
@@ -18,7 +19,7 @@ import type { SessionRecord } from "../session-record.ts";
 import { workspaceOf } from "../session-record.ts";
 import type { SessionState } from "../state/session-state.ts";
 import type { Checkpoint, TakenCheckpoint } from "./checkpoint.ts";
-import { CheckpointStore } from "./checkpoint-store.ts";
+import { CheckpointStore, ONLY_CHECKPOINTS } from "./checkpoint-store.ts";
 import { copyObjects } from "./copy-objects.ts";
 import { GitError } from "./git.ts";
 import type { GitPlace, GitSandboxes } from "./git-sandboxes.ts";
@@ -201,16 +202,14 @@ export class Checkpoints {
   }
 
   /** Copies the first checkpoint of a fork to the store of its original, which has its history. Appends no event. @throws GitError */
-  copyFromFork(
-    tenantId: string,
-    original: SessionRecord,
-    fork: SessionRecord,
-    { id, head }: Pick<Checkpoint, "id" | "head">,
-  ): Promise<void> {
-    return this.#work.run(original.id, () =>
+  copyFromFork(tenantId: string, original: SessionRecord, forkId: string, { id, head }: Pick<Checkpoint, "id" | "head">): Promise<void> {
+    const { layout, files } = this.#options.storage;
+    const copy = (ofFork: Layout) =>
       limited("Copying the checkpoint", [], async (signal) => {
-        await mkdir(this.#options.storage.layout.session(original.id), { recursive: true });
-        const [from, to] = [await this.storeOf(tenantId, fork), await this.storeOf(tenantId, original)];
+        await mkdir(layout.session(original.id), { recursive: true });
+        const from = await CheckpointStore.open(ofFork.checkpoints(forkId), null).catch(nullIfAbsent);
+        if (from === null) throw sessionNotFound(forkId);
+        const to = await this.storeOf(tenantId, original);
         const revisions = head === null ? [id] : [id, "--not", head];
         const isCopied = await copyObjects({
           from: from.git,
@@ -220,8 +219,8 @@ export class Checkpoints {
           signal,
         });
         if (!isCopied) await to.keep([id], signal);
-      }),
-    );
+      });
+    return files.sessions.read(tenantId, forkId, (ofFork) => this.#work.run(original.id, () => copy(ofFork)), ONLY_CHECKPOINTS);
   }
 
   /** Stops the checkpoints of a session that have begun. Resolves when nothing writes to its folder any more. */

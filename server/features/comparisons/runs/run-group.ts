@@ -1,15 +1,16 @@
 import { mkdir } from "node:fs/promises";
 import { basename, resolve } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { removeSessionFiles } from "../../../core/storage/data-folder/remove-tree.ts";
 import { nullIfAbsent } from "../../../core/util/files.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { holdScratchFolders, scratchFolders, scratchSessionId } from "../../../sessions/agent/scratch-sessions.ts";
 import { copyStore } from "../../../sessions/api/forking/forked-repository.ts";
 import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
-import { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
+import { CheckpointStore, ONLY_CHECKPOINTS } from "../../../sessions/git/checkpoint-store.ts";
 import { GitError } from "../../../sessions/git/git.ts";
-import { existingMirror } from "../../../sessions/git/session-base.ts";
+import { existingMirror, sessionBase } from "../../../sessions/git/session-base.ts";
 import { SetupOutput } from "../../repositories/clones/setup-output.ts";
 import { combine } from "./combine.ts";
 import { type RunServices, RunWorkspace } from "./run-workspace.ts";
@@ -72,11 +73,21 @@ export class RunGroup {
     request.signal.throwIfAborted();
     this.#store ??= await this.#openStore(request);
     const store = this.#store;
-    return { store, ...(await combine(store, await this.#fetch(store, request.code), await this.#fetch(store, request.tests), request)) };
+    return {
+      store,
+      ...(await combine(
+        store,
+        await this.#fetch(request.tenantId, store, request.code),
+        await this.#fetch(request.tenantId, store, request.tests),
+        request,
+      )),
+    };
   }
 
   async #openStore({ tenantId, session }: TestRunRequest): Promise<CheckpointStore> {
-    const { layout } = this.#services;
+    const { layout, files } = this.#services;
+    const base = sessionBase(layout, tenantId, session);
+    if (base !== null) await files.mirrors.restore(tenantId, basename(base.mirror));
     // A killed process may have left some.
     await this.#removeFolders();
     const id = scratchSessionId(this.#name);
@@ -84,16 +95,19 @@ export class RunGroup {
     return CheckpointStore.open(layout.checkpoints(id), await existingMirror(layout, tenantId, session));
   }
 
-  async #fetch(store: CheckpointStore, { sessionId, checkpoint: id, tree }: StoredCheckpoint): Promise<Checkpoint> {
-    if (tree !== undefined) return { ...(await this.#fetch(store, { sessionId, checkpoint: id })), tree, skipped: [] };
+  async #fetch(tenantId: string, store: CheckpointStore, { sessionId, checkpoint: id, tree }: StoredCheckpoint): Promise<Checkpoint> {
+    if (tree !== undefined) return { ...(await this.#fetch(tenantId, store, { sessionId, checkpoint: id })), tree, skipped: [] };
     const known = this.#checkpoints.get(id);
     if (known !== undefined) return known;
-    const source = await CheckpointStore.open(resolve(this.#services.layout.checkpoints(sessionId)), null).catch(nullIfAbsent);
-    const checkpoint = await source?.read(id);
-    if (!source || !checkpoint) throw new GitError("The files of one of the compared sessions are no longer stored.");
-    await copyStore(source, store, []);
-    this.#checkpoints.set(id, checkpoint);
-    return checkpoint;
+    const copy = async (layout: Layout) => {
+      const source = await CheckpointStore.open(resolve(layout.checkpoints(sessionId)), null).catch(nullIfAbsent);
+      const checkpoint = await source?.read(id);
+      if (!source || !checkpoint) throw new GitError("The files of one of the compared sessions are no longer stored.");
+      await copyStore(source, store, []);
+      this.#checkpoints.set(id, checkpoint);
+      return checkpoint;
+    };
+    return this.#services.files.sessions.read(tenantId, sessionId, copy, ONLY_CHECKPOINTS);
   }
 
   async #takeIdle(checkpoint: Checkpoint, setupCommand: string | null) {

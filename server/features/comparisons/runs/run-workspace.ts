@@ -7,6 +7,7 @@ import { startBySpawner } from "../../../agents/sandbox/runner/spawner.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { removeSessionFiles, removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
+import type { FileStore } from "../../../core/storage/file-store/file-store.ts";
 import { PrivatePaths } from "../../../files/workspace/versions/private-paths.ts";
 import { removeFile } from "../../../files/workspace/versions/staged-restore.ts";
 import { restorePermissions } from "../../../files/workspace/versions/write-version.ts";
@@ -31,6 +32,7 @@ import type { TestRunRequest } from "./test-run.ts";
 export interface RunServices extends Pick<SessionParts, "launchSettings" | "catalogues">, Pick<ModuleContext, "logger"> {
   readonly git: Pick<SessionParts["git"], "sandboxes">;
   readonly layout: Layout;
+  readonly files: Pick<FileStore, "sessions" | "mirrors">;
   readonly filler: Pick<WorkspaceFiller, "fill">;
   readonly repositories: Pick<SessionRepositories, "end">;
 }
@@ -80,11 +82,13 @@ export class RunWorkspace {
 
   /** Writes the files as for a fork: with submodules, LFS content and `copyFiles`. */
   async checkOut(signal: AbortSignal): Promise<void> {
-    const { git, filler, layout } = this.#services;
+    const { git, filler, files } = this.#services;
     const [tenantId, session] = [this.#tenantId, this.#session];
     const restore = { store: this.#store, checkpoint: this.#checkpoint, isInPlace: false, signal };
     await git.sandboxes.reuse(tenantId, session, (place) => restoreCheckpoint({ ...restore, place }));
-    await restorePermissions(this.#workspace, (await PrivatePaths.read(layout, this.#originalId)).all);
+    const id = this.#originalId;
+    const paths = await files.sessions.read(tenantId, id, (layout) => PrivatePaths.read(layout, id), ["baseline/private.json"]);
+    await restorePermissions(this.#workspace, paths.all);
     if ((session.source ?? session.repository) !== null) this.notes = (await filler.fill(tenantId, session, signal, () => undefined)).notes;
     await git.sandboxes.release(session.id);
   }
@@ -132,11 +136,16 @@ export class RunWorkspace {
   }
 
   /** Runs a command with what a terminal of the session receives, which includes no credentials. */
-  async run(command: RepositoryCommand): Promise<CommandExit> {
+  run(command: RepositoryCommand): Promise<CommandExit> {
+    const id = this.#originalId;
+    return this.#services.files.sessions.read(this.#tenantId, id, (layout) => this.#run(command, { id, layout }), ["host-grants.json"]);
+  }
+
+  async #run(command: RepositoryCommand, original: { id: string; layout: Layout }): Promise<CommandExit> {
     const { launchSettings, catalogues, logger } = this.#services;
     const [tenantId, session, workspace] = [this.#tenantId, this.#session, this.#workspace];
     const filesPlaced = async () => undefined;
-    const starting = { tenantId, session, originalId: this.#originalId, workspace, filesPlaced };
+    const starting = { tenantId, session, original, workspace, filesPlaced };
     const given = await launchSettings.collect({ ...starting, signal: command.signal, isTerminal: true });
     const environment = { ...given.environment, npm_config_update_notifier: "false", ...(command.name === "test" && TEST_ENVIRONMENT) };
     // An agent may have written its key to a file.

@@ -6,12 +6,13 @@ import { SerialQueue } from "../../../core/util/queues.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
+import { lacksFiles } from "../job-failure.ts";
 import { RunGroup } from "./run-group.ts";
 import type { RunServices } from "./run-workspace.ts";
 import type { TestRunRequest, TestRunResult } from "./test-run.ts";
 
 interface RunnerContext extends Pick<ModuleContext, "logger"> {
-  readonly storage: Pick<ModuleContext["storage"], "layout">;
+  readonly storage: Pick<ModuleContext["storage"], "layout" | "files">;
   readonly config: Pick<ModuleContext["config"], "devMode">;
 }
 
@@ -25,7 +26,7 @@ interface OpenGroup {
 const IDLE_MS = 30_000;
 const NEEDS_SANDBOX = "The test command needs a sandbox, or a session whose agent runs commands on the gateway's machine.";
 
-/** Runs the tests of one checkpoint against the code of another. Works on any gateway, and loads no session. */
+/** Runs the tests of one checkpoint against the code of another. Works on any worker, and loads no session. */
 export class TestRunner {
   readonly #services: RunServices;
   readonly #policy: SessionParts["sandboxPolicy"];
@@ -45,7 +46,7 @@ export class TestRunner {
     }: Pick<RunServices, "git"> & Pick<SessionParts, "launchSettings" | "catalogues" | "sandboxPolicy">,
     { filler, repositories }: Pick<RunServices, "filler" | "repositories">,
   ) {
-    this.#services = { layout: storage.layout, git, launchSettings, catalogues, filler, repositories, logger };
+    this.#services = { layout: storage.layout, files: storage.files, git, launchSettings, catalogues, filler, repositories, logger };
     this.#policy = sandboxPolicy;
     this.#isDevelopment = config.devMode;
   }
@@ -123,6 +124,8 @@ export class TestRunner {
   }
 
   #failure(error: unknown, signal: AbortSignal): TestRunResult {
+    // The caller repeats the run.
+    if (lacksFiles(error)) return { status: "cancelled", output: "" };
     const isExplained = error instanceof GitError || error instanceof GatewayError || error instanceof AgentError;
     if (!isExplained && !signal.aborted) this.#services.logger.warn({ error }, "preparing a test run failed");
     return {

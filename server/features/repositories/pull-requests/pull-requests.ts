@@ -194,7 +194,7 @@ export class PullRequests {
     const pullRequest = await this.#alone(session, async () => {
       const isSearched = record.pullRequest?.state !== "open" && !record.archived;
       const found = isSearched
-        ? await this.find(tenantId, record, branch ?? (await this.#searchedBranch(record))).catch(orElse(null))
+        ? await this.find(tenantId, record, branch ?? (await this.#searchedBranch(tenantId, session))).catch(orElse(null))
         : null;
       this.#details.delete(record.id);
       const current = await this.read(tenantId, record, found ?? knownOf(record));
@@ -353,10 +353,15 @@ export class PullRequests {
   }
 
   /** Returns the session's branch, unless an open pull request of a branch with its name may be somebody else's. */
-  async #searchedBranch(record: SessionRecord): Promise<string | undefined> {
+  async #searchedBranch(tenantId: string, { record, lacksFolder }: SessionRuntime): Promise<string | undefined> {
     const name = ownBranchOf(record);
     if (record.source === null || isReservedFor(record.id, name)) return name;
-    return name !== record.pullRequest?.head && (await this.#options.branches.hasCreated(record.id, name)) ? name : undefined;
+    if (name === record.pullRequest?.head) return undefined;
+    const { branches, storage } = this.#options;
+    const isOwn = await (lacksFolder
+      ? storage.files.sessions.read(tenantId, record.id, (layout) => branches.hasCreated(record.id, name, layout), ["branches"])
+      : branches.hasCreated(record.id, name));
+    return isOwn ? name : undefined;
   }
 
   /** Returns the branch that a session would rather push to than its own. */

@@ -62,6 +62,7 @@ export function unattendedProposals({ owners, diffs, commits, pullRequests, stor
     commit: owners.define("session.commit_work", (session, work) =>
       reportingGitErrors(async () => {
         if (session.record.visibility === "private") throw sessionMadePrivate();
+        await session.restoreFolder();
         const diff = await diffs.ofBranch(work.tenantId, session);
         const { store, from, checkpoint, unpushed } = diff;
         const { tree, head } = checkpoint;
@@ -75,7 +76,10 @@ export function unattendedProposals({ owners, diffs, commits, pullRequests, stor
         if (unpushed !== undefined) throw needsReview("The work builds on commits of the folder that are not pushed.");
         if (isCommitted) return head;
         const input = { sessionId: work.sessionId, body: { message: work.title, tree, omitPersonal: true } };
-        return (await commits.create(input, await callFor(session, work))).body.commit;
+        const { commit } = (await commits.create(input, await callFor(session, work))).body;
+        // The next owner may have to push it.
+        await session.storeFolder();
+        return commit;
       }),
     ),
     propose: owners.define("session.propose_work", async (session, work) => {
@@ -84,6 +88,7 @@ export function unattendedProposals({ owners, diffs, commits, pullRequests, stor
       // Somebody may have closed it since the answer was lost.
       if (known?.commit === commit) return known.url;
       if (session.record.visibility === "private") throw sessionMadePrivate();
+      await session.restoreFolder();
       const call = await callFor(session, work);
       const proposed = await pullRequests.propose({ commit, title, body: withoutLoopbackLinks(body) }, call);
       await recordProposal(storage, call, proposed);

@@ -27,7 +27,12 @@ export function createRemoteParts(
   const store = new RepositoryStore(storage);
   const folders = new FolderAccess({ devMode, repositoryRoots, dataFolders: [dataDir, layout.files], isCluster: gateways.isCluster });
   const remotes = new Remotes({ layout, store, folders, github, credentials, devMode });
-  const branches = new SessionBranches(layout, (remote, refs): Promise<void> => mirrors.fetch(remote, refs));
+  const branches = new SessionBranches(
+    layout,
+    (remote, refs): Promise<void> => mirrors.fetch(remote, refs),
+    // Also within a turn: without the list, the next worker could not push to the branch again.
+    (sessionId) => storage.files.sessions.touch(sessionId, true),
+  );
   const gitAccess: GitAccess = new GitAccess({
     proxy: new GitProxy(layout.gitProxy, config.ownerOnly),
     open: restrictedRequest(config.integrationNetworks),

@@ -68,10 +68,19 @@ export function takenNames({ source, repository }: BranchHolder, { branches, tag
 export class SessionBranches {
   readonly #layout: Pick<Layout, "createdBranches">;
   readonly #fetch: (remote: Remote, refs: FetchedRefs) => Promise<void>;
+  readonly #onChange: ((sessionId: string) => void) | undefined;
   readonly #queue = new SerialQueue();
 
-  /** @param fetchRefs see `Mirrors.fetch`. Mirrors are created later, because they use the proxy */
-  constructor(layout: Pick<Layout, "createdBranches">, fetchRefs: (remote: Remote, refs: FetchedRefs) => Promise<void>) {
+  /**
+   * @param fetchRefs see `Mirrors.fetch`. Mirrors are created later, because they use the proxy
+   * @param onChange called when the list of a session has changed
+   */
+  constructor(
+    layout: Pick<Layout, "createdBranches">,
+    fetchRefs: (remote: Remote, refs: FetchedRefs) => Promise<void>,
+    onChange?: (sessionId: string) => void,
+  ) {
+    this.#onChange = onChange;
     this.#layout = layout;
     this.#fetch = fetchRefs;
   }
@@ -100,8 +109,8 @@ export class SessionBranches {
   }
 
   /** Whether a name is reserved for a session, or it has created a branch of that name at any place. */
-  async hasCreated(sessionId: string, name: string): Promise<boolean> {
-    return isReservedFor(sessionId, name) || (await this.#read(sessionId)).some(([created]) => created === name);
+  async hasCreated(sessionId: string, name: string, layout = this.#layout): Promise<boolean> {
+    return isReservedFor(sessionId, name) || (await this.#read(sessionId, layout)).some(([created]) => created === name);
   }
 
   /**
@@ -117,6 +126,7 @@ export class SessionBranches {
       if (commit === null && others.length === entries.length) return;
       const lines = [...others, ...(commit === null ? [] : [[name, commit, keyOf(place)]])].map((entry) => `${entry.join(" ")}\n`);
       await replaceFile(this.#layout.createdBranches(sessionId), lines.join(""));
+      this.#onChange?.(sessionId);
     });
   }
 
@@ -129,8 +139,8 @@ export class SessionBranches {
     return own === last && present === tip && (await isAncestor(git, last, tip)) && !(main && (await isAncestor(git, last, main)));
   }
 
-  async #read(sessionId: string): Promise<Entry[]> {
-    const lines = (await readIfExists(this.#layout.createdBranches(sessionId)))?.split("\n").slice(0, -1) ?? [];
+  async #read(sessionId: string, layout = this.#layout): Promise<Entry[]> {
+    const lines = (await readIfExists(layout.createdBranches(sessionId)))?.split("\n").slice(0, -1) ?? [];
     return lines.map((line) => line.split(" ") as [string]);
   }
 }

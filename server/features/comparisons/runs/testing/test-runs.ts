@@ -7,6 +7,7 @@ import { SandboxPolicy } from "../../../../agents/sandbox/policy/sandbox-policy.
 import { testCatalogues } from "../../../../agents/testing/test-catalogues.ts";
 import { createLogger } from "../../../../core/observability/logger.ts";
 import { Layout } from "../../../../core/storage/data-folder/layout.ts";
+import { folderStore } from "../../../../core/storage/file-store/file-store.ts";
 import { LaunchSettings } from "../../../../sessions/agent/launch-settings.ts";
 import { Checkpoints } from "../../../../sessions/git/checkpoints.ts";
 import { GitSandboxes } from "../../../../sessions/git/git-sandboxes.ts";
@@ -36,8 +37,9 @@ export async function startRuns(repository: Omit<NewRepository, "kind">, env: Re
   const { id, workspace } = await open({ source: { repositoryId } });
   const [tenantId, session] = await eventually(() => spies.checkpoints.mock.lastCall ?? assert.fail("The clone has no checkpoint."));
   const checkpoints = part<Checkpoints>("checkpoints");
+  const layout = new Layout(gateway.dataDir);
   const runner = new TestRunner(
-    { storage: { layout: new Layout(gateway.dataDir) }, config: { devMode: true }, logger: createLogger("warn") },
+    { storage: { layout, files: folderStore(layout) }, config: { devMode: true }, logger: createLogger("warn") },
     {
       git: { sandboxes: part("sandboxes") },
       launchSettings: part("launchSettings"),
