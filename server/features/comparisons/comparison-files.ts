@@ -47,7 +47,7 @@ export class ComparisonFiles {
     const unchanged = { sessionId, codeDigest: "", testsDigest: "", hasTests: false };
     if (fork.isHeld) {
       // The turn must not wait for the files, because it is what asks for a worker. The log is still that of the original.
-      const copied = await new CheckpointHistory(storage).last(fork);
+      const copied = await new CheckpointHistory(storage).newest(fork);
       return copied === null ? null : { ...unchanged, checkpoint: copied };
     }
     await fork.restoreFolder();

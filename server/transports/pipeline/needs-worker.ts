@@ -8,6 +8,7 @@ const NEED_WORKER = new Set<string>([
   ...(["SessionChanges", "SessionCommits", "SessionDrafts", "SessionBranch", "SessionDiscards", "SessionDeliveryWays"] as const),
   ...(["SessionBranchNames", "SessionPullRequests.push", "SessionPullRequests.propose", "SessionProcesses.create"] as const),
   ...(["Sessions.rewind", "Sessions.restoreFile", "Sessions.fork", "Comparisons.create", "Reviews.create", "Reviews.estimate"] as const),
+  ...(["Checkouts", "Reviews.retest"] as const),
   ...(["list_files", "read_file", "file_history", "file_at_iteration", "restore_file", "rewind_session", "start_conversation"] as const),
 ] satisfies (Group | `${Group}.${string}` | MessageType)[]);
 
