@@ -62,3 +62,8 @@ export function assertPlaced(heldFor: readonly string[] | undefined): void {
   if (heldFor === undefined) return;
   throw new GatewayError("OWNER_UNAVAILABLE", `The session waits for a ${workerWith(heldFor)}. Retry when one has started.`);
 }
+
+/** Whether work lacks a worker or the bucket. Pure. */
+export function lacksFiles(error: unknown): boolean {
+  return error instanceof GatewayError && (error.code === "OWNER_UNAVAILABLE" || error.code === "OBJECTS_UNAVAILABLE");
+}

@@ -2,6 +2,7 @@ import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
 import { type JobContext, LaterError } from "../../core/jobs/job.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
+import { lacksFiles } from "../../sessions/errors.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import type { JobParts } from "./comparison-parts.ts";
 
@@ -9,11 +10,6 @@ import type { JobParts } from "./comparison-parts.ts";
 const MAX_JOB_ATTEMPTS = 3;
 const RESTART_MS = 1000;
 const WAIT_MS = 5000;
-
-/** Whether work lacks a worker or the bucket. Pure. */
-export function lacksFiles(error: unknown): boolean {
-  return error instanceof GatewayError && (error.code === "OWNER_UNAVAILABLE" || error.code === "OBJECTS_UNAVAILABLE");
-}
 
 /** Returns the failure to show in a comparison or review. @throws the error instead, if the job should run again */
 export function lastingFailure(

@@ -1,4 +1,4 @@
-import { lacksFiles } from "../comparisons/job-failure.ts";
+import { lacksFiles } from "../../sessions/errors.ts";
 /* Reviews that a repository or an automation starts. */
 
 import { v5 as uuidv5 } from "uuid";

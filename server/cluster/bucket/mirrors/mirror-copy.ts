@@ -122,7 +122,7 @@ export class MirrorCopy {
     const local = await readRefs(mirror);
     const merged = mergeRefs(before, { local, stored: stored.refs });
     await writeRefs(mirror, local, merged.local);
-    // Takes back the local changes that are not stored yet, so that they still count as changes.
+    // Omits the local changes that are not stored yet, so that they still count as changes.
     const unchanged = mergeRefs(merged, { local: merged.local, stored: stored.refs }).local;
     return { stored, before: await this.#keepExchange(stored, unchanged) };
   }

@@ -61,7 +61,7 @@ export async function writeRefs(mirror: string, before: MirrorRefs, after: Mirro
     if (value !== undefined && !isPacked(name)) await write(name, value);
     else if (name in before) await rm(pathOf(name)).catch(ignoreNoFile);
   }
-  // The folders of namespaces tell which remotes a mirror has.
+  // The folders of namespaces show which remotes a mirror has.
   const namespaces = changed.filter((name) => name.startsWith(NAMESPACES)).map((name) => name.split("/", 3).join("/"));
   for (const folder of new Set(["refs", ...namespaces])) await mkdir(pathOf(folder), { recursive: true });
 }

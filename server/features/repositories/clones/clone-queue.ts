@@ -115,6 +115,7 @@ export class CloneQueue {
       const session = await directory.find(tenantId, sessionId);
       const { record } = session;
       if (session.isHeld) return CANCELLED;
+      if (session.lacksFolder) await session.restoreFolder();
       if (!(await needsClone(layout, record))) return null;
       report = (next) => git.setFields(tenantId, sessionId, withState(record, next));
       if ((record.source ?? record.repository)?.state !== "cloning") await report({ state: "cloning" });
