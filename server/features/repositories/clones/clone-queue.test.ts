@@ -24,7 +24,9 @@ async function startQueue(fields: Partial<SessionRecord> = { source: { ...SOURCE
   const setFields = async (_tenantId: string, _sessionId: string, given: unknown) => void reports.push(given);
   const queue = new CloneQueue({
     filler: { fill },
-    directory: { find: async (_tenantId: string, id: string) => ({ record: recordOf(id, fields), cloned }) } as never,
+    directory: {
+      find: async (_tenantId: string, id: string) => ({ record: recordOf(id, fields), cloned, storeFolder: async () => undefined }),
+    } as never,
     git: { checkpoints: { take }, setFields } as never,
     layout,
     logger: testLog(({ msg }) => warnings.push(msg)),
