@@ -247,7 +247,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     mcpConnections,
     background: backgroundSessions({ owners, turns, broadcaster, members: people.members, reducer, logger }),
     operations: {
-      sessions: new SessionsOperations({ sessions, turns, restoring, history, layout, streams, forker }),
+      sessions: new SessionsOperations({ sessions, turns, restoring, history, storage, streams, forker }),
       preparedSession: new PreparedSessionOperations(sessions, prepared),
       activity: new ActivityOperations({ feed: activity, streams }),
       sessionInvitations: new SessionInvitationsOperations(sharing),

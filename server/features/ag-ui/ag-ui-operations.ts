@@ -76,8 +76,7 @@ export class AgUiOperations implements rest.AgUiOperations<SessionCall> {
 
   async #attachment(file: MessageFile, sessionId: string): Promise<InlineAttachment> {
     const { name, mimeType } = file;
-    const bytes =
-      "data" in file ? Buffer.from(file.data, "base64") : await readLinkedFile(this.#services.storage.layout, sessionId, file.url);
+    const bytes = "data" in file ? Buffer.from(file.data, "base64") : await readLinkedFile(this.#services.storage, sessionId, file.url);
     if (bytes === null) throw new GatewayError("FILE_NOT_FOUND", `The session does not have the file ${name}. Attach it again.`);
     return { name, mimeType, data: bytes.toString("base64") };
   }

@@ -45,7 +45,7 @@ export async function openRun(
   const snapshots: AgUiMessage[][] = [];
   if (!sent?.isNext) {
     const logged = await readMessages(recentEvents(history, session, lastSeq), reader);
-    const messages = await toSnapshot(logged, given, reader.frontEndCalls, (url) => readLinkedFile(storage.layout, sessionId, url));
+    const messages = await toSnapshot(logged, given, reader.frontEndCalls, (url) => readLinkedFile(storage, sessionId, url));
     snapshots.push(messages);
     // A prompt whose turn has not started is not in the log. In the first snapshot it would keep its place before messages that are new.
     if (awaited?.prompt !== undefined && awaited.turnId !== activeTurn?.turnId) snapshots.push([...messages, awaited.prompt]);

@@ -8,6 +8,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { maySee } from "../../core/request/session-access.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { isLostContent } from "../../files/uploads/objects/objects.ts";
 import { projectFolder } from "../../files/workspace/project-folder.ts";
 import { readServerNames } from "../../sessions/mcp/mcp-server-store.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
@@ -115,11 +116,13 @@ async function exportSessions({ sessionId }: ExportInput, context: Omit<ExportCo
     const batch = listed.slice(from, from + size);
     const live = batch.filter(({ status }) => LIVE_SESSION_STATUS.has(status)).map(({ id }) => id);
     await directory.recovery.complete(tenantId, live);
-    return exportBatch(
-      batch.map(({ id }) => id),
-      thread,
-      context,
-    );
+    const ids = batch.map(({ id }) => id);
+    return exportBatch(ids, thread, context).catch((error: unknown) => {
+      if (!isLostContent(error)) throw error;
+      if (sessionId !== undefined) throw new TransferError(error.message);
+      for (const id of ids) tally.fail("sessions", { entry: sessionEntries(id).folder }, error.message);
+      return [];
+    });
   };
   /** A helper writes every second batch to its own file. The archive is the same as without it. */
   const addAll = async (helper: ThreadCall<ArchiveExport> | null) => {

@@ -29,7 +29,7 @@ export async function takeExportedState(
   signal?: AbortSignal,
 ): Promise<ExportedState> {
   try {
-    if (!session.isHeld) await session.restoreFolder();
+    if (session.lacksFolder) await session.restoreFolder();
     const checkpoint = await git.checkpoints.take(tenantId, session, signal);
     await session.log.whenCommitted(session.log.lastSeq);
     if (!checkpoint?.head || session.record.inPlaceFolder !== null) return { current: checkpoint?.id ?? null, otherRefs: [] };
@@ -68,7 +68,8 @@ export async function packCheckpoints(
   const { storage, git, tenantId, folder, signal } = run;
   const [sessionId, isCopy] = [record.id, layout.files !== storage.layout.files];
   try {
-    const { current, otherRefs } = isCopy ? await completeCopy(record, state, layout, run) : state;
+    const { current, otherRefs } =
+      isCopy || (layout.hasFileCopies && state.current === null) ? await completeCopy(record, state, layout, run) : state;
     const store = await (isCopy ? CheckpointStore.open(layout.checkpoints(sessionId), null) : git.checkpoints.storeOf(tenantId, record));
     const refs = await store.git.text(["for-each-ref", "--format=%(objectname)", CHECKPOINT_REFS]);
     if (refs === "") return null;

@@ -12,7 +12,7 @@ import type { SkillsService } from "../skills/skills-service.ts";
 import { takeExportedState } from "./exported-checkpoints.ts";
 import type { SessionStore } from "./session-store.ts";
 import { TransferJobs } from "./transfer-jobs.ts";
-import type { TransferServices } from "./transfer-services.ts";
+import type { ExportedState, TransferServices } from "./transfer-services.ts";
 import { ExportsOperations, ImportsOperations } from "./transfers-operations.ts";
 
 interface Needs {
@@ -41,8 +41,8 @@ export function transfersModule({ storage, gateways, now }: ModuleContext, needs
     catalogues,
     directory,
     git,
-    takeCheckpoint: owners.define("exports.checkpoint", (session, { tenantId }, signal) =>
-      takeExportedState(git, tenantId, session, signal),
+    takeCheckpoint: owners.define<object, ExportedState>("exports.checkpoint", (session, { tenantId }, signal) =>
+      session.isHeld && storage.layout.hasFileCopies ? { current: null, otherRefs: [] } : takeExportedState(git, tenantId, session, signal),
     ),
     storeFiles,
     broadcaster,

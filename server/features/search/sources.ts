@@ -8,6 +8,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { PRIVATE_AMONG } from "../../core/storage/session-visibility.ts";
 import { DocumentReader } from "../../files/documents/document-reader.ts";
 import { toUploadedFile } from "../../files/uploads/file-rows.ts";
+import { isLostContent } from "../../files/uploads/objects/objects.ts";
 import type { Uploads } from "../../files/uploads/uploads.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { StoreFiles } from "../../sessions/directory/store-files.ts";
@@ -89,12 +90,18 @@ export class Sources {
 
   /** Returns a document of which only the text is used. See `addAttachment`. */
   async #attachment(tenantId: string, sessionId: string, hash: string): Promise<Document[]> {
-    const { storage, storeFiles } = this.#options;
+    const { storage, storeFiles, logger } = this.#options;
     const only = [relative(storage.layout.session(sessionId), storage.layout.blob(sessionId, hash))];
     const read = () =>
       storage.files.sessions.read(tenantId, sessionId, (layout) => this.#keptFile(tenantId, sessionId, layout.blob(sessionId, hash)), only);
-    // A prompt is committed before its files are stored.
-    return (await read()) ?? (await storeFiles({ tenantId, sessionId }).then(read)) ?? [];
+    try {
+      // A prompt is committed before its files are stored.
+      return (await read()) ?? (await storeFiles({ tenantId, sessionId }).then(read)) ?? [];
+    } catch (error) {
+      if (!isLostContent(error)) throw error;
+      logger.warn({ tenantId, sessionId, error }, "reading a file for the search index failed");
+      return [];
+    }
   }
 
   /** Returns null if the file is missing. */

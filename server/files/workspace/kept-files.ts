@@ -5,6 +5,7 @@ import { dirname } from "node:path";
 import { PATHS } from "../../../generated/gateway/paths.ts";
 import { isHash } from "../../core/storage/data-folder/content-hash.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import type { Storage } from "../../core/storage/storage.ts";
 import { nullIfMissing } from "./workspace-path.ts";
 
 /**
@@ -58,10 +59,16 @@ async function place(layout: Layout, sessionId: string, hash: string, write: (te
 }
 
 /** Reads the stored file that an event links to by its URL path; null if the path is not that of a stored file of the session. */
-export async function readLinkedFile(layout: Layout, sessionId: string, url: string): Promise<Buffer | null> {
+export async function readLinkedFile(
+  { layout, files }: Pick<Storage, "layout" | "files">,
+  sessionId: string,
+  url: string,
+): Promise<Buffer | null> {
   const start = keptPath(sessionId, "");
   const hash = url.startsWith(start) ? url.slice(start.length) : "";
-  return isHash(hash) ? readFile(layout.blob(sessionId, hash)).catch(nullIfMissing) : null;
+  if (!isHash(hash)) return null;
+  await files.sessions.restore(sessionId);
+  return readFile(layout.blob(sessionId, hash)).catch(nullIfMissing);
 }
 
 /** Returns the hashes of the stored files that an event links to. */
@@ -74,11 +81,16 @@ export function keptFileHashes(json: string, sessionId: string): string[] {
 }
 
 /** Writes an event with the linked files embedded, for readers without access to the gateway. Large files are read in pieces. */
-export async function* embedKeptFiles(json: string, layout: Layout, sessionId: string): AsyncGenerator<string> {
+export async function* embedKeptFiles(
+  json: string,
+  { layout, files }: Pick<Storage, "layout" | "files">,
+  sessionId: string,
+): AsyncGenerator<string> {
   const start = `"url":"${keptPath(sessionId, "")}`;
   let written = 0;
   for (let at = json.indexOf(start); at >= 0; at = json.indexOf(start, at + start.length)) {
     const [hash] = /^[0-9a-f]{64}(?=")/.exec(json.slice(at + start.length, at + start.length + 65)) ?? [];
+    if (hash !== undefined) await files.sessions.restore(sessionId);
     const file = hash === undefined ? null : await open(layout.blob(sessionId, hash)).catch(nullIfMissing);
     if (file === null) continue;
     yield `${json.slice(written, at)}"data":"`;

@@ -2,7 +2,7 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Session } from "../../../generated/gateway/types.ts";
 import { decodeCursor, encodeCursor } from "../../core/request/paging.ts";
 import { created, rejectFixedFields, versioned } from "../../core/request/resource.ts";
-import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import type { Storage } from "../../core/storage/storage.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { exportJsonLines, exportMarkdown } from "../history/export.ts";
 import type { HistoryService } from "../history/history-service.ts";
@@ -41,7 +41,7 @@ export interface SessionsOperationsOptions {
   turns: TurnsService;
   restoring: RestoreService;
   history: HistoryService;
-  layout: Layout;
+  storage: Storage;
   forker: SessionForker;
   streams: EventStreams;
 }
@@ -155,10 +155,10 @@ export class SessionsOperations implements rest.SessionsOperations<SessionCall> 
   }
 
   async export({ format }: rest.SessionsExportInput, call: SessionCall): Promise<rest.SessionsExportResult> {
-    const { history, layout } = this.#options;
+    const { history, storage } = this.#options;
     return format === "markdown"
       ? { status: 200, contentType: "text/markdown", body: exportMarkdown(history, call.session, call.session.record.name) }
-      : { status: 200, contentType: "application/x-ndjson", body: exportJsonLines(history, call.session, layout) };
+      : { status: 200, contentType: "application/x-ndjson", body: exportJsonLines(history, call.session, storage) };
   }
 
   async fork({ body }: rest.SessionsForkInput, call: SessionCall) {

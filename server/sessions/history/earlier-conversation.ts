@@ -59,10 +59,10 @@ const TOOL_OUTPUTS = `
 
 /** The current conversation of a session without the running turn. */
 export class EarlierConversation implements Conversation {
-  readonly #storage: Pick<Storage, "applyWal" | "query" | "layout">;
+  readonly #storage: Pick<Storage, "applyWal" | "query" | "layout" | "files">;
   readonly #sessionId: string;
 
-  constructor(storage: Pick<Storage, "applyWal" | "query" | "layout">, sessionId: string) {
+  constructor(storage: Pick<Storage, "applyWal" | "query" | "layout" | "files">, sessionId: string) {
     this.#storage = storage;
     this.#sessionId = sessionId;
   }
@@ -103,7 +103,7 @@ export class EarlierConversation implements Conversation {
   }
 
   file(url: string): Promise<Buffer | null> {
-    return readLinkedFile(this.#storage.layout, this.#sessionId, url);
+    return readLinkedFile(this.#storage, this.#sessionId, url);
   }
 
   async #upToDate(): Promise<Query> {

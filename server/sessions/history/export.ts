@@ -1,6 +1,6 @@
 import type { ConversationStarted, HistoryMessage } from "../../../generated/gateway/types.ts";
 import type { SessionRef } from "../../core/request/call.ts";
-import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import type { Storage } from "../../core/storage/storage.ts";
 import { embedKeptFiles } from "../../files/workspace/kept-files.ts";
 import type { HistoryService } from "./history-service.ts";
 
@@ -10,12 +10,16 @@ const PAGE_MESSAGES = 200;
 const CHUNK_UNITS = 256 * 1024;
 
 /** Exports the log of a session with one event per line. Linked media files are embedded. */
-export async function* exportJsonLines(history: HistoryService, session: SessionRef, layout: Layout): AsyncGenerator<string> {
+export async function* exportJsonLines(
+  history: HistoryService,
+  session: SessionRef,
+  storage: Pick<Storage, "layout" | "files">,
+): AsyncGenerator<string> {
   for (let after = 0; ; ) {
     const { texts, reached, hasMore } = await history.eventTexts(session, after, PAGE_EVENTS);
     let lines = "";
     for (const text of texts) {
-      for await (const piece of embedKeptFiles(text, layout, session.record.id)) {
+      for await (const piece of embedKeptFiles(text, storage, session.record.id)) {
         lines += piece;
         if (lines.length < CHUNK_UNITS) continue;
         yield lines;

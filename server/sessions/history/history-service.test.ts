@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { exportJsonLines, exportMarkdown } from "./export.ts";
 import { HistoryService } from "./history-service.ts";
 import { call, complete, delta, failed, Log, SESSION_ID, started } from "./testing/test-log.ts";
@@ -64,7 +63,7 @@ test("exports of several pages have each message and each event once", async () 
   const seqs = Array.from({ length: 1002 }, (_, index) => index + 1);
   const [, ...messages] = await chunksOf(exportMarkdown(serviceOf(log), log.session, "Long"));
   expect(messages.map((message) => Date.parse(/, (\S+)/.exec(message)?.[1] ?? ""))).toEqual(seqs);
-  const chunks = await chunksOf(exportJsonLines(serviceOf(log), log.session, new Layout("unused")));
+  const chunks = await chunksOf(exportJsonLines(serviceOf(log), log.session, log.storage()));
   const lines = chunks.join("").split("\n");
   expect(lines.pop()).toBe("");
   expect(lines.map((line) => (JSON.parse(line) as { seq: number }).seq)).toEqual(seqs);

@@ -111,6 +111,7 @@ test("a front searches, measures, exports and purges the files of a worker; an i
   await worker.close();
   await expect.poll(usage).toMatchObject({ measuring: false, bytes: { workspaces: 0 } });
   expect((await usage()).bytes.history).toBeGreaterThan(DATA_BYTES);
+  expect(await (await ada.fetch("GET", `sessions/${sessionId}/export?format=jsonl`)).text()).toContain(attachments[0]?.data);
   const stored = await ada.export({ what: "session", sessionId });
   expect([live.problems, stored.problems]).toEqual([[], []]);
 

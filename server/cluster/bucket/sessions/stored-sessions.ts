@@ -134,7 +134,7 @@ export class StoredSessions implements SessionFiles {
       const reader = new SegmentReader(objects, tenantId);
       const manifest = await this.#manifests.cached(revision, () => reader.manifest(state.segments));
       const entries = only === undefined ? [...manifest.entries] : entriesAt(manifest, only);
-      const name = entries.some(([path]) => path === "checkpoints") ? state.mirror : null;
+      const name = entries.some(([path]) => path === "checkpoints/objects") ? state.mirror : null;
       if (name !== null) await mirrors.restore(tenantId, name);
       const mirror = name === null ? null : layout.mirror(tenantId, name);
       await unpackFolder({ reader, manifest, folder: copy.session(sessionId), mirror }, entries);

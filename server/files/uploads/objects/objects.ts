@@ -22,6 +22,11 @@ export class MissingObjectError extends GatewayError {
   }
 }
 
+/** Whether an error, also one of another gateway, reports missing or damaged content. An outage suggests a delay instead. */
+export function isLostContent(error: unknown): error is GatewayError {
+  return error instanceof GatewayError && error.code === "OBJECTS_UNAVAILABLE" && error.data.retryAfterMs === undefined;
+}
+
 export interface ObjectsOptions extends Pick<ModuleContext, "gate" | "gateways" | "logger"> {
   readonly layout: Layout;
   /** Null if objects are kept on the disk. */
