@@ -32,6 +32,7 @@ const TAKE_MS = 5000;
 /** Interval of checks for changed labels, and for sessions whose move was interrupted, in ms. */
 const CHECK_MS = 5000;
 
+/** @reads events up to the first start on this worker, only when a turn finds no slot */
 const HAS_RUN = "SELECT 1 FROM events WHERE type = 'session_state' AND json ->> '$.status' = 'ready' AND json ->> '$.ts' >= ? LIMIT 1";
 const RECORD_TAKEOVER = `
   INSERT INTO takeovers (key, tenant_id, from_gateway, to_gateway) SELECT key, tenant_id, $2, owner FROM claims

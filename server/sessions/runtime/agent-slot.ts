@@ -135,7 +135,9 @@ export class AgentSlot implements Claimant {
 
   /** Follows the state of the session. Call it after each step. */
   update(): void {
-    const { services, loop } = this.#options;
+    const { services, session, loop } = this.#options;
+    // In the commit that starts the turn, so that it survives the loss of this gateway from its first moment.
+    if (this.hasWaitingTurn && session.isHeld) queueMicrotask(() => this.hasWaitingTurn && this.blocked());
     const seen = this.#seen;
     if (seen === null) return;
     const { status, activations } = loop.state;
