@@ -4,7 +4,7 @@ import type { SessionDirectory } from "../sessions/directory/session-directory.t
 import type { SessionRuntime } from "../sessions/runtime/session-runtime.ts";
 import type { Cluster } from "./cluster.ts";
 import { RUNNING_TURNS } from "./operators/cluster-register.ts";
-import type { SessionMover } from "./placement/session-mover.ts";
+import type { SessionMover } from "./sessions/session-mover.ts";
 
 /** The connections of this gateway. */
 export interface GatewayConnections {

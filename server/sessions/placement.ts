@@ -2,8 +2,7 @@ import type { Catalogues } from "../agents/catalogue.ts";
 import type { RoleConfig } from "../core/config/role.ts";
 import type { Gateways, Peer } from "../core/util/gateways.ts";
 import { needsSlot } from "./agent/limit/agent-limit.ts";
-import type { SessionRuntime } from "./runtime/session-runtime.ts";
-import type { SessionHooks } from "./session-hooks.ts";
+import type { SessionLog } from "./log/session-log.ts";
 
 /** The requirements of a session for its worker. */
 export interface Demand {
@@ -16,6 +15,13 @@ export interface Demand {
 export interface Placeable {
   readonly agentType: string;
   readonly source?: { readonly repositoryId: string } | null | undefined;
+}
+
+/** A `SessionRuntime`, as its own parts know it. */
+export interface PlacedSession {
+  readonly record: Placeable;
+  readonly log: SessionLog;
+  readonly isHeld: boolean;
 }
 
 /** The worker of a new session. With `any`, it moves only if it cannot run here. `later` is the same, but its creator still uses it. */
@@ -33,13 +39,13 @@ export interface Placement {
    */
   choose(tenantId: string, session: Placeable, sessionId?: string): Promise<Peer | null>;
   /** Passes a session that was just created to its worker. Returns whether it runs here. */
-  settle(session: SessionRuntime, destination: Destination): Promise<boolean>;
+  settle(session: PlacedSession, destination: Destination): Promise<boolean>;
   /** Compares the current labels of a session with those of this gateway, and holds it if one is missing. @throws as `choose` */
-  review(session: SessionRuntime): Promise<void>;
+  review(session: PlacedSession): Promise<void>;
   /** Returns the labels that a held session needs; undefined if it runs here. */
   heldFor(sessionId: string): readonly string[] | undefined;
   /** Moves a session as soon as another worker can help: if it is held, or if its first turn waits for a slot. */
-  watch(session: SessionRuntime): void;
+  watch(session: PlacedSession): void;
 }
 
 /** Whether a gateway may run the sessions that need some labels. */
@@ -47,7 +53,10 @@ export function canRun(gateway: Pick<RoleConfig, "role"> & Pick<Demand, "labels"
   return gateway.role !== "front" && labels.every((label) => gateway.labels.includes(label));
 }
 
-export function demandReader(catalogues: Pick<Catalogues, "of">, hooks: Pick<SessionHooks, "repositoryLabels">): DemandReader {
+export function demandReader(
+  catalogues: Pick<Catalogues, "of">,
+  hooks: { repositoryLabels(tenantId: string, repositoryId: string): Promise<readonly string[]> },
+): DemandReader {
   return async (tenantId, { agentType, source }) => {
     const entry = (await catalogues.of(tenantId, agentType)).entries.get(agentType);
     const ofRepository = source ? await hooks.repositoryLabels(tenantId, source.repositoryId) : [];

@@ -1,3 +1,4 @@
+import type { ClusterConfig } from "../../core/config/cluster.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { workerWith } from "../../core/request/on-worker.ts";
 import { isResponsible, OwnedElsewhereError, type Peer } from "../../core/util/gateways.ts";
@@ -6,17 +7,41 @@ import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
 import { canRun, type Demand, type DemandReader, type Destination, type Placeable, type Placement } from "../../sessions/placement.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { readSession } from "../../sessions/session-store.ts";
-import type { Cluster } from "../cluster.ts";
+import type { Claims } from "../claims/claims.ts";
+import type { Database } from "../database/database.ts";
 import type { Load, Member } from "../membership/member.ts";
-import { chooseWorker, fits, summarize } from "./choose-worker.ts";
+import type { Membership } from "../membership/membership.ts";
+import type { SharedStorage } from "../shared-storage.ts";
+import { chooseWorker, fits, summarize, type WaitingTurn } from "./choose-worker.ts";
 import { PlacementTable } from "./placement-table.ts";
-import type { SessionMover } from "./session-mover.ts";
+
+/** See `Cluster`. */
+interface OwnGateway {
+  readonly id: string;
+  readonly config: ClusterConfig;
+  readonly database: Database;
+  readonly membership: Membership;
+  readonly claims: Claims;
+  readonly storage: SharedStorage;
+  readonly isDraining: boolean;
+}
+
+/** See `SessionMover`. */
+interface Mover {
+  start(): void;
+  stop(): Promise<void>;
+  watch(session: SessionRuntime): void;
+  forget(sessionId: string): void;
+  move(session: SessionRuntime, target: Member): Promise<void>;
+  targetOf(sessionId: string): Peer | undefined;
+  waitingTurns(): WaitingTurn[];
+}
 
 /** The parts of a gateway that are created after its cluster. */
 interface PlacementParts {
   readonly demandOf: DemandReader;
   readonly agentLimit: Pick<AgentLimit, "load">;
-  readonly mover: SessionMover;
+  readonly mover: Mover;
 }
 
 /** A session of this gateway. */
@@ -37,7 +62,7 @@ const NO_DEMAND: Demand = { labels: [], needsSlot: false };
 /** Applies the rules of `chooseWorker` to the sessions that this gateway creates or is asked for. */
 export class ClusterPlacement implements Placement {
   readonly table: PlacementTable;
-  readonly #cluster: Cluster;
+  readonly #cluster: OwnGateway;
   readonly #residents = new Map<string, Resident>();
   /** IDs of sessions. */
   readonly #reserved = new Set<string>();
@@ -46,7 +71,7 @@ export class ClusterPlacement implements Placement {
   #parts: PlacementParts | undefined;
   #serves = false;
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: OwnGateway) {
     this.#cluster = cluster;
     this.table = new PlacementTable(cluster.id, cluster.database);
   }

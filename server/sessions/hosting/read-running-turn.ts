@@ -83,6 +83,13 @@ export async function isTurnWaiting(query: Query): Promise<boolean> {
   return (await query<{ waits: number | null }>(sql, []))[0]?.waits === 1;
 }
 
+/** Returns the time at which an agent of a session was last ready, in Unix milliseconds; 0 if none was. */
+export async function readLastReadyAt(query: Query): Promise<number> {
+  const sql =
+    "SELECT json ->> '$.ts' AS ts FROM events WHERE type = 'session_state' AND json ->> '$.status' = 'ready' ORDER BY seq DESC LIMIT 1";
+  return (await query<{ ts: number }>(sql, []))[0]?.ts ?? 0;
+}
+
 /** Returns the answer that an event records, with the ID of its request. */
 function answerIn(event: Later): [string, RequestAnswer][] {
   if (event.type === "question_answered") {

@@ -5,12 +5,12 @@ import { workerWith } from "../../core/request/on-worker.ts";
 import { type Claimant, NO_SLOT, needsSlot } from "../agent/limit/agent-limit.ts";
 import type { SlotUse } from "../agent/limit/slot-plan.ts";
 import type { SessionDriver } from "../agent/session-driver.ts";
+import type { PlacedSession } from "../placement.ts";
 import type { SessionRecord } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
 import { isDown } from "../state/agent-steps.ts";
 import type { SessionState } from "../state/session-state.ts";
 import type { SessionLoop } from "./session-loop.ts";
-import type { SessionRuntime } from "./session-runtime.ts";
 
 /** Time for which an agent keeps its slot after it had background work, or was started without a turn, in ms. */
 const KEEP_MS = 5000;
@@ -26,7 +26,7 @@ const WAITING = "waiting for another agent to finish";
 
 export interface AgentSlotOptions {
   readonly services: Pick<SessionServices, "agentLimit" | "catalogues" | "placement" | "logger" | "now">;
-  readonly session: SessionRuntime;
+  readonly session: PlacedSession;
   readonly tenantId: string;
   readonly record: SessionRecord;
   readonly loop: SessionLoop;

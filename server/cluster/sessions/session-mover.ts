@@ -6,12 +6,13 @@ import { CoalescedTask } from "../../core/util/queues.ts";
 import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
 import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import { upToDateQuery } from "../../sessions/history/history.ts";
+import { readLastReadyAt } from "../../sessions/hosting/read-running-turn.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { isDown } from "../../sessions/state/agent-steps.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Member } from "../membership/member.ts";
-import { sessionKey } from "../sessions/session-ownership.ts";
-import { assignSlots, reportedTurns, type WaitingTurn } from "./choose-worker.ts";
+import { assignSlots, reportedTurns, type WaitingTurn } from "../placement/choose-worker.ts";
+import { sessionKey } from "./session-ownership.ts";
 
 export interface SessionMoverOptions extends Pick<ModuleContext, "logger"> {
   readonly cluster: Cluster;
@@ -32,8 +33,6 @@ const TAKE_MS = 5000;
 /** Interval of checks for changed labels, and for sessions whose move was interrupted, in ms. */
 const CHECK_MS = 5000;
 
-/** @reads events up to the first start on this worker, only when a turn finds no slot */
-const HAS_RUN = "SELECT 1 FROM events WHERE type = 'session_state' AND json ->> '$.status' = 'ready' AND json ->> '$.ts' >= ? LIMIT 1";
 const RECORD_TAKEOVER = `
   INSERT INTO takeovers (key, tenant_id, from_gateway, to_gateway) SELECT key, tenant_id, $2, owner FROM claims
   WHERE key = $1 AND NOT EXISTS (SELECT FROM takeovers WHERE from_gateway = $2 AND key = $1)`;
@@ -74,8 +73,8 @@ export class SessionMover {
       if (!isHeld) {
         if (inPlaceFolder !== null) return;
         // The log of a fork begins with the events of its original.
-        const runs = await (await upToDateQuery(cluster.storage, sessionId))(HAS_RUN, [Math.max(since, createdAt)]);
-        if (runs.length > 0 || !session.slot.hasWaitingTurn) return;
+        const readyAt = await readLastReadyAt(await upToDateQuery(cluster.storage, sessionId));
+        if (readyAt >= Math.max(since, createdAt) || !session.slot.hasWaitingTurn) return;
       }
       this.#watched.set(sessionId, session);
       this.#planSoon();
