@@ -196,6 +196,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/hosting/read-running-turn.ts",
       "server/sessions/restoring/rewind-queries.ts: 'session_rewound' LIMIT 1",
       "server/sessions/directory/session-loader.ts: 'file_restored') LIMIT 1",
+      "server/sessions/directory/report-loss.ts",
       "server/features/import-export/archive/session-export.ts: ORDER BY seq DESC LIMIT 1)",
     ],
   },

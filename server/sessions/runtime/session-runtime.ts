@@ -424,7 +424,7 @@ export class SessionRuntime {
       await change();
     } finally {
       this.#change = null;
-      this.touchFolder();
+      this.#services.storage.files.sessions.touch(this.record.id, true);
       if (this.#loop.state.closing === "rewound") this.reopen();
       complete.resolve();
       if (how === "hold") this.#loop.dispatch({ kind: "hold", isHeld: false });
@@ -459,13 +459,13 @@ export class SessionRuntime {
       this.lastSettings.apply(event, appended);
       this.mayHaveDiscards ||= event.type === "session_rewound" || event.type === "files_lost" || event.type.startsWith("changes.");
       this.mayBeCleared ||= event.type === "conversation.started";
-      if (event.type !== "process.output") this.#services.storage.files.sessions.touch(this.record.id);
+      if (event.type !== "process.output") this.touchFolder();
     }
   }
 
-  /** Reports that a person may have changed the session's folder. */
+  /** Reports that the session's folder may have changed. */
   touchFolder(): void {
-    this.#services.storage.files.sessions.touch(this.record.id, true);
+    this.#services.storage.files.sessions.touch(this.record.id);
   }
 
   /** Whether `restoreFolder` has anything to do. */
@@ -474,7 +474,7 @@ export class SessionRuntime {
   }
 
   /** See `SessionFiles.restore`. @throws GatewayError OWNER_UNAVAILABLE, OBJECTS_UNAVAILABLE */
-  restoreFolder(): Promise<void> {
+  restoreFolder(): Promise<void> | null {
     this.assertPlaced();
     return this.#services.storage.files.sessions.restore(this.record.id);
   }
@@ -494,7 +494,7 @@ export class SessionRuntime {
   }
 
   /** See `SessionFiles.store`. */
-  storeFolder(): Promise<void> | null {
+  storeFolder(): Promise<void> {
     return this.#services.storage.files.sessions.store(this.log.tenantId, this.record.id);
   }
 

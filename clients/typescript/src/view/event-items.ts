@@ -27,6 +27,7 @@ type EventWithoutItems = Extract<
       | "agent.retrying"
       | "usage.updated"
       | "file_changed"
+      | "files_lost"
       | "plan.updated"
       | "commands.updated"
       | "settings.updated"

@@ -84,6 +84,7 @@ export function bytePath(text: string): string {
 }
 
 /** Returns the argument of system calls for a path below a folder. */
-export function locate(folder: string, path: string): Buffer {
+export function locate(folder: string, path: string): string | Buffer {
+  if (!/[\x80-\xff]/.test(path)) return `${folder}/${path}`;
   return Buffer.from(`${bytePath(folder)}/${path}`, "latin1");
 }

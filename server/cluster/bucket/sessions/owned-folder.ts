@@ -44,9 +44,9 @@ export class OwnedFolder {
   #row = NO_ROW;
   #copyId: string = randomUUID();
   #hasRecord = false;
-  /** That of the row; null until it is needed. */
+  /** Manifest of the row; null until it is needed. */
   #manifest: Manifest | null = null;
-  /** Those of the entries that the row's state has. */
+  /** Stamps of the entries that the row's state has. */
   #stamps: Stamps = new Map();
   #rebuildable: readonly string[] = [];
   /** Number of calls of `expectChanges`. */

@@ -16,6 +16,8 @@ export class StoreTimer {
   readonly #writer: () => FileActivity["writer"];
   #timer: NodeJS.Timeout | undefined;
   #dueAt = Number.POSITIVE_INFINITY;
+  /** Time from which a look may compete with a turn for the CPU. */
+  #dueInTurnAt = Number.POSITIVE_INFINITY;
   #pausedUntil = 0;
   /** Number of looks since the last change. */
   #looks = 0;
@@ -29,11 +31,12 @@ export class StoreTimer {
   /** Reports that files may have changed. A running turn is not disturbed for its own changes. */
   touch(isByPerson: boolean): void {
     this.#looks = 0;
-    if (!isByPerson && this.#writer() === "turn") this.#within(WRITING_MS.turn);
-    else this.#within(Math.max(SOON_MS, this.#pausedUntil - performance.now()));
+    if (isByPerson) this.#dueInTurnAt = 0;
+    this.#within(Math.max(SOON_MS, this.#pausedUntil - performance.now()));
   }
 
   retry(): void {
+    this.#dueInTurnAt = 0;
     this.#within(RETRY_MS);
   }
 
@@ -52,6 +55,9 @@ export class StoreTimer {
   async #look(): Promise<void> {
     const began = performance.now();
     this.#dueAt = Number.POSITIVE_INFINITY;
+    this.#dueInTurnAt = Math.min(this.#dueInTurnAt, began + WRITING_MS.turn);
+    if (this.#writer() === "turn" && began < this.#dueInTurnAt) return this.#within(this.#dueInTurnAt - began);
+    this.#dueInTurnAt = this.#writer() === "turn" ? began + WRITING_MS.turn : Number.POSITIVE_INFINITY;
     await this.#store().catch(() => this.retry());
     const [writer, now] = [this.#writer(), performance.now()];
     this.#pausedUntil = now + Math.min(3 * (now - began), MAX_PAUSE_MS);

@@ -101,7 +101,7 @@ async function writeObjects({ folder, mirror }: Unpacking, entries: Entries): Pr
   for (const object of missing) throw new DamagedFilesError(`${object} of their repository`);
 }
 
-function writeAt(location: Buffer, bytes: Buffer, position: number): void {
+function writeAt(location: string | Buffer, bytes: Buffer, position: number): void {
   const file = openSync(location, constants.O_WRONLY | constants.O_CREAT | constants.O_NOFOLLOW, 0o600);
   try {
     for (let at = 0; at < bytes.length; ) at += writeSync(file, bytes, at, bytes.length - at, position + at);

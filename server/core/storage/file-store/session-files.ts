@@ -3,7 +3,7 @@ import type { Layout } from "../data-folder/layout.ts";
 
 /** The state of a loaded session. */
 export interface FileActivity {
-  /** What may be changing its files: `other` is a terminal, a command or a person's change. */
+  /** The work that may be changing its files: `other` is a terminal, a command or a person's change. */
   readonly writer: "turn" | "other" | null;
   /** A part of a clone is not worth storing. */
   readonly isCloning?: boolean;
