@@ -31,12 +31,15 @@ const DEBIAN: Readonly<Record<string, string>> = {
   "python3-venv": "python3 -c 'import ensurepip, sys, venv; sys.exit(sys.version_info < (3, 11))'",
   systemd: "command -v systemd-analyze",
   "util-linux": "command -v unshare",
+  wget: "command -v wget",
   zsh: "command -v zsh",
 };
 
 /** Programs that Debian lacks, by the variable that names them. They are installed if a test file mentions them. */
 const CONDA_FORGE = {
   SEAWEEDFS: { packages: ["seaweedfs=4.18"], path: "bin/weed", mention: /seaweedfs|s3-server/i },
+  DOCKER_COMPOSE: { packages: ["docker-compose"], path: "bin/docker-compose", mention: /DOCKER_COMPOSE/ },
+  KUBERNETES: { packages: ["kubernetes-server=1.34", "kubernetes-client=1.34", "etcd"], path: "bin", mention: /"KUBERNETES"/ },
   GITEA: { packages: ["gitea"], path: "bin/gitea", mention: /gitea/i },
   POSTGRES_WITH_PGVECTOR: { packages: ["postgresql", "pgvector"], path: "bin", mention: /pgvector/i },
   STATICCHECK: { packages: ["staticcheck=2026.1"], path: "bin/staticcheck", mention: /STATICCHECK/ },

@@ -22,6 +22,7 @@ type Program =
   | "script"
   | "setsid"
   | "systemd-analyze"
+  | "wget"
   | "zsh";
 
 const succeeds = (command: string, ...args: string[]): boolean => spawnSync(command, args, { stdio: "ignore" }).status === 0;
@@ -39,6 +40,8 @@ const CHECKS = {
   Java: () =>
     ["javac", "checkstyle"].every(isOnPath) && ["jackson-databind", "junit4"].every((name) => existsSync(`/usr/share/java/${name}.jar`)),
   STATICCHECK: () => isSet("STATICCHECK") || isOnPath("staticcheck"),
+  DOCKER_COMPOSE: () => isSet("DOCKER_COMPOSE"),
+  KUBERNETES: () => isSet("KUBERNETES"),
   GITEA: () => isSet("GITEA"),
   POSTGRES_WITH_PGVECTOR: () => isSet("POSTGRES_WITH_PGVECTOR"),
   SEAWEEDFS: () => isSet("SEAWEEDFS") || isOnPath("weed"),
