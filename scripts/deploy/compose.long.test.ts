@@ -8,7 +8,7 @@ import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts"
 import { ROOT } from "../build/bundles.ts";
 import { testWith } from "../test/needs.ts";
 import { testIsolated } from "../verify-agents/rig/test-isolated.ts";
-import { type Container, expectHandover } from "./containers.ts";
+import { type Container, expectMoveToWorkers } from "./containers.ts";
 
 interface Service {
   readonly entrypoint: string[];
@@ -92,13 +92,16 @@ testWith("DOCKER_COMPOSE")("an installation that moves to workers keeps its secr
   expect(await readFile(project.path(".env"), "utf8")).toBe(secrets);
 });
 
-testIsolated(["DOCKER_COMPOSE", "SEAWEEDFS", "bwrap", "wget"], "as processes, the services hand a session to another worker", async () => {
+testIsolated(["DOCKER_COMPOSE", "SEAWEEDFS", "bwrap", "wget"], "as processes, the services move a session to workers", async () => {
   const project = await copyProject();
+  await project.createEnv();
+  const shared = containerOf((await project.config())["gateway-1"]);
   await project.createEnv("--workers");
   const { "gateway-1": front, "worker-1": worker, bucket } = await project.config();
   await startBucket(bucket);
   // Other containers need the key, and do not reach the filer.
   expect((await fetch("http://127.0.0.99:8333/diminuendo")).status).toBe(403);
   await expect(fetch("http://127.0.0.99:8888")).rejects.toThrow();
-  await expectHandover({ front: containerOf(front), worker: containerOf(worker) });
+  const move = { ...containerOf(front, { FILES_DIR: "/files" }), command: ["diminuendo", "cluster", "move-files"] };
+  await expectMoveToWorkers({ shared, move, front: containerOf(front), worker: containerOf(worker) });
 });

@@ -1,6 +1,6 @@
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdir, readFile, symlink } from "node:fs/promises";
+import { mkdir, readFile, rm, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, onTestFinished } from "vitest";
@@ -23,7 +23,8 @@ export interface Container {
   readonly stop: NodeJS.Signals | readonly string[];
 }
 
-export type Deployment = Readonly<Record<"front" | "worker", Container>>;
+/** A gateway with the shared volume, the command that moves its files, and the gateways without it. */
+export type Deployment = Readonly<Record<"shared" | "move" | "front" | "worker", Container>>;
 
 interface RunningContainer {
   readonly url: string;
@@ -71,8 +72,8 @@ async function whenReady(container: RunningContainer): Promise<RunningContainer>
   return container;
 }
 
-/** Writes a file, replaces the worker, and reads the file. PostgreSQL is at 127.0.0.1:5432. */
-export async function expectHandover({ front, worker }: Deployment): Promise<void> {
+/** Writes a file on the shared volume, moves to workers, replaces the worker, and reads the file. PostgreSQL is at 127.0.0.1:5432. */
+export async function expectMoveToWorkers({ shared, move, front, worker }: Deployment): Promise<void> {
   const [folder, issuer, postgres] = await Promise.all([
     temporaryFolder(),
     Issuer.start(),
@@ -84,18 +85,25 @@ export async function expectHandover({ front, worker }: Deployment): Promise<voi
   const variables = { AUTH_URL: issuer.url, TAKEOVER_TIME: "600000", DRAIN_DELAY: "0", LOG_LEVEL: "warn" };
   const start = await prepareImage(folder, variables);
 
-  const [entrance, first] = await Promise.all([whenReady(start(front)), whenReady(start(worker))]);
-  const sessionId = await (await TestClient.connect(entrance.url, token)).createSession();
+  const gateway = await whenReady(start(shared));
+  const sessionId = await (await TestClient.connect(gateway.url, token)).createSession();
   const runAt = async ({ url }: RunningContainer, command: string) => {
     const client = await TestClient.connect(url, token);
     await client.join(sessionId);
     return (await TestTerminal.open(url, client, sessionId, { token })).run(command);
   };
+  await runAt(gateway, "echo volume > notes.txt");
+  await gateway.stop();
+
+  expect(await start(move).exited).toEqual([0, null]);
+  await rm(join(folder, "files"), { recursive: true });
+
+  const [entrance, first] = await Promise.all([whenReady(start(front)), whenReady(start(worker))]);
   // In a sandbox, the user is "agent".
   await runAt(entrance, "whoami >> notes.txt");
   const second = await whenReady(start(worker));
   await first.stop();
-  expect(await runAt(entrance, "cat notes.txt")).toBe("agent");
+  expect(await runAt(entrance, "cat notes.txt")).toBe("volume\nagent");
   const metrics = await (await fetch(`${second.url}/metrics`)).text();
   for (const name of ['cluster_waiting_turns{labels=""}', "running_turns"]) expect(metrics).toContain(`\ndiminuendo_${name} 0`);
   await Promise.all([entrance.stop(), second.stop()]);

@@ -5,7 +5,7 @@ import { startS3Server } from "../../server/files/uploads/testing/s3-server.ts";
 import { ROOT } from "../build/bundles.ts";
 import { expectSuccess } from "../test/script.ts";
 import { testIsolated } from "../verify-agents/rig/test-isolated.ts";
-import { type Container, expectHandover } from "./containers.ts";
+import { type Container, expectMoveToWorkers } from "./containers.ts";
 import { ControlPlane } from "./control-plane.ts";
 
 interface Pod {
@@ -97,7 +97,7 @@ testIsolated(["KUBERNETES"], "an API server accepts each variant, and workers sc
   await expectAutoscaling(plane);
 });
 
-testIsolated(["KUBERNETES", "SEAWEEDFS", "bwrap"], "as processes, the containers hand a session to another worker", async () => {
+testIsolated(["KUBERNETES", "SEAWEEDFS", "bwrap"], "as processes, the containers move a session to workers", async () => {
   const s3Server = await startS3Server();
   onTestFinished(s3Server.stop);
   const secrets = {
@@ -108,7 +108,9 @@ testIsolated(["KUBERNETES", "SEAWEEDFS", "bwrap"], "as processes, the containers
     },
     "diminuendo-bucket": { url: await s3Server.newBucketUrl() },
   };
-  await expectHandover({
+  await expectMoveToWorkers({
+    shared: await containerOf("kubernetes", "Deployment/diminuendo", secrets),
+    move: await containerOf("kubernetes-move-files", "Job/diminuendo-move-files", secrets),
     front: await containerOf("kubernetes-workers", "Deployment/diminuendo", secrets),
     worker: await containerOf("kubernetes-workers", "Deployment/diminuendo-worker", secrets),
   });

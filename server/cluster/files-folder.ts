@@ -1,6 +1,7 @@
 import { hash, randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, rename, writeFile } from "node:fs/promises";
+import { devNull } from "node:os";
 import { dirname, join } from "node:path";
 import { StorageError } from "../../packages/event-log/storage-error.ts";
 import { Layout } from "../core/storage/data-folder/layout.ts";
@@ -11,10 +12,10 @@ import type { Query } from "./database/database.ts";
 
 /** File in the shared folder with the ID of its cluster. */
 export const CLUSTER_FILE = "cluster-id";
-/** Folder of a bucket with the same file. No tenant can have this name. */
+/** Folder of a bucket with an empty object whose name is the hash of that ID. No tenant can have this name. */
 const NO_TENANT = ".cluster";
-const STORE = `SELECT id, has_bucket AS "hasBucket" FROM cluster`;
-const IN_BUCKET = "The files of this cluster are in a bucket. Remove FILES_DIR, and set OBJECTS_URL.";
+const SET_STORE = "UPDATE cluster SET has_bucket = $1";
+export const IN_BUCKET = "The files of this cluster are in a bucket. Remove FILES_DIR, and set OBJECTS_URL.";
 const IN_FOLDER = "The files of this cluster are in a shared folder. Set FILES_DIR, or run `diminuendo cluster move-files`.";
 
 /** Whether a gateway has joined the cluster, or a tenant was imported. The platform has a row in `registries` from the start. */
@@ -25,36 +26,54 @@ export async function isUsed(query: Query): Promise<boolean> {
 /**
  * Checks that a folder, or a bucket, is the one that the other gateways use. The first gateway marks it.
  *
- * @param folder with a bucket, the folder of the local copies
+ * @param folder with a bucket, the folder of the local copies; null for a command, which has none
  * @throws StorageError if it is not, for example because it is not mounted
  */
-export async function checkFileStore(query: Query, folder: string, bucket: S3Store | null = null): Promise<void> {
-  if (existsSync(new Layout(folder).unfinishedRestore)) {
+export async function checkFileStore(query: Query, folder: string | null, bucket: S3Store | null = null): Promise<void> {
+  if (folder !== null && existsSync(new Layout(folder).unfinishedRestore)) {
     throw failure("A restore of the cluster is not complete. Run `diminuendo restore` again, with --replace.");
   }
   // Before the marks are read: a gateway that joins meanwhile has written them.
   const wasUsed = await isUsed(query);
-  const [{ id, hasBucket } = { id: "", hasBucket: false }] = await query<{ id: string; hasBucket: boolean }>(STORE);
-  if (wasUsed && hasBucket !== (bucket !== null)) throw failure(hasBucket ? IN_BUCKET : IN_FOLDER);
-  const marked = (await readFile(join(folder, CLUSTER_FILE), "utf8").catch(nullIfMissing))?.trim();
-  if (marked !== undefined && marked !== id) throw foreign(bucket === null ? "FILES_DIR" : "DATA_DIR", "folder");
-  if (marked === undefined) {
+  const { id, hasBucket } = await readStore(query);
+  const isOtherStore = hasBucket !== (bucket !== null);
+  if (wasUsed && isOtherStore) throw failure(hasBucket ? IN_BUCKET : IN_FOLDER);
+  if (folder !== null && !(await hasMark(folder, id, bucket === null ? "FILES_DIR" : "DATA_DIR"))) {
     if (wasUsed && bucket === null) throw failure("FILES_DIR is not the folder that the other gateways use. Check that it is mounted.");
     await markFolder(folder, id);
   }
-  if (bucket !== null) await checkBucketMark(bucket, folder, !wasUsed);
-  if (hasBucket !== (bucket !== null)) await query("UPDATE cluster SET has_bucket = $1", [bucket !== null]);
+  if (bucket !== null) await checkBucketMark(bucket, id, !wasUsed);
+  if (isOtherStore) await query(SET_STORE, [bucket !== null]);
 }
 
-/** Checks that a bucket belongs to the cluster that has marked a folder. @param mayMark whether it may belong to none yet */
-export async function checkBucketMark(bucket: S3Store, folder: string, mayMark: boolean): Promise<void> {
-  const [marks, path] = [bucket.in("id"), join(folder, CLUSTER_FILE)];
-  const own = hash("sha256", await readFile(path));
-  const found = await Array.fromAsync(marks.list(NO_TENANT));
+/** Makes a bucket the store of a cluster that has had a folder. @throws StorageError if it belongs to another cluster */
+export async function switchToBucket(query: Query, bucket: S3Store): Promise<void> {
+  await checkBucketMark(bucket, (await readStore(query)).id, true);
+  await query(SET_STORE, [true]);
+}
+
+/** Returns the ID of the cluster, and where its files are. Also works before the database is migrated. */
+export async function readStore(query: Query): Promise<{ id: string; hasBucket: boolean }> {
+  const [row] = await query<{ id: string; has_bucket?: boolean }>("SELECT * FROM cluster");
+  return { id: row?.id ?? "", hasBucket: row?.has_bucket ?? false };
+}
+
+async function checkBucketMark(bucket: S3Store, id: string, mayMark: boolean): Promise<void> {
+  const [marks, own] = [bucket.in("id"), hash("sha256", id)];
+  const found = await Array.fromAsync(marks.list(NO_TENANT)).catch(() => {
+    throw failure("The bucket of OBJECTS_URL cannot be listed. `diminuendo doctor` shows why.");
+  });
   if (found.some((mark) => mark.hash === own)) return;
-  if (found.length > 0) throw foreign("OBJECTS_URL", "bucket or prefix");
+  if (found.length > 0) throw foreign("OBJECTS_URL", `prefix. If that database is lost, delete the folder ${NO_TENANT} of the bucket`);
   if (!mayMark) throw failure("OBJECTS_URL is not the bucket that the other gateways use. Check its name and prefix.");
-  await marks.put(NO_TENANT, own, path);
+  await marks.put(NO_TENANT, own, devNull);
+}
+
+/** @throws StorageError if the folder has the mark of another cluster */
+async function hasMark(folder: string, id: string, variable: string): Promise<boolean> {
+  const marked = (await readFile(join(folder, CLUSTER_FILE), "utf8").catch(nullIfMissing))?.trim();
+  if (marked !== undefined && marked !== id) throw foreign(variable, "folder");
+  return marked === id;
 }
 
 async function markFolder(folder: string, id: string): Promise<void> {

@@ -74,7 +74,7 @@ export function moduleParts(cluster: Cluster, logger: Logger, connections: () =>
       const health = new ClusterHealth(cluster, metrics);
       const dependencies = [
         { name: "database", required: true, check: () => health.checkDatabase() },
-        { name: "shared folder", required: true, check: () => health.checkFiles() },
+        { name: cluster.config.filesBucket === null ? "shared folder" : "local files", required: true, check: () => health.checkFiles() },
       ];
       return { drain, register, dependencies, start: () => register.name(name) };
     },

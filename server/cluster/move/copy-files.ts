@@ -16,17 +16,20 @@ import { nullIfMissing, READ_ENTRY } from "../../files/workspace/workspace-path.
  * Copies files between a data folder and a shared folder, as the rules of `folder-rules.ts` decide. Skips sockets and pipes. Follows only
  * links of the operator, even if an agent that has outlived its gateway puts one in the place of a folder, and keeps others as they are.
  *
- * @param report receives a line that names what the operator has to transfer
  * @throws StorageError
  */
-export async function copyFiles(from: string, to: string, report: (line: string) => void): Promise<void> {
+export async function copyFiles(from: string, to: string): Promise<void> {
   const names = (await readdir(from)).sort();
   await mkdir(to, { recursive: true });
   for (const name of names.filter((each) => moveTreatment(each) === "copy")) {
     // An operator may have put the target on another disk.
     await copyEntry(join(from, name), (await realpath(join(to, name)).catch(nullIfMissing)) ?? join(to, name), name);
   }
-  const left = names.filter((name) => moveTreatment(name) === "report");
+}
+
+/** Reports the entries of a folder that the operator has to transfer. */
+export async function reportLeft(folder: string, report: (line: string) => void): Promise<void> {
+  const left = (await readdir(folder)).sort().filter((name) => moveTreatment(name) === "report");
   if (left.length > 0) report(`Not moved: ${left.join(", ")}. Copy them yourself if the gateways need them.`);
 }
 

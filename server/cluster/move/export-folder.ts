@@ -9,15 +9,16 @@ import { applySections, countQueuedTurns, createSession } from "../../core/stora
 import { DatabasePool } from "../../core/storage/sqlite/database-pool.ts";
 import { MIGRATIONS } from "../../features/migrations.ts";
 import type { Query } from "../database/database.ts";
-import { checkFileStore, isUsed } from "../files-folder.ts";
 import { readLog } from "../logs/log-table.ts";
 import { withConnection, withDatabase } from "../operators/with-database.ts";
 import { convertSnapshots } from "./convert-snapshots.ts";
-import { copyFiles, syncTarget } from "./copy-files.ts";
+import { copyFiles, reportLeft, syncTarget } from "./copy-files.ts";
 import { unloadTables } from "./copy-tables.ts";
 import {
   abortable,
+  checkIsUsed,
   checkSameVersion,
+  checkStoreOf,
   DATA_PARTS,
   inMove,
   type MovedCounts,
@@ -45,9 +46,12 @@ export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
     const conversion = convertSnapshots(join(layout.root, "copies"), logger);
     return await inMove({ ...options, conversion }, async (query) => {
       await checkIsUsed(query);
-      const counts = await exportDatabases(query, options);
       options.report("Copying the files …");
-      await copyFiles(options.filesDir, layout.root, options.report);
+      if (options.transfer === undefined) await copyFiles(options.filesDir, layout.root);
+      const [damaged] = (await options.transfer?.fetch(query, layout.root)) ?? [];
+      if (damaged !== undefined) throw new StorageError("corrupt", damaged.problem);
+      await reportLeft(options.filesDir, options.report);
+      const counts = await exportDatabases(query, options);
       await syncTarget(layout.root);
       return counts;
     });
@@ -59,26 +63,32 @@ export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
 
 /**
  * Writes the databases of a cluster, as they are at one moment, to a new data folder. Gateways may be running. Changes nothing in the
- * cluster, and leaves out the files of its shared folder.
+ * cluster, and leaves out the files of a shared folder, but not those of a bucket.
  *
+ * @returns the problems of sessions whose files are incomplete
  * @throws StorageError
  */
-export async function exportSnapshot(options: MoveOptions, signal: AbortSignal): Promise<void> {
+export async function exportSnapshot(options: MoveOptions, signal: AbortSignal): Promise<string[]> {
   await mkdir(options.dataDir);
   await withDatabase(options, (query) => query("SELECT FROM cluster"));
   const read = async (query: Query) => {
     await query("SET LOCAL idle_in_transaction_session_timeout = 0");
     await checkSameVersion(query, "Use the newest version of Diminuendo that has run in the cluster.");
     await checkIsUsed(query);
-    await checkFileStore(query, options.filesDir);
+    await checkStoreOf(query, options);
+    const damaged = (await options.transfer?.fetch(query, options.dataDir)) ?? [];
     await exportDatabases(query, options);
+    return damaged;
   };
   const settings = { mode: "ISOLATION LEVEL REPEATABLE READ READ ONLY", answerMs: STATEMENT_MS };
-  await withConnection(options, (database) => database.transaction((query) => read(abortable(query, signal)), settings));
-}
-
-async function checkIsUsed(query: Query): Promise<void> {
-  if (!(await isUsed(query))) throw new StorageError("failed", "No cluster has used this database.");
+  return withConnection(options, async (database) => {
+    const problems: string[] = [];
+    for (const { sessionId, problem } of await database.transaction((query) => read(abortable(query, signal)), settings)) {
+      // Otherwise it was deleted meanwhile.
+      if ((await database.once("SELECT FROM session_files WHERE session_id = $1", [sessionId])).length > 0) problems.push(problem);
+    }
+    return problems;
+  });
 }
 
 async function exportDatabases(query: Query, options: MoveOptions): Promise<MovedCounts> {

@@ -10,7 +10,7 @@ import type { Query } from "../database/database.ts";
 import { isUsed } from "../files-folder.ts";
 import { insertSections, type NumberedSection } from "../logs/log-table.ts";
 import { sessionSections } from "../logs/session-sections.ts";
-import { copyFiles, syncTarget } from "./copy-files.ts";
+import { copyFiles, reportLeft, syncTarget } from "./copy-files.ts";
 import { loadTables } from "./copy-tables.ts";
 import { DATA_PARTS, inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
 
@@ -39,7 +39,8 @@ export async function importFolder(options: MoveOptions): Promise<MovedCounts> {
       if (await isUsed(query)) throw new StorageError("failed", "A cluster has used this database. Import into an empty one.");
       const { tenantIds, sessions } = await importDatabases(query, options);
       options.report("Copying the files …");
-      await copyFiles(layout.root, options.filesDir, options.report);
+      await (options.transfer?.store(query, layout.root, options.report) ?? copyFiles(layout.root, options.filesDir));
+      await reportLeft(layout.root, options.report);
       for (const part of DATA_PARTS) await part.import({ ...options, query, tenantIds });
       await syncTarget(options.filesDir);
       return { tenants: tenantIds.length, sessions };

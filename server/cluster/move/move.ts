@@ -10,16 +10,20 @@ import type { DataPart } from "../database/data-part.ts";
 import { Database, type Query } from "../database/database.ts";
 import { explainFailure } from "../database/explain-failure.ts";
 import { MIGRATIONS, type MigrateOptions, migrate } from "../database/schema.ts";
-import { checkFileStore } from "../files-folder.ts";
+import { checkFileStore, isUsed } from "../files-folder.ts";
 import { ACCOUNTS_PART } from "../identity/move-accounts.ts";
 import { ROOMS_PART } from "../rooms/rooms-part.ts";
+import type { BucketTransfer } from "./bucket-transfer.ts";
 
 /** Parts that are moved after the platform, the registries, the sessions and the files, in this order. */
 export const DATA_PARTS: readonly DataPart[] = [CONFIGURATION_PART, ACCOUNTS_PART, ROOMS_PART];
 
 export interface MoveOptions {
   readonly dataDir: string;
+  /** The shared folder. With `transfer`, the same as `dataDir`. */
   readonly filesDir: string;
+  /** Set if the files of the cluster are in a bucket. */
+  readonly transfer?: BucketTransfer | undefined;
   readonly databaseUrl: string;
   /** Prints a line for the operator. */
   readonly report: (line: string) => void;
@@ -39,9 +43,19 @@ export const STATEMENT_MS = 600_000;
 /** Runs a move in one transaction, during which no gateway can join. */
 export function inMove<T>(options: MoveOptions & MigrateOptions, move: (query: Query) => Promise<T>): Promise<T> {
   return whileStopped(options, async (query) => {
-    await checkFileStore(query, options.filesDir);
+    await checkStoreOf(query, options);
     return move(query);
   });
+}
+
+/** See `checkFileStore`. */
+export function checkStoreOf(query: Query, { filesDir, transfer }: Pick<MoveOptions, "filesDir" | "transfer">): Promise<void> {
+  return checkFileStore(query, transfer === undefined ? filesDir : null, transfer?.bucket);
+}
+
+/** @throws StorageError */
+export async function checkIsUsed(query: Query): Promise<void> {
+  if (!(await isUsed(query))) throw new StorageError("failed", "No cluster has used this database.");
 }
 
 /** Like `inMove`, but does not check the shared folder. @throws StorageError if gateways are running */

@@ -8,15 +8,19 @@ import { namesIn } from "../database/checks/facts.ts";
 import type { Query } from "../database/database.ts";
 import { MIGRATIONS } from "../database/schema.ts";
 import { PLATFORM_SCOPE } from "../database/tables/scopes.ts";
-import { CLUSTER_FILE, checkFileStore, isUsed } from "../files-folder.ts";
+import { CLUSTER_FILE, isUsed } from "../files-folder.ts";
+import { sessionIdsIn } from "../operators/session-ids.ts";
+import type { BucketTransfer } from "./bucket-transfer.ts";
 import { importDatabases } from "./import-folder.ts";
-import { abortable, checkSameVersion, DATA_PARTS, type MoveOptions, whileStopped } from "./move.ts";
+import { abortable, checkSameVersion, checkStoreOf, DATA_PARTS, type MoveOptions, whileStopped } from "./move.ts";
 
-export interface RestoreTarget extends Pick<MoveOptions, "databaseUrl" | "filesDir"> {
+export interface RestoreTarget extends Pick<MoveOptions, "databaseUrl" | "filesDir" | "transfer"> {
   /** Whether the cluster may have data. */
   readonly replaces: boolean;
   readonly signal: AbortSignal;
 }
+
+export type BucketTarget = RestoreTarget & { readonly transfer: BucketTransfer };
 
 /** Tables that have rows in a new cluster too, and two that a migration drops, whose names another program may use since. */
 const KEPT = ["cluster", "config_state", "flags", "registries", "snapshots", "snapshot_changes"];
@@ -34,24 +38,50 @@ export function checkRestoreTarget(target: RestoreTarget): Promise<void> {
  * @param install moves that content into place. It runs before the commit, so that its failure leaves the rows as they were
  * @throws StorageError
  */
-export function restoreDatabase<T>(target: RestoreTarget, dataDir: string, install: () => Promise<T>): Promise<T> {
+export function restoreDatabase<T>(target: RestoreTarget, dataDir: string, install: (query: Query) => Promise<T>): Promise<T> {
   const move = { ...target, dataDir, filesDir: dataDir, report: () => undefined };
   return whileStopped(move, async (inTransaction) => {
     const query = abortable(inTransaction, target.signal);
     await checkTarget(query, target);
     if (await isUsed(query)) await emptyTables(query);
-    await checkFileStore(query, dataDir);
+    await checkStoreOf(query, move);
     const { tenantIds } = await importDatabases(query, move);
     for (const part of DATA_PARTS) await part.import({ ...move, query, tenantIds });
     await removeDatabases(dataDir);
-    return install();
+    return install(query);
   });
 }
 
-async function checkTarget(query: Query, { filesDir, replaces }: RestoreTarget): Promise<void> {
+/**
+ * Like `restoreDatabase`, for a cluster with a bucket. Removes the objects of the tenants that the data folder lacks.
+ *
+ * @param prepare fills the data folder, once `keysDir` has the present key files of the cluster
+ */
+export async function restoreIntoBucket<T>(
+  target: BucketTarget,
+  { dataDir, keysDir }: { readonly dataDir: string; readonly keysDir: string },
+  prepare: () => Promise<T>,
+): Promise<T> {
+  const { transfer } = target;
+  const before = await whileStopped({ ...target, dataDir }, async (query) => {
+    await checkTarget(query, target);
+    await transfer.fetchKeys(query, keysDir);
+    return sessionIdsIn(query);
+  });
+  const prepared = await prepare();
+  const after = await restoreDatabase(target, dataDir, async (query) => {
+    await transfer.store(query, dataDir, () => undefined);
+    return sessionIdsIn(query);
+  });
+  // The restore is committed, so it must not fail any more.
+  await Promise.allSettled([...before.keys()].filter((id) => !after.has(id)).map((id) => transfer.bucket.removeTenant(id)));
+  return prepared;
+}
+
+async function checkTarget(query: Query, { filesDir, transfer, replaces }: RestoreTarget): Promise<void> {
   await checkSameVersion(query, "Restore into an empty database.");
   const [cluster] = await query<{ id: string }>("SELECT id FROM cluster");
-  const marked = await readIfExists(join(filesDir, CLUSTER_FILE));
+  const marked = transfer === undefined ? await readIfExists(join(filesDir, CLUSTER_FILE)) : null;
   // The gateways of that database may be running.
   if (marked !== null && marked.trim() !== cluster?.id) {
     const remedy = `Name another folder. If that database is lost, delete the file ${CLUSTER_FILE} in FILES_DIR.`;

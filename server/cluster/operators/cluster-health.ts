@@ -56,7 +56,8 @@ export class ClusterHealth {
   /** @throws GatewayError */
   async checkFiles(): Promise<void> {
     await this.#looks.run().catch((error: NodeJS.ErrnoException) => {
-      throw new GatewayError("INTERNAL", `FILES_DIR cannot be read (${error.code}). Check that it is mounted.`);
+      const folder = this.#cluster.config.filesBucket === null ? "FILES_DIR" : "DATA_DIR";
+      throw new GatewayError("INTERNAL", `${folder} cannot be read (${error.code}). Check that it is mounted.`);
     });
   }
 

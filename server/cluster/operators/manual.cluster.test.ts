@@ -81,13 +81,13 @@ test("a role that only owns DATABASE_SCHEMA backs up and restores, and a restore
     ALTER DATABASE ${new URL(cluster.databaseUrl).pathname.slice(1)} OWNER TO current_user;
     CREATE SCHEMA "team-1" AUTHORIZATION ${OWNER}; CREATE TABLE "team-1".orders AS SELECT 1`);
   const env = { ...cluster.env, DATABASE_SCHEMA: "team-1" };
-  const data = locateData(env, undefined);
-  expect(() => locateData(env, "scratch")).toThrow("Leave out one of them");
-  expect(() => locateData({ ...env, FILES_DIR: "" }, undefined)).toThrow("FILES_DIR: must be set");
+  const data = await locateData(env, undefined);
+  await expect(locateData(env, "scratch")).rejects.toThrow("Leave out one of them");
+  await expect(locateData({ ...env, FILES_DIR: "" }, undefined)).rejects.toThrow("FILES_DIR: must be set");
   const gateway = await cluster.start({ env });
   const client = await gateway.connect();
   await client.createSession();
-  await expect(backupOf("", locateData({ ...env, DATABASE_SCHEMA: "other" }, undefined))).rejects.toThrow("No gateway has used");
+  await expect(backupOf("", await locateData({ ...env, DATABASE_SCHEMA: "other" }, undefined))).rejects.toThrow("No gateway has used");
   await expect(backupOf("", { ...data, dataDir: other.filesDir })).rejects.toThrow("Check that it is mounted");
   const { file } = await backupOf("", data);
   await client.createSession();
@@ -106,6 +106,6 @@ test("a role that only owns DATABASE_SCHEMA backs up and restores, and a restore
   await expect(cluster.start({ env })).rejects.toThrow("A restore of the cluster is not complete");
   await restore(options);
   expect(await cluster.query('SELECT FROM "team-1".registry_sessions, "team-1".orders')).toHaveLength(1);
-  await restore({ ...options, ...locateData(other.env, undefined), replaces: false });
+  await restore({ ...options, ...(await locateData(other.env, undefined)), replaces: false });
   expect(await other.query("SELECT FROM registry_sessions")).toHaveLength(1);
 });

@@ -37,7 +37,7 @@ const TAKEOVER_MS = { min: 1000, max: 3_600_000 };
 /** Reads `DATABASE_URL` and the variables that go with it. Returns null if it is not set. */
 export function readCluster(
   env: Variables,
-  { devMode, host, bucket }: { devMode: boolean; host: string; bucket: BucketConfig | null },
+  { devMode, host, bucket = null }: { devMode: boolean; host: string; bucket?: BucketConfig | null },
   problems: string[],
 ): ClusterConfig | null {
   const ofValues: string[] = [];

@@ -220,7 +220,7 @@ const NOTIFICATIONS = {
 const CONTENT = {
   OBJECTS_URL: {
     about:
-      "[S3 bucket](../guides/files.md#store-files-in-s3) for uploaded files, like `s3://KEY:SECRET@bucket/prefix?endpoint=https://s3.example.com`. Without it, they are in the data folder",
+      "[S3 bucket](../guides/files.md#store-files-in-s3) for uploaded files, and for all files of a cluster without `FILES_DIR`, like `s3://KEY:SECRET@bucket/prefix?endpoint=https://s3.example.com`. Without it, they are in the data folder",
   },
   AWS_REGION: { default: "us-east-1", about: "region of that bucket, unless its URL names one" },
   MAX_FILE_QUOTA: { about: "largest [file quota](../guides/files.md#quota) that a tenant can have, like `20GiB`" },
@@ -269,7 +269,10 @@ const CLUSTER = {
   PGSSLROOTCERT: { about: "`sslrootcert` for a URL that has none: file with the authorities of the database's certificate" },
   PGSSLCERT: { about: "`sslcert` for a URL that has none: file with the client certificate" },
   PGSSLKEY: { about: "`sslkey` for a URL that has none: file with the key of the client certificate" },
-  FILES_DIR: { about: "folder that all gateways share, for workspaces and uploaded files. Required" },
+  FILES_DIR: {
+    about:
+      "folder that all gateways share, for workspaces and uploaded files. Without it, all files are in [the bucket](../operate/workers.md) of `OBJECTS_URL`",
+  },
   PEER_KEY: { about: "secret of at least 32 characters with which gateways authenticate to each other. Required outside of dev mode" },
   PEER_HOST: { ifUnset: "`HOST`", about: "address to listen on for other gateways" },
   PEER_PORT: { default: "0", about: "port for other gateways; 0 selects a free one" },

@@ -140,12 +140,12 @@ describe("while another process replaces a folder by a link", () => {
     await symlink(workspace, join(base, "data", "sessions", "one"));
     const stop = await startSwapper(join(workspace, FOLDER), join(workspace, "link"));
     for (let round = 0; round < ROUNDS / 3; round++) {
-      await copyFiles(join(base, "data"), join(base, "copies", String(round)), expect.fail).catch((error: unknown) => {
+      await copyFiles(join(base, "data"), join(base, "copies", String(round))).catch((error: unknown) => {
         if (!(error instanceof StorageError)) expect(error).toHaveProperty("code");
       });
     }
     await stop();
-    await copyFiles(join(base, "data"), join(base, "copies", "last"), expect.fail);
+    await copyFiles(join(base, "data"), join(base, "copies", "last"));
     const copied = execFileSync("find", [join(base, "copies"), "-type", "f", "-exec", "cat", "{}", "+"], { encoding: "utf8" });
     expect(copied).toContain("inside");
     expect(copied).not.toContain("secret");

@@ -8,7 +8,7 @@ export const COMMANDS = [
     about: "write all data of a gateway or cluster to one verified archive",
     example: "diminuendo backup backup.tar.gz --data-dir /var/lib/diminuendo",
     details:
-      "Run it on the gateway's host, as the gateway's user and with its variables; the gateway may be running or not. The archive has everything that was acknowledged before the command began. Exits with 1 if it lacks something, and says what. With DATABASE_URL and FILES_DIR, it backs up that cluster.",
+      "Run it on the gateway's host, as the gateway's user and with its variables; the gateway may be running or not. The archive has everything that was acknowledged before the command began. Exits with 1 if it lacks something, and says what. With DATABASE_URL, it backs up that cluster.",
     arguments: [{ name: "FILE" }],
     options: {
       "include-keys": { type: "boolean", about: "also the keys that decrypt secrets, and the sign-ins of agents" },
@@ -31,7 +31,7 @@ export const COMMANDS = [
     about: "verify a backup, and make it the data of a stopped gateway or cluster",
     example: "diminuendo restore backup.tar.gz --replace --data-dir /var/lib/diminuendo",
     details:
-      "Run it as the gateway's user. Keys that the archive lacks are taken from the data folder. Sessions and rooms get a new epoch, and everybody has to sign in again. With DATABASE_URL and FILES_DIR, it restores into that cluster.",
+      "Run it as the gateway's user. Keys that the archive lacks are taken from the data folder. Sessions and rooms get a new epoch, and everybody has to sign in again. With DATABASE_URL, it restores into that cluster.",
     arguments: [{ name: "FILE" }],
     options: {
       replace: { type: "boolean", about: "move the data that the folder has into a folder inside it; delete the rows of a cluster" },

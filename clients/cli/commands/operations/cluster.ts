@@ -1,7 +1,7 @@
 import { command } from "../../command.ts";
 import { HOST_OPTIONS } from "../../options/shared-options.ts";
 
-const FOR_CLUSTER = "Set DATABASE_URL and FILES_DIR as for the gateways of the cluster.";
+const FOR_CLUSTER = "Set the variables of the database, FILES_DIR or OBJECTS_URL, and ENCRYPTION_KEYS as for the gateways of the cluster.";
 
 export const COMMANDS = [
   command({
@@ -18,6 +18,15 @@ export const COMMANDS = [
     example: "diminuendo cluster export --data-dir /var/lib/diminuendo",
     details: `${FOR_CLUSTER} Stop all gateways first. The cluster keeps its data.`,
     options: HOST_OPTIONS,
+    program: () => "server/app/commands/cluster-move/main",
+  }),
+  command({
+    name: "cluster move-files",
+    about: "move the files of a cluster from its shared folder to a bucket",
+    example: "diminuendo cluster move-files",
+    details:
+      "Set the variables of the database, FILES_DIR, OBJECTS_URL and ENCRYPTION_KEYS. Stop all gateways first, and start them without FILES_DIR afterwards. The folder keeps its data.",
+    options: { json: HOST_OPTIONS.json },
     program: () => "server/app/commands/cluster-move/main",
   }),
 ];

@@ -1,6 +1,7 @@
 import { existsSync, realpathSync, statSync } from "node:fs";
 import { mkdtemp, rename } from "node:fs/promises";
 import { dirname, join, relative, resolve } from "node:path";
+import type { BucketTransfer } from "../../../cluster/move/bucket-transfer.ts";
 import type { BucketConfig } from "../../../core/config/objects.ts";
 import { isOmitted } from "../../../core/storage/data-folder/folder-rules.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
@@ -14,11 +15,17 @@ import type { BytePath } from "./entry.ts";
 import { LiveCopy, type LiveCopyOptions } from "./live-copy.ts";
 import type { Manifest } from "./manifest.ts";
 
-export interface BackUpOptions extends Pick<LiveCopyOptions, "includesKeys" | "keyVariable" | "without" | "signal"> {
-  /** For a cluster, its shared folder. */
+/** The place of the data of a gateway or cluster. */
+export interface DataPlace {
+  /** For a cluster, its shared folder, or that of the local copies. */
   readonly dataDir: string;
   /** Set for a cluster. */
   readonly databaseUrl?: string | undefined;
+  /** Set for a cluster whose files are in a bucket. */
+  readonly transfer?: BucketTransfer | undefined;
+}
+
+export interface BackUpOptions extends DataPlace, Pick<LiveCopyOptions, "includesKeys" | "keyVariable" | "without" | "signal"> {
   readonly file: string;
   readonly bucket: BucketConfig | null;
 }
@@ -41,8 +48,8 @@ export async function backUp(options: BackUpOptions): Promise<WrittenBackup> {
   let bucket: BucketObjects | null = null;
   try {
     if (options.bucket !== null) bucket = await BucketObjects.open(options.bucket, signal);
-    const layout = databaseUrl === undefined ? source : await takeSnapshot(databaseUrl, source.root, scratch, signal);
-    const copy = new LiveCopy({ ...options, layout, scratch, bucket });
+    const data = databaseUrl === undefined ? { layout: source } : await takeSnapshot(databaseUrl, options, scratch);
+    const copy = new LiveCopy({ ...options, ...data, scratch, bucket });
     const written = join(scratch, "archive");
     await writeArchive(written, copy.items(), () => ({ ...copy.manifest(), createdAt }), signal);
     const manifest = await readArchive(written, signal);
@@ -57,11 +64,16 @@ export async function backUp(options: BackUpOptions): Promise<WrittenBackup> {
 }
 
 /** Writes the databases of a cluster as a single gateway has them, so that both have the same kind of archive. */
-async function takeSnapshot(databaseUrl: string, filesDir: string, scratch: string, signal: AbortSignal): Promise<Layout> {
+async function takeSnapshot(
+  databaseUrl: string,
+  { transfer, signal, ...place }: BackUpOptions,
+  scratch: string,
+): Promise<Pick<LiveCopyOptions, "layout" | "problems">> {
   const { exportSnapshot } = await import("../../../cluster/move/export-folder.ts");
   const dataDir = join(scratch, "snapshot");
-  await exportSnapshot({ databaseUrl, filesDir, dataDir, report: () => undefined }, signal);
-  return new Layout({ root: dataDir, shared: { root: filesDir, gatewayId: "" } });
+  const filesDir = transfer === undefined ? place.dataDir : dataDir;
+  const problems = await exportSnapshot({ databaseUrl, filesDir, dataDir, transfer, report: () => undefined }, signal);
+  return { layout: new Layout({ root: dataDir, shared: { root: filesDir, gatewayId: "" } }), problems };
 }
 
 async function checkPlaces(layout: Layout, { file, databaseUrl }: BackUpOptions): Promise<void> {

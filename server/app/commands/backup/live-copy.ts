@@ -23,6 +23,8 @@ import { WorkspaceCopies } from "./workspace-copies.ts";
 export interface LiveCopyOptions {
   /** For a cluster, `root` has a snapshot of its databases. */
   readonly layout: Layout;
+  /** Data that the layout is known to lack. */
+  readonly problems?: readonly string[];
   /** Folder for copies of databases. */
   readonly scratch: string;
   readonly includesKeys: boolean;
@@ -57,10 +59,11 @@ export class LiveCopy {
   /** Paths of folders and objects that were yielded, outside of sessions. */
   readonly #yielded = new Set<BytePath>();
   readonly #omittedKeys: Record<string, string | null> = {};
-  readonly #problems: string[] = [];
+  readonly #problems: string[];
 
   constructor(options: LiveCopyOptions) {
     this.#options = options;
+    this.#problems = [...(options.problems ?? [])];
     this.#copies = new DatabaseCopies(options.scratch);
     this.#log = new PendingLog(join(options.scratch, "pending"));
     this.#workspaces = new WorkspaceCopies(options.layout);

@@ -21,7 +21,7 @@ const [file = ""] = positionals;
 const env = withoutLineEnds(process.env);
 
 await runCommand(values.json, "No archive was written.", async (signal) => {
-  const data = locateData(env, values["data-dir"]);
+  const data = await locateData(env, values["data-dir"]);
   const without = OUTSIDE_PARTS.filter((part) => values.without.includes(part));
   const problems: string[] = [];
   const bucket = without.includes("objects") ? null : readObjects({ ...env, MAX_FILE_QUOTA: "" }, problems).bucket;

@@ -1,9 +1,9 @@
 import { KEY_VARIABLE_FILE, lossWithout } from "../../../core/storage/data-folder/folder-rules.ts";
-import type { WrittenBackup } from "./back-up.ts";
+import type { DataPlace, WrittenBackup } from "./back-up.ts";
 import { displayPath } from "./entry.ts";
 import type { Manifest, OutsidePart } from "./manifest.ts";
 import type { OmittedKey } from "./prepare-data.ts";
-import type { Restored, RestoreOptions } from "./restore.ts";
+import type { Restored } from "./restore.ts";
 
 /** Output of a command. */
 export interface Report {
@@ -40,7 +40,7 @@ export function checkReport(file: string, manifest: Manifest): Report {
 
 /** @param hasKeyFile whether the restored folder has the value of `ENCRYPTION_KEYS` */
 export function restoreReport(
-  { dataDir, databaseUrl }: Pick<RestoreOptions, "dataDir" | "databaseUrl">,
+  { dataDir, databaseUrl, transfer }: DataPlace,
   { manifest, keys, replaced, links }: Restored,
   hasKeyFile: boolean,
 ): Report {
@@ -52,7 +52,10 @@ export function restoreReport(
   if (links.length > 0) notes.push(`These were links, and now have their data in the data folder itself: ${links.join(", ")}.`);
   if (replaced !== null) notes.push(`What the folder had before is in ${replaced}. Delete it when you no longer need it.`);
   notes.push("Everybody has to sign in again. Members and API keys that were removed since the backup are back: remove them again.");
-  const ending = databaseUrl === undefined ? `${dataDir}. Start the gateway.` : `PostgreSQL and ${dataDir}. Start the gateways.`;
+  const ending =
+    databaseUrl === undefined
+      ? `${dataDir}. Start the gateway.`
+      : `PostgreSQL and ${transfer ? "the bucket" : dataDir}. Start the gateways.`;
   const text = `Restored ${describeContent(manifest)}, of ${manifest.createdAt}, into ${ending}`;
   return { text, notes, json: { dataDir, ...manifestSummary(manifest), keys, replaced, notes }, isIncomplete: false };
 }
@@ -86,6 +89,6 @@ function describeContent({ sessions, tenants }: Manifest): string {
   return `${counted(sessions, "session")} of ${counted(tenants, "tenant")}`;
 }
 
-function counted(count: number, noun: string): string {
+export function counted(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }

@@ -19,26 +19,24 @@ import {
 } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
+import type { BucketTarget } from "../../../cluster/move/restore-database.ts";
 import { lockFolder } from "../../../core/storage/data-folder/folder-lock.ts";
-import { isStaying, mayHaveKeys, REPLACED, UNPACKED } from "../../../core/storage/data-folder/folder-rules.ts";
+import { isStaying, KEY_VARIABLE_FILE, mayHaveKeys, REPLACED, UNPACKED } from "../../../core/storage/data-folder/folder-rules.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
 import { syncDisk } from "../../../core/util/durable-files.ts";
-import { syncUpTo, syncUpToBlocking } from "../../../core/util/files.ts";
+import { readIfExists, syncUpTo, syncUpToBlocking } from "../../../core/util/files.ts";
 import { socketFolderOf } from "../../../sessions/hosting/host-sockets.ts";
 import { CommandFailure } from "../command-failure.ts";
 import { readArchive } from "./archive-reader.ts";
+import type { DataPlace } from "./back-up.ts";
 import { type Entry, pathBytes, toBytePath } from "./entry.ts";
 import type { Manifest } from "./manifest.ts";
 import { type OmittedKey, prepareData } from "./prepare-data.ts";
 
 const ZEROS = Buffer.alloc(1024 * 1024);
 
-export interface RestoreOptions {
-  /** For a cluster, its shared folder. */
-  readonly dataDir: string;
-  /** Set for a cluster. */
-  readonly databaseUrl?: string | undefined;
+export interface RestoreOptions extends DataPlace {
   readonly file: string;
   /** Whether the folder may have data. */
   readonly replaces: boolean;
@@ -61,7 +59,8 @@ export interface Restored {
  *
  * @throws CommandFailure
  */
-export async function restore({ dataDir, databaseUrl, file, replaces, signal }: RestoreOptions): Promise<Restored> {
+export async function restore({ dataDir, databaseUrl, transfer, file, replaces, signal }: RestoreOptions): Promise<Restored> {
+  if (databaseUrl && transfer) return restoreWithBucket({ databaseUrl, transfer, filesDir: resolve(dataDir), replaces, signal }, file);
   const layout = new Layout(resolve(dataDir));
   const { root } = layout;
   // Checking the folder first spares the wait for a large archive.
@@ -108,6 +107,32 @@ export async function restore({ dataDir, databaseUrl, file, replaces, signal }: 
     return { manifest, keys, ...moved };
   } finally {
     await removeTree(unpacked);
+    unlock();
+  }
+}
+
+/** Nothing of the archive stays in the folder, except the value of `ENCRYPTION_KEYS` if it has further keys. */
+async function restoreWithBucket(target: BucketTarget, file: string): Promise<Restored> {
+  const { filesDir: root, transfer, signal } = target;
+  const { restoreIntoBucket } = await import("../../../cluster/move/restore-database.ts");
+  const scratch = join(root, UNPACKED);
+  const [dataDir, keysDir] = [join(scratch, "data"), join(scratch, "keys")];
+  await readArchive(file, signal);
+  mkdirSync(root, { recursive: true, mode: 0o700 });
+  const unlock = lock(root);
+  try {
+    await removeTree(scratch);
+    mkdirSync(dataDir, { recursive: true, mode: 0o700 });
+    const restored = await restoreIntoBucket(target, { dataDir, keysDir }, async () => {
+      const manifest = await unpack(file, dataDir, signal);
+      return { manifest, keys: await prepareData(dataDir, manifest, [keysDir, root], signal), replaced: null, links: [] };
+    });
+    const archived = (await readIfExists(join(dataDir, KEY_VARIABLE_FILE)))?.split(",") ?? [];
+    const isKnown = (key: string) => transfer.keys.encryptionKeys.some(({ id, value }) => key.includes(`${id}:${value}`));
+    if (!archived.every(isKnown)) renameSync(join(dataDir, KEY_VARIABLE_FILE), join(root, KEY_VARIABLE_FILE));
+    return restored;
+  } finally {
+    await removeTree(scratch);
     unlock();
   }
 }

@@ -4,9 +4,12 @@ import { join } from "node:path";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import { CLUSTER_FILE } from "../../../cluster/files-folder.ts";
 import { readClusterOfCommand } from "../../../core/config/cluster.ts";
+import { readKeyRing } from "../../../core/config/environment.ts";
 import type { Env } from "../../../core/config/variables.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
 import { CommandFailure } from "../command-failure.ts";
+import type { DataPlace } from "./back-up.ts";
 import type { Report } from "./reports.ts";
 
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
@@ -34,28 +37,34 @@ export async function runCommand(isJson: boolean, outcome: string, run: (signal:
 }
 
 /**
- * Returns the folder with the data and, for a cluster, the URL of its database.
+ * Returns where the data is.
  *
  * @param option value of `--data-dir`
  * @throws CommandFailure
  */
-export function locateData(env: Env, option: string | undefined): { dataDir: string; databaseUrl?: string } {
+export async function locateData(env: Env, option: string | undefined): Promise<DataPlace> {
   const problems: string[] = [];
   const cluster = readClusterOfCommand(env, problems);
+  const keys = readKeyRing(env, cluster?.filesBucket ? problems : []);
   if (problems.length > 0) throw new CommandFailure(problems.join(" "));
   // Whoever names a folder must not replace the data of a cluster instead.
   if (cluster !== null && option !== undefined) {
     throw new CommandFailure("--data-dir names a single gateway, but DATABASE_URL a cluster. Leave out one of them.");
   }
-  if (cluster !== null) return { dataDir: cluster.filesDir, databaseUrl: cluster.databaseUrl };
+  if (cluster !== null) {
+    const place = { dataDir: cluster.filesDir, databaseUrl: cluster.databaseUrl };
+    if (cluster.filesBucket === null) return place;
+    const { BucketTransfer } = await import("../../../cluster/move/bucket-transfer.ts");
+    return { ...place, transfer: new BucketTransfer(cluster.filesBucket, keys) };
+  }
   const dataDir = env["DATA_DIR"] || "./data";
   if (!existsSync(join(dataDir, "gateway-id")) && !existsSync(join(dataDir, CLUSTER_FILE))) return { dataDir };
-  throw new CommandFailure(`${dataDir} belongs to a cluster. Set DATABASE_URL and FILES_DIR as for its gateways.`);
+  throw new CommandFailure(`${dataDir} belongs to a cluster. Set DATABASE_URL, and OBJECTS_URL or FILES_DIR, as for its gateways.`);
 }
 
 function explanationOf(error: unknown): string {
   const { code = "", message } = error as NodeJS.ErrnoException;
-  if (error instanceof CommandFailure || error instanceof StorageError) return message;
+  if (error instanceof CommandFailure || error instanceof StorageError || error instanceof GatewayError) return message;
   if (/^(ENOSPC|EDQUOT|EFBIG|SQLITE_FULL|SQLITE_IOERR_(WRITE|SHMSIZE))$/.test(code))
     return `The disk is full, or takes no larger file (${code}).`;
   if (/^(EACCES|EPERM|SQLITE_(READONLY|CANTOPEN|PERM))/.test(code)) {

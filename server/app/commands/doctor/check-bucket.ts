@@ -18,9 +18,13 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [/^AccessDenied/, "Give the key the permissions that docs/guides/files.md lists."],
 ];
 
-/** Checks whether the bucket of uploaded files can be listed. Writes nothing. */
-export async function checkBucket(bucket: BucketConfig): Promise<Finding> {
-  const store = new S3Store({ bucket, logger: createLogger("silent"), timeoutMs: ATTEMPT_MS });
+export function impatientStore(bucket: BucketConfig): S3Store {
+  return new S3Store({ bucket, logger: createLogger("silent"), timeoutMs: ATTEMPT_MS });
+}
+
+/** Checks whether a bucket can be listed. Writes nothing. @param isRequired whether a gateway cannot start without it */
+export async function checkBucket(bucket: BucketConfig, isRequired = false): Promise<Finding> {
+  const store = impatientStore(bucket);
   try {
     await store.probe();
     return { check: "bucket", status: "ok", message: `The bucket ${bucket.name} can be listed.` };
@@ -29,7 +33,7 @@ export async function checkBucket(bucket: BucketConfig): Promise<Finding> {
     const cause = `${code}: ${message.split("\n")[0]}`;
     return {
       check: "bucket",
-      status: "warning",
+      status: isRequired ? "failed" : "warning",
       message: `The bucket ${bucket.name} cannot be used. ${cause}`,
       remedy: remedyFor(cause, bucket),
     };

@@ -1,17 +1,18 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { checkDatabase } from "../../../cluster/database/checks/check-database.ts";
-import type { Database } from "../../../cluster/database/database.ts";
-import { CLUSTER_FILE } from "../../../cluster/files-folder.ts";
+import type { Database, Query } from "../../../cluster/database/database.ts";
+import { CLUSTER_FILE, checkFileStore, IN_BUCKET, readStore } from "../../../cluster/files-folder.ts";
 import { withConnection } from "../../../cluster/operators/with-database.ts";
 import type { ClusterConfig } from "../../../core/config/cluster.ts";
+import type { BucketConfig } from "../../../core/config/objects.ts";
 import type { Finding } from "../../../core/observability/finding.ts";
 import { checkDisk } from "./check-disk.ts";
 
 const HAS_TABLES = "SELECT FROM pg_tables WHERE schemaname = current_schema() AND tablename = 'gateways'";
 const USED = "SELECT id FROM cluster WHERE EXISTS (SELECT FROM gateways) OR EXISTS (SELECT FROM log)";
 
-/** Checks the database of a cluster, and its shared folder. Changes nothing. */
+/** Checks the database of a cluster, and its shared folder or bucket. Changes nothing. */
 export async function checkCluster(config: ClusterConfig, hasAccounts = false): Promise<Finding[]> {
   try {
     return await withConnection(config, (database, explain) => runChecks(database, config, hasAccounts).catch(explain));
@@ -24,7 +25,23 @@ async function runChecks(database: Database, config: ClusterConfig, hasAccounts:
   const findings = await checkDatabase(database, { ...config, hasAccounts });
   if (findings.some(({ check, status }) => status === "failed" && ["database", "schema"].includes(check))) return findings;
   const [used] = (await database.once(HAS_TABLES)).length > 0 ? await database.once<{ id: string }>(USED) : [];
+  const query: Query = (sql, params) => database.once<never>(sql, params);
+  if (config.filesBucket !== null) return used === undefined ? findings : [...findings, await checkOwnBucket(query, config.filesBucket)];
+  if (used !== undefined && (await readStore(query)).hasBucket)
+    return [...findings, { check: "files", status: "failed", message: IN_BUCKET }];
   return [...findings, await checkFiles(config.filesDir, used?.id ?? null)];
+}
+
+async function checkOwnBucket(query: Query, bucket: BucketConfig): Promise<Finding> {
+  const store = (await import("./check-bucket.ts")).impatientStore(bucket);
+  try {
+    await checkFileStore(query, null, store);
+    return { check: "files", status: "ok", message: `The bucket ${bucket.name} has the files of this cluster.` };
+  } catch (error) {
+    return { check: "files", status: "failed", message: (error as Error).message };
+  } finally {
+    store.close();
+  }
 }
 
 /** @param clusterId null if no gateway has used the database */

@@ -33,14 +33,14 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
   const results = await Promise.all([
     checkPort(config),
     checkIssuers(config),
-    checkAgents(config, env),
-    checkSandbox(config),
+    // A front runs no agents.
+    ...(config.role === "front" ? [] : [checkAgents(config, env), checkSandbox(config)]),
     checkRooms(config.roomsFile),
     checkRepositoryRoots(config.repositoryRoots),
     // Without CONCORDANCE_URL, a cluster keeps its configuration in its database.
     cluster !== null && config.concordance === null ? [] : checkStore(config),
     checkDisk(config.dataDir),
-    bucket === null ? [] : import("./check-bucket.ts").then(({ checkBucket }) => checkBucket(bucket)),
+    bucket === null ? [] : import("./check-bucket.ts").then(({ checkBucket }) => checkBucket(bucket, cluster?.filesBucket != null)),
     cluster === null ? [] : import("./check-cluster.ts").then(({ checkCluster }) => checkCluster(cluster, config.builtinIdentity !== null)),
   ]);
   // Measuring blocks the thread, so it follows the checks that have time limits.

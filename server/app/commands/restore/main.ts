@@ -25,7 +25,7 @@ await runCommand(values.json, "Nothing was restored.", async (signal) => {
   // The archive is read twice, which a pipe does not permit.
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) throw new CommandFailure(`There is no file ${file}.`);
   if (values.check) return checkReport(file, await readArchive(file, signal));
-  const data = locateData(withoutLineEnds(process.env), values["data-dir"]);
+  const data = await locateData(withoutLineEnds(process.env), values["data-dir"]);
   const restored = await restore({ ...data, file, replaces: values.replace, signal });
   return restoreReport(data, restored, existsSync(join(data.dataDir, KEY_VARIABLE_FILE)));
 });

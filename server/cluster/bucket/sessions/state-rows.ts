@@ -76,7 +76,7 @@ export async function writeRow(
 }
 
 /** Call it before an upload, so that the object is removed if no row ever names it. */
-export async function announceSegment(query: Query, tenantId: string, { hash }: Segment): Promise<void> {
+export async function announceSegment(query: Query, tenantId: string, { hash }: Pick<Segment, "hash">): Promise<void> {
   await query("INSERT INTO unused_segments (hash, tenant_id) VALUES ($1, $2) ON CONFLICT DO NOTHING", [hash, tenantId]);
 }
 

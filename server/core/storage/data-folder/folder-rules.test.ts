@@ -1,7 +1,7 @@
 import { existsSync, globSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { expect, test } from "vitest";
-import { copyFiles } from "../../../cluster/move/copy-files.ts";
+import { copyFiles, reportLeft } from "../../../cluster/move/copy-files.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { hasRule, unruledEntries } from "../testing/unruled-entries.ts";
@@ -75,18 +75,19 @@ test("a move copies files and keys, and names what the operator has to transfer"
   const left = ["caches/a", "identity/identity.db", "sessions/a/session.db", "tenants/a/search.db-journal", "agents.json", "notes"];
   const [from, to] = [await folderWith([...moved, ...left]), await temporaryFolder()];
   const lines: string[] = [];
-  await copyFiles(from, to, (line) => lines.push(line));
+  await copyFiles(from, to);
+  await reportLeft(from, (line) => lines.push(line));
   expect(filesIn(to)).toEqual(moved);
   expect(lines).toEqual([expect.stringContaining("Not moved: agents.json, notes.")]);
-  await copyFiles(to, to, expect.fail);
+  await copyFiles(to, to);
   expect(filesIn(to)).toEqual(moved);
 });
 
 test("a move copies a part that the operator has linked to another disk, and fails if that disk is missing", async () => {
   const [from, disk, to] = [await folderWith(["tenants/a/registry.db"]), await folderWith(["upload"]), await temporaryFolder()];
   symlinkSync(disk, join(from, "tenants/a/objects"));
-  await copyFiles(from, to, expect.fail);
+  await copyFiles(from, to);
   rmSync(disk, { recursive: true });
   expect(filesIn(to)).toEqual(["tenants/a/objects/upload"]);
-  await expect(copyFiles(from, to, expect.fail)).rejects.toThrow("tenants/a/objects cannot be copied (ENOENT).");
+  await expect(copyFiles(from, to)).rejects.toThrow("tenants/a/objects cannot be copied (ENOENT).");
 });

@@ -1,0 +1,77 @@
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { KEYS_FOR_BUCKET, type KeyRing } from "../../core/config/environment.ts";
+import type { BucketConfig } from "../../core/config/objects.ts";
+import { createLogger } from "../../core/observability/logger.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { S3Store } from "../../files/uploads/objects/s3-store.ts";
+import { restoreContent, storeContent } from "../bucket/content/move-content.ts";
+import { restoreKeyFiles, storeKeyFiles } from "../bucket/key-files/move-key-files.ts";
+import { restoreMirrors, storeMirrors } from "../bucket/mirrors/folder-transfer.ts";
+import { restoreSessionFolder, SEGMENTS, storeSessionFolder } from "../bucket/sessions/folder-transfer.ts";
+import { DamagedFilesError } from "../bucket/sessions/segment-reader.ts";
+import { announceSegment } from "../bucket/sessions/state-rows.ts";
+import type { Query } from "../database/database.ts";
+import { sessionIdsIn } from "../operators/session-ids.ts";
+
+/** A session whose objects are missing or damaged. */
+export interface DamagedSession {
+  readonly sessionId: string;
+  readonly problem: string;
+}
+
+/** Number of sessions between two reports of progress. */
+const REPORT_SESSIONS = 100;
+
+/** Copies all files of a cluster between a folder and the bucket, within the transaction of a command. */
+export class BucketTransfer {
+  readonly bucket: S3Store;
+  readonly keys: KeyRing;
+
+  constructor(bucket: BucketConfig, keys: KeyRing) {
+    this.bucket = new S3Store({ bucket, logger: createLogger("silent") });
+    this.keys = keys;
+  }
+
+  /** Stores the files of the tenants and sessions that the database lists. No gateway may run. The folder stays unchanged. */
+  async store(query: Query, folder: string, report: (line: string) => void): Promise<{ tenants: number; sessions: number }> {
+    // A command cannot know whether the gateways are in dev mode.
+    if (this.keys.encryptionKeys.length === 0) throw new StorageError("failed", KEYS_FOR_BUCKET);
+    const [places, tenants] = [{ query, bucket: this.bucket, layout: new Layout(folder) }, await sessionIdsIn(query)];
+    const sessions = [...tenants.values()].flat().length;
+    let stored = 0;
+    await storeKeyFiles(query, folder, this.keys);
+    for (const [tenantId, sessionIds] of tenants) {
+      // Gateways remove the objects of an earlier attempt, and of replaced data.
+      for await (const left of this.bucket.in(SEGMENTS).list(tenantId)) await announceSegment(query, tenantId, left);
+      await storeContent(places, tenantId);
+      await storeMirrors(places, tenantId);
+      for (const sessionId of sessionIds) {
+        await storeSessionFolder(places, tenantId, sessionId);
+        if (++stored % REPORT_SESSIONS === 0) report(`Stored ${stored} of ${sessions} sessions.`);
+      }
+    }
+    return { tenants: tenants.size, sessions };
+  }
+
+  /** Writes all files but the uploaded ones to a new folder, as a single gateway has them. Returns the sessions that lack some. */
+  async fetch(query: Query, folder: string): Promise<DamagedSession[]> {
+    const places = { query, bucket: this.bucket, layout: new Layout(folder) };
+    const damaged: DamagedSession[] = [];
+    await this.fetchKeys(query, folder);
+    for (const [tenantId, sessionIds] of await sessionIdsIn(query)) {
+      await restoreContent(places, tenantId);
+      await restoreMirrors(places, tenantId);
+      for (const sessionId of sessionIds) {
+        await restoreSessionFolder(places, tenantId, sessionId).catch((error: unknown) => {
+          if (!(error instanceof DamagedFilesError)) throw error;
+          damaged.push({ sessionId, problem: `sessions/${sessionId} is incomplete. ${error.message}` });
+        });
+      }
+    }
+    return damaged;
+  }
+
+  fetchKeys(query: Query, folder: string): Promise<void> {
+    return restoreKeyFiles(query, folder, this.keys);
+  }
+}
