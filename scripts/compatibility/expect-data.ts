@@ -1,6 +1,13 @@
+import { execFileSync } from "node:child_process";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import { expect, onTestFinished } from "vitest";
 import type { Identity } from "../../generated/gateway/types.ts";
+import type { TestCluster } from "../../server/cluster/testing/test-cluster.ts";
+import { postgresPrograms } from "../cluster/postgres.ts";
 import { readData, type TenantData } from "./read-data.ts";
+import { clockOffset, RELEASED, recordedValues } from "./releases.ts";
 import { User } from "./user.ts";
 
 /** Checks that a gateway has the values that were recorded with a version, and continues its sessions. */
@@ -26,4 +33,13 @@ export async function expectData(url: string, expected: TenantData): Promise<voi
     }
     expect(events.length).toBeGreaterThan(0);
   }
+}
+
+/** Loads a recorded database into an empty cluster that has the recorded files, and checks it like `expectData`. */
+export async function expectCluster(cluster: TestCluster, version: string, dump: string, env: Record<string, string> = {}): Promise<void> {
+  const input = gunzipSync(await readFile(new URL(`${version}/${dump}`, RELEASED)));
+  execFileSync(join(postgresPrograms(), "psql"), ["--quiet", "--no-psqlrc", "--set", "ON_ERROR_STOP=1", cluster.databaseUrl], { input });
+  const expected = await recordedValues(version, "expected-values.json");
+  const offset = clockOffset(expected);
+  await expectData((await cluster.start({ env, now: () => Date.now() + offset })).url, expected);
 }

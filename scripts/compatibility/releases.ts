@@ -6,12 +6,16 @@ import type { TenantData } from "./read-data.ts";
 
 /** Folder with the recorded versions. */
 export const RELEASED = new URL("released/", import.meta.url);
+/** Value of `ENCRYPTION_KEYS` in recorded clusters with a bucket. */
+export const RECORDED_KEYS = `recorded:${Buffer.alloc(32).toString("base64")}`;
 
 /** Time in ms between the last recorded event and the start of the gateway that opens the data. */
 const DOWNTIME_MS = 3_600_000;
 
 /** Returns the names of the recorded versions that have a file. Those of a data format have no `surface.json` and `sdk.md`. */
-export async function releasesWith(file: "expected.json" | "database.sql.gz" | "surface.json" | "sdk.md"): Promise<string[]> {
+export async function releasesWith(
+  file: "expected.json" | "database.sql.gz" | "bucket.sql.gz" | "surface.json" | "sdk.md",
+): Promise<string[]> {
   return (await readdir(RELEASED)).filter((version) => existsSync(new URL(`${version}/${file}`, RELEASED)));
 }
 
