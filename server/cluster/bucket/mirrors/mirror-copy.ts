@@ -14,6 +14,7 @@ import { downloadMirror } from "./folder-transfer.ts";
 import {
   downloadPack,
   keysOf,
+  LostPackError,
   movePacks,
   type PackBucket,
   packsIn,
@@ -24,7 +25,7 @@ import {
   withScratch,
 } from "./mirror-packs.ts";
 import { mergeRefs, type RefPair, readRefs, writeRefs } from "./mirror-refs.ts";
-import type { MirrorRows, StoredMirror } from "./mirror-rows.ts";
+import { DAMAGED, type MirrorRows, type StoredMirror } from "./mirror-rows.ts";
 
 export interface MirrorCopyOptions extends Omit<PackBucket, "signal"> {
   readonly name: string;
@@ -35,6 +36,15 @@ export interface MirrorCopyOptions extends Omit<PackBucket, "signal"> {
 
 /** The refs as of the last exchange. Each side's changes are relative to them. */
 interface Exchange extends RefPair, Pick<StoredMirror, "id" | "version"> {}
+
+interface Pulled {
+  /** Null if the local mirror has to be stored whole. */
+  readonly stored: StoredMirror | null;
+  /** The refs to which local changes are relative. */
+  readonly before: RefPair;
+  /** ID of the damaged mirror that the local one replaces. Under a new ID, all other gateways store what only they have. */
+  readonly damaged?: string;
+}
 
 const EXCHANGE_FILE = "stored.json";
 const NO_REFS: RefPair = { local: {}, stored: {} };
@@ -98,8 +108,8 @@ export class MirrorCopy {
     return this.#transfers.run("", transfer);
   }
 
-  /** Gives the mirror what is stored. Returns that, with the refs to which local changes are relative. */
-  async #pull(signal?: AbortSignal): Promise<{ stored: StoredMirror | null; before: RefPair }> {
+  /** Gives the mirror what is stored. @param repairs whether to skip the lost packs of a mirror that is marked as damaged */
+  async #pull(signal?: AbortSignal, repairs = false): Promise<Pulled> {
     const { rows, name, layout } = this.#options;
     const [mirror, bucket] = [this.#path, { ...this.#options, signal }];
     const last = parsedRecord((await readIfExists(join(mirror, EXCHANGE_FILE))) ?? "") as Exchange | null;
@@ -108,14 +118,20 @@ export class MirrorCopy {
     // Git may be creating it.
     if (!existsSync(mirror)) await this.#fetching;
     const isQuiet = this.#fetching === null;
-    if (!existsSync(mirror)) await downloadMirror(bucket, stored, mirror, layout.incoming);
+    const noteLoss = async (error: unknown) => {
+      if (error instanceof LostPackError && repairs && stored.version === DAMAGED) return;
+      if (error instanceof LostPackError) await rows.markDamaged(stored);
+      throw error;
+    };
+    if (!existsSync(mirror)) await downloadMirror(bucket, stored, mirror, layout.incoming).catch(noteLoss);
     const present = await packsIn(mirror);
     for (const pack of stored.packs.filter((each) => !present.includes(each.name))) {
       await withScratch(layout.incoming, async (scratch) => {
         await downloadPack(bucket, pack, scratch);
         await movePacks([pack.name], scratch, mirror);
-      });
+      }).catch(noteLoss);
     }
+    if (stored.version === DAMAGED) return { stored: null, before: NO_REFS, damaged: stored.id };
     await this.#cover(stored, [], isQuiet);
     const before = last?.id === stored.id ? last : NO_REFS;
     if (last?.version === stored.version || !isQuiet) return { stored, before };
@@ -135,11 +151,15 @@ export class MirrorCopy {
     throw new GatewayError("OBJECTS_UNAVAILABLE", "The repository could not be stored. Retry later.");
   }
 
-  /** Returns false if another gateway was first. */
+  /** Returns false if another gateway was first, or the stored mirror has just proved damaged. */
   async #tryPush(scratch: string, signal: AbortSignal | undefined): Promise<boolean> {
     const { rows, name } = this.#options;
     const [mirror, isQuiet] = [this.#path, this.#fetching === null];
-    const { stored, before } = await this.#pull(signal);
+    const pulled = await this.#pull(signal, true).catch((error: unknown) => {
+      if (!(error instanceof LostPackError)) throw error;
+    });
+    if (pulled === undefined) return false;
+    const { stored, before, damaged } = pulled;
     // The refs come first, so that the packs have their objects.
     const [local, present] = [await readRefs(mirror), await packsIn(mirror)];
     const refs = stored === null || isQuiet ? mergeRefs(before, { local, stored: stored?.refs ?? {} }).stored : stored.refs;
@@ -149,7 +169,11 @@ export class MirrorCopy {
     const added = await uploadObjects({ ...this.#options, signal }, { mirror, scratch }, [...fetched, ...namesOf(combined)], namesOf(kept));
     const isCurrent = stored !== null && added.length === 0 && isDeepStrictEqual(refs, stored.refs);
     const next = isCurrent ? stored : { id: stored?.id ?? randomUUID(), version: randomUUID(), refs, packs: [...kept, ...added] };
-    if (!isCurrent && (signal?.aborted || !(await rows.write(name, stored, next)))) {
+    const write = async () => {
+      if (damaged !== undefined) await rows.remove(name, damaged);
+      return rows.write(name, stored, next);
+    };
+    if (!isCurrent && (signal?.aborted || !(await write()))) {
       const used = new Set(keysOf(await rows.packs()));
       await this.#removeObjects(added.filter(({ pack }) => !used.has(pack.key)));
       signal?.throwIfAborted();

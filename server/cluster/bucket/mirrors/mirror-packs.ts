@@ -94,14 +94,17 @@ export async function uploadObjects(
   return Promise.all((await packsIn(scratch)).map((name) => uploadPack(bucket, scratch, name)));
 }
 
-/** @throws GatewayError OBJECTS_UNAVAILABLE, also if the pack is missing or damaged */
+/** The bucket answers, but lacks a pack. */
+export class LostPackError extends GatewayError {}
+
+/** @throws GatewayError OBJECTS_UNAVAILABLE, which may be a `LostPackError` */
 export async function downloadPack({ objects, tenantId, signal }: PackBucket, pack: StoredPack, repository: string): Promise<void> {
   for (const ending of ENDINGS) {
     const path = join(repository, PACKS, `${pack.name}.${ending}`);
     const content = await objects.open(tenantId, pack[ending].key);
     if (content !== null) await pipeline(content, createWriteStream(path, { flush: true }), { signal });
     if (content === null || (await hashOf(path)) !== pack[ending].hash) {
-      throw new GatewayError("OBJECTS_UNAVAILABLE", "A part of the repository is missing or damaged in the store of files.");
+      throw new LostPackError("OBJECTS_UNAVAILABLE", "A part of the repository is missing or damaged in the store of files.");
     }
   }
 }

@@ -14,6 +14,9 @@ export interface StoredMirror {
 /** Time for which the bucket keeps packs that no mirror has, in ms. An upload or a backup may still need them. */
 export const UNUSED_MS = 24 * 3_600_000;
 
+/** Version of a mirror of which the bucket has lost a pack. The next gateway that stores its copy replaces it. */
+export const DAMAGED = "00000000-0000-0000-0000-000000000000";
+
 const CURRENT = "FROM mirror_packs WHERE mirror_id = mirrors.id AND replaced_at IS NULL";
 const NAMED = "FROM mirrors WHERE tenant_id = $1 AND name = $2";
 const READ = `SELECT id, version, CASE WHEN version IS DISTINCT FROM $3 THEN refs END AS refs,
@@ -30,7 +33,8 @@ const WRITE = `WITH ${WRITER},
     WHERE mirror_id IN (TABLE written) AND replaced_at IS NULL AND pack NOT IN (SELECT jsonb_array_elements($8))),
   added AS (INSERT INTO mirror_packs (tenant_id, mirror_id, pack) SELECT $2, id, jsonb_array_elements($9) FROM written)
   TABLE written`;
-const REMOVE = `WITH ${WRITER}, removed AS (DELETE FROM mirrors WHERE tenant_id = $2 AND name = $3 AND ${MAY_WRITE} RETURNING id)
+const REMOVE = `WITH ${WRITER},
+  removed AS (DELETE FROM mirrors WHERE tenant_id = $2 AND name = $3 AND id = coalesce($4, id) AND ${MAY_WRITE} RETURNING id)
   SELECT pack FROM mirror_packs WHERE mirror_id IN (TABLE removed)`;
 
 /** The rows of a tenant's mirrors. */
@@ -53,8 +57,13 @@ export class MirrorRows {
     return row.version === known?.version ? { ...row, refs: known.refs } : row;
   }
 
+  /** Returns null for a mirror that is missing or damaged. */
   async idOf(name: string): Promise<string | null> {
-    return (await this.#query<{ id: string }>(`SELECT id ${NAMED}`, [this.#tenantId, name]))[0]?.id ?? null;
+    return (await this.#query<{ id: string }>(`SELECT id ${NAMED} AND version <> $3`, [this.#tenantId, name, DAMAGED]))[0]?.id ?? null;
+  }
+
+  async markDamaged({ id, version }: StoredMirror): Promise<void> {
+    await this.#query("UPDATE mirrors SET version = $3 WHERE id = $1 AND version = $2", [id, version, DAMAGED]);
   }
 
   async defaultBranch(name: string): Promise<string | null> {
@@ -80,9 +89,9 @@ export class MirrorRows {
     return (await this.#query(WRITE, params)).length > 0;
   }
 
-  /** Removes a mirror, and returns its packs. */
-  async remove(name: string): Promise<StoredPack[]> {
-    return (await this.#query<{ pack: StoredPack }>(REMOVE, [this.#gatewayId, this.#tenantId, name])).map(({ pack }) => pack);
+  /** Removes a mirror, and returns its packs. @param id null for whichever has the name */
+  async remove(name: string, id: string | null = null): Promise<StoredPack[]> {
+    return (await this.#query<{ pack: StoredPack }>(REMOVE, [this.#gatewayId, this.#tenantId, name, id])).map(({ pack }) => pack);
   }
 
   async removeReplaced(): Promise<void> {

@@ -95,6 +95,21 @@ test("a fetch needs no bucket, and storing does not wait for a fetch", async () 
   expect(await git(two.path, "rev-parse", "HEAD^{commit}")).toBe(commit);
 });
 
+test.each(["a new fetch", "a worker that has it"])("a lost pack is replaced by %s", async (source) => {
+  const { objects, origin, worker, one, two } = await setUp();
+  const dropped = await commitFiles(origin, { dropped: "by a forced push" });
+  await one.fetch();
+  await git(origin, "reset", "--hard", "HEAD^");
+  for await (const { hash } of objects.list("acme")) await objects.remove("acme", hash);
+  const three = await worker();
+  if (source === "a new fetch") await two.fetch().then(() => three.files.restore("acme", "shop"));
+  else await expect(three.files.restore("acme", "shop")).rejects.toThrow("missing");
+  await one.files.store("acme", "shop");
+  await three.files.restore("acme", "shop");
+  expect(await git(three.path, "show", `${dropped}:dropped`)).toBe("by a forced push");
+  await git(three.path, "fsck");
+});
+
 test("commands store and restore a mirror with loose objects, and a gateway that is gone cannot change it", async () => {
   const { query, bucket, origin, worker, one, two } = await setUp();
   await one.fetchOnly();
