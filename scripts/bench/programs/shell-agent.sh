@@ -1,8 +1,7 @@
 # An ACP agent for bash 5, which takes 3 MiB and little CPU time, so that many of them leave the machine to the server.
 # For the prompt "pieces=N" it writes N pieces of text, 50 a second, and a tool call per 100 pieces or shorter turn.
 # Pieces and tool calls contain "@" and the time of their write, in µs.
-# For the prompt "edit=N" it changes N files of the benchmark's repository. With "commit=1" it commits them.
-# For the prompt "copy=FOLDER" it copies that folder into its workspace.
+# For the prompt "edit=N" it changes N files of the benchmark's repository, each "step=N" apart. With "commit=1" it commits them.
 LC_ALL=C
 # Reading this pipe with a timeout sleeps without starting a process.
 exec 9<> <(:)
@@ -33,7 +32,7 @@ stream() {
 
 edit() {
   local file
-  for ((file = 0; file < $1; file++)); do echo "$EPOCHREALTIME" >>"src/0/$file.txt" || exit; done
+  for ((file = 0; file < $1; file++)); do echo "$EPOCHREALTIME" >>"src/0/$((file * step)).txt" || exit; done
 }
 
 while IFS= read -r line; do
@@ -44,9 +43,9 @@ while IFS= read -r line; do
   *'"session/new"'*) result='{"sessionId":"s"}' ;;
   *'"session/prompt"'*)
     [[ $line =~ pieces=([0-9]+) ]] && stream "${BASH_REMATCH[1]}"
+    [[ $line =~ step=([0-9]+) ]] && step=${BASH_REMATCH[1]} || step=1
     [[ $line =~ edit=([0-9]+) ]] && edit "${BASH_REMATCH[1]}"
     [[ $line == *commit=1* ]] && git -c user.name=Bench -c user.email=bench@example.com commit -qam Edit
-    [[ $line =~ copy=([^\"]+) ]] && cp -r "${BASH_REMATCH[1]}" .
     result='{"stopReason":"end_turn"}'
     ;;
   *) result='{}' ;;

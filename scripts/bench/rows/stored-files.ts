@@ -6,6 +6,7 @@ import { pipeline } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SourceReference } from "../../../generated/gateway/types.ts";
 import { startS3Server } from "../../../server/files/uploads/testing/s3-server.ts";
+import { queryOnce } from "../../cluster/postgres.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { CHECKOUT } from "../gateway-process.ts";
 import { type Figure, notMeasured, percentile, progress, report } from "../result.ts";
@@ -17,52 +18,77 @@ import { type Stage, withPostgres } from "../with-cluster.ts";
 /* Measures turns that change 5 of 5,000 files, in a cluster with a bucket and in one with `FILES_DIR`. */
 
 const FILES = 5000;
-const ROUNDS = 3;
 /** Longer than the wait for the second look after a turn, in ms. */
-const PATIENCE = { idleMs: 2500 };
-const IDLE_MS = 10_000;
-const TURNS = { "turn of 2 s": "pieces=100 edit=5", "instant turn": "edit=5" };
+const PATIENCE = { idleMs: 700, maxMs: 1200 };
+const IDLE_MS = 3000;
+const [SLOW, INSTANT] = ["pieces=100 edit=5", "edit=5"];
+/** Each round has some turns back to back. */
+const LOADS = [
+  { name: "turn of 2 s", text: SLOW, rounds: 2, turns: 1 },
+  { name: "turns of 2 s, back to back", text: SLOW, rounds: 1, turns: 3 },
+  { name: "instant turn", text: INSTANT, rounds: 3, turns: 1 },
+  { name: "instant turns, back to back", text: INSTANT, rounds: 1, turns: 10 },
+];
 
-/** All that was sent to the bucket, with the headers. */
-const sent = { bytes: 0, requests: 0 };
+/** All that was sent to the bucket, with the headers, and to PostgreSQL. */
+const sent = { bytes: 0, requests: 0, statements: 0 };
 
-/** Returns the URL of a bucket by which `sent` is counted. */
-async function counted(bucketUrl: string): Promise<string> {
-  const url = new URL(bucketUrl);
-  const { hostname, port } = new URL(url.searchParams.get("endpoint") ?? "");
+function countForBucket(data: Buffer): void {
+  sent.bytes += data.length;
+  if (/^(GET|HEAD|PUT|POST|DELETE) \//.test(data.toString("latin1", 0, 8))) sent.requests++;
+}
+
+/** Counts the messages Execute and Query. */
+function countForDatabase(data: Buffer): void {
+  const text = data.toString("latin1");
+  sent.statements += text.split("E\0\0\0\t\0").length - 1 + Number(text.startsWith("Q\0"));
+}
+
+/** Returns the URL of a proxy that shows a function what a server receives. */
+async function counted(serverUrl: string, count: (data: Buffer) => void): Promise<string> {
+  const url = new URL(serverUrl);
+  const { hostname, port } = url;
   const proxy = createServer({ noDelay: true }, (client) => {
     pipeline(client, connect({ host: hostname, port: Number(port), noDelay: true }), client, () => undefined);
-    client.on("data", (data: Buffer) => {
-      sent.bytes += data.length;
-      if (/^(GET|HEAD|PUT|POST|DELETE) \//.test(data.toString("latin1", 0, 8))) sent.requests++;
-    });
+    client.on("data", count);
   });
   await once(proxy.listen(0, "127.0.0.1"), "listening");
-  url.searchParams.set("endpoint", `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`);
+  url.host = `127.0.0.1:${(proxy.address() as AddressInfo).port}`;
   return url.href;
 }
 
-/** Returns the medians of some runs of a load. All but the duration include its background work. */
-async function costs({ pid }: MeasuredGateway, name: string, load: () => Promise<unknown>, rounds = 1) {
+/** Returns the cost of a gateway without clients, for each second. */
+async function idleCosts({ pid }: MeasuredGateway, databaseUrl: string): Promise<Figure[]> {
+  const [before, { statements }] = [await settle(pid, PATIENCE), sent];
+  const after = await sleep(IDLE_MS).then(() => usageOf(pid));
+  const { cpuMs, seconds } = costBetween(before, after);
+  const connections = await queryOnce(databaseUrl, "SELECT FROM pg_stat_activity WHERE application_name LIKE 'diminuendo %'");
+  return [
+    { name: "idle gateway: memory", value: after.residentMiB, unit: "MiB" },
+    { name: "idle gateway: CPU time", value: cpuMs / seconds, unit: "ms/s" },
+    { name: "idle gateway: connections", value: connections.length, unit: "" },
+    { name: "idle gateway: statements", value: (sent.statements - statements) / seconds, unit: "/s" },
+  ];
+}
+
+/** Returns the medians of some rounds, for one run of a load. All but the duration include its background work, and that of an idle gateway. */
+async function costs({ pid }: MeasuredGateway, name: string, load: () => Promise<unknown>, { rounds = 1, turns = 1 } = {}) {
   progress(name);
   const samples: number[][] = [];
   while (samples.length < rounds) {
-    const [{ bytes, requests }, before] = [{ ...sent }, await usageOf(pid)];
-    await load();
+    const [{ bytes, requests, statements }, before] = [{ ...sent }, await usageOf(pid)];
+    for (let turn = 0; turn < turns; turn++) await load();
     const duration = performance.now() - before.at;
     const { cpuMs } = costBetween(before, await settle(pid, PATIENCE));
-    samples.push([duration, cpuMs, (sent.bytes - bytes) / 1024, sent.requests - requests]);
+    samples.push([(sent.bytes - bytes) / 1024, duration, cpuMs, sent.requests - requests, sent.statements - statements]);
   }
-  const figure = (at: number, what: string, unit: string): Figure => ({
-    name: `${name}: ${what}`,
-    unit,
-    value: percentile(
-      samples.map((sample) => sample[at] ?? 0),
-      0.5,
-    ),
+  const units = { uploaded: "KiB", duration: "ms", "CPU time": "ms", requests: "", statements: "" };
+  const all = Object.entries(units).map(([what, unit], at): Figure => {
+    const values = samples.map((sample) => (sample[at] ?? 0) / turns);
+    const isLimited = what === "uploaded" && name.includes("turn");
+    return { name: `${name}: ${what}`, unit, value: percentile(values, 0.5), ...(isLimited && { target: { at: "most", value: 100 } }) };
   });
-  const uploaded: Figure = { ...figure(2, "uploaded", "KiB"), ...(name.includes("turn") && { target: { at: "most", value: 100 } }) };
-  return { uploaded, all: [figure(0, "duration", "ms"), figure(1, "CPU time", "ms"), uploaded, figure(3, "requests", "")] };
+  return { uploaded: all[0] as Figure, all };
 }
 
 async function begin(client: GatewayClient, source?: SourceReference): Promise<string> {
@@ -77,43 +103,49 @@ async function measure({ folder, env }: Stage, bucketUrl: string | null): Promis
   await generateRepository(origin, FILES);
   await writeFile(agents, JSON.stringify({ measured: { runtime: "acp", ...SHELL_AGENT } }));
   const files = bucketUrl === null ? {} : { FILES_DIR: "", OBJECTS_URL: bucketUrl };
-  const environment = { ...env, ...files, AGENTS_FILE: agents, REPOSITORY_ROOTS: `*=${folder}`, TAKEOVER_TIME: "60000" };
+  const databaseUrl = env["DATABASE_URL"] ?? "";
+  const stores = { ...env, ...files, DATABASE_URL: await counted(databaseUrl, countForDatabase) };
+  const environment = { ...stores, AGENTS_FILE: agents, REPOSITORY_ROOTS: `*=${folder}`, TAKEOVER_TIME: "60000" };
   const figures: Figure[] = [];
   let sessionId = "";
   const first = async (gateway: MeasuredGateway) => {
-    const before = await settle(gateway.pid);
-    const idle = await sleep(IDLE_MS).then(() => usageOf(gateway.pid));
-    figures.push({ name: "idle gateway: CPU time", value: (1000 * costBetween(before, idle).cpuMs) / IDLE_MS, unit: "ms/s" });
-    figures.push({ name: "idle gateway: memory", value: idle.residentMiB, unit: "MiB" });
+    if (bucketUrl !== null) figures.push(...(await idleCosts(gateway, databaseUrl)));
     const [client, source] = [await GatewayClient.connect(gateway.port), await registerRepository(gateway.port, origin)];
-    const turn = (name: string, text: string, rounds = 1, id = sessionId) => costs(gateway, name, () => client.runTurn(id, text), rounds);
+    const upload = async (name: string, text: string, id = sessionId) =>
+      figures.push((await costs(gateway, name, () => client.runTurn(id, text))).uploaded);
     const clone = async () => {
       sessionId = await begin(client, source);
     };
-    figures.push(...(await costs(gateway, "first clone", clone)).all, (await turn("first turn", "edit=5")).uploaded);
-    for (const [name, text] of Object.entries(TURNS)) figures.push(...(await turn(name, text, ROUNDS)).all);
+    figures.push(...(await costs(gateway, "first clone", clone)).all);
+    await upload("first turn", INSTANT);
+    for (const load of LOADS) figures.push(...(await costs(gateway, load.name, () => client.runTurn(sessionId, load.text), load)).all);
     if (bucketUrl !== null) {
-      figures.push((await turn("turn with a commit", "edit=5 commit=1")).uploaded);
-      const plain = await begin(client);
-      await turn("files without git", `copy=${origin}/src`, 1, plain);
-      figures.push((await turn("turn without git", "edit=5", 1, plain)).uploaded);
+      await upload("turn with a commit", "edit=5 commit=1");
+      await generateRepository(join(folder, "flat"), FILES, FILES);
+      const flat = await begin(client, await registerRepository(gateway.port, join(folder, "flat")));
+      await upload("all files in one folder, first turn with a commit", "edit=5 step=1100 commit=1", flat);
+      await upload("all files in one folder, next turn", "edit=5 step=900", flat);
     }
     client.close();
   };
   const second = async (gateway: MeasuredGateway) => {
     const client = await GatewayClient.connect(gateway.port);
-    await settle(gateway.pid);
+    await settle(gateway.pid, PATIENCE);
     figures.push(...(await costs(gateway, "opening on a new disk", () => client.request({ type: "join_session", sessionId }))).all);
     figures.push((await costs(gateway, "turn with a commit there", () => client.runTurn(sessionId, "edit=5 commit=1"))).uploaded);
     client.close();
   };
-  for (const load of [first, second]) await withGateway(CHECKOUT, load, environment);
+  for (const load of bucketUrl === null ? [first] : [first, second]) await withGateway(CHECKOUT, load, environment);
   return figures;
 }
 
 async function compare(): Promise<Figure[]> {
   const server = await startS3Server();
-  const inBucket = await withPostgres(async (stage) => measure(stage, await counted(await server.newBucketUrl()))).finally(server.stop);
+  const inBucket = await withPostgres(async (stage) => {
+    const url = new URL(await server.newBucketUrl());
+    url.searchParams.set("endpoint", new URL(await counted(url.searchParams.get("endpoint") ?? "", countForBucket)).origin);
+    return measure(stage, url.href);
+  }).finally(server.stop);
   const inFolder = await withPostgres((stage) => measure(stage, null));
   return inBucket.map((figure) => {
     const value = inFolder.find(({ name }) => name === figure.name)?.value;

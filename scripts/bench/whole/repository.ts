@@ -19,11 +19,11 @@ export async function git(cwd: string, args: readonly string[], input?: string):
 }
 
 /** Creates a repository with different files `src/FOLDER/NUMBER.txt`, and checks it out. */
-export async function generateRepository(folder: string, files: number): Promise<void> {
+export async function generateRepository(folder: string, files: number, perFolder = FILES_PER_FOLDER): Promise<void> {
   const lines = Array.from({ length: LINES }, (_, line) => `line ${line} of the file `);
   const entries = Array.from({ length: files }, (_, file) => {
     const content = lines.join(`${file}\n`);
-    return `M 100644 inline src/${Math.floor(file / FILES_PER_FOLDER)}/${file}.txt\ndata ${content.length}\n${content}\n`;
+    return `M 100644 inline src/${Math.floor(file / perFolder)}/${file}.txt\ndata ${content.length}\n${content}\n`;
   });
   const commit = (branch: string, added: readonly string[]) =>
     `commit refs/heads/${branch}\ncommitter Bench <bench@example.com> 1700000000 +0000\ndata 6\nBegin\n${added.join("")}`;
