@@ -118,6 +118,17 @@ test("sessions spread over the slots and stay on their disks, and only a first t
   expect(owns(restarted, stays)).toBe(true);
 });
 
+test("a session that no worker fits can get another agent", async () => {
+  const { startFront, startWorker } = await startRoles();
+  const [front, worker] = await Promise.all([startFront(), startWorker()]);
+  const api = apiOf(front.url, "dev");
+  const sessionId = (await api("POST", "sessions", { agentType: "gpu" })).body.id;
+  expect(await api("POST", `sessions/${sessionId}/conversations`, { agentType: "echo" })).toMatchObject({ status: 202 });
+  await expect.poll(() => owns(worker, sessionId)).toBe(true);
+  const { turnId } = (await api("POST", `sessions/${sessionId}/turns`, { text: "Switched" })).body;
+  expect(await endOf(front, { sessionId, turnId })).toMatchObject({ finalText: "Switched" });
+});
+
 test("the last front keeps its clients, and the queued turns of the last worker wait for the next", async () => {
   const cluster = await startTestCluster();
   const start = (role: string) => cluster.start({ env: { GATEWAY_ROLE: role, DRAIN_DELAY: "0" } });

@@ -80,7 +80,7 @@ export class ConversationsService implements ConversationsHandlers<SessionCall> 
       };
       // A restore without files discards the agent's memory exactly if the event is committed, also after a crash.
       const forget = () => session.restoreFiles([], { afterSeq: log.lastSeq, forgetsAgent: true }, commit, call.logger);
-      return session.betweenTurns(true, () => this.#options.copies.after(call, "cleared", forget));
+      return session.betweenTurns(true, () => this.#options.copies.after(call, "cleared", forget), false);
     });
     // The start of the agent reports a failure.
     if (isOtherAgent) await this.#options.placement.review(session).catch(() => undefined);

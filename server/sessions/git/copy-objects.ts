@@ -9,11 +9,15 @@ export interface ObjectCopy {
   readonly prepare?: (missing: readonly string[]) => Promise<void>;
   /** Adds a pack to `to`. Not called if it has all objects. */
   readonly receive: (pack: AsyncIterable<Uint8Array>) => Promise<unknown>;
+  /** Whether a few objects stay uncompressed, so that a bucket receives only their changed parts. */
+  readonly isPlain?: boolean;
   readonly signal: AbortSignal;
 }
 
+const MAX_PLAIN_OBJECTS = 64;
+
 /** Copies those objects that a repository lacks. Returns false if there were none. @throws GitError */
-export async function copyObjects({ from, to, revisions, prepare, receive, signal }: ObjectCopy): Promise<boolean> {
+export async function copyObjects({ from, to, revisions, prepare, receive, isPlain, signal }: ObjectCopy): Promise<boolean> {
   const listed = await from.run(["rev-list", "--objects", "--no-object-names", ...revisions, "--"], { signal });
   expectSuccess(listed, "The repository is incomplete.");
   // `--missing=print` marks objects with a question mark.
@@ -22,8 +26,9 @@ export async function copyObjects({ from, to, revisions, prepare, receive, signa
   const missing = found.match(/^[0-9a-f]{40}(?= missing$)/gm);
   if (missing === null) return false;
   await prepare?.(missing);
+  const level = isPlain && missing.length <= MAX_PLAIN_OBJECTS ? 0 : 1;
   // Searching for new deltas would take most of the time.
-  const args = ["-c", "pack.compression=1", "pack-objects", "--stdout", "--quiet", "--window=0", "--delta-base-offset"];
+  const args = ["-c", `pack.compression=${level}`, "pack-objects", "--stdout", "--quiet", "--window=0", "--delta-base-offset"];
   expectSuccess(await from.read(args, { input: `${missing.join("\n")}\n`, signal }, receive), "The repository is damaged.");
   return true;
 }

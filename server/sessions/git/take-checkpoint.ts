@@ -16,6 +16,8 @@ export interface CheckpointRequest extends SnapshotRequest {
   readonly previous: Pick<Checkpoint, "id" | "head"> | null;
   /** Called when the working files have been read. */
   readonly onRead: () => void;
+  /** See `ObjectCopy`. */
+  readonly isPlain: boolean;
 }
 
 /** State of a workspace whose index and files are exactly those of a commit of the mirror. */
@@ -44,6 +46,7 @@ export async function takeCheckpoint(request: CheckpointRequest): ReturnType<typ
     revisions: [...options, checkpoint.id, "--not", ...known.flatMap((commit) => [commit, `${commit}^{tree}`])],
     prepare: (missing) => storeLfsContent(git, place.workspace, store, missing, signal),
     receive: (pack) => store.receive(pack, [checkpoint.id], signal),
+    isPlain: request.isPlain,
     signal,
   });
   if (!isCopied) await store.keep([checkpoint.id], signal);

@@ -149,7 +149,7 @@ export class SessionRuntime {
       logger,
     });
     this.#charges = charges;
-    const loop = new SessionLoop(initialState(record.status, queued, record.archived ? "archived" : null, withdrawn), {
+    const loop: SessionLoop = new SessionLoop(initialState(record.status, queued, record.archived ? "archived" : null, withdrawn), {
       log,
       projection: this.#projection,
       lastSettings: this.lastSettings,
@@ -158,7 +158,7 @@ export class SessionRuntime {
       telemetry: this.#telemetry,
       onActivity: () => {
         services.onActivity(tenantId, this);
-        storage.files.sessions.touch(sessionId);
+        storage.files.sessions.touch(sessionId, loop.state.status === "activating" ? undefined : "status");
       },
       onEffects: (effects) => this.#effects.run(effects),
       now,
@@ -166,6 +166,7 @@ export class SessionRuntime {
     this.#loop = loop;
     storage.files.sessions.follow(sessionId, () => ({
       writer: this.#writer,
+      isEndingTurn: this.#workspace.isEndingTurn,
       seq: log.lastSeq,
       isCloning: (record.source ?? record.repository)?.state === "cloning",
     }));
@@ -301,7 +302,7 @@ export class SessionRuntime {
   }
 
   get #writer(): FileActivity["writer"] {
-    if (this.#loop.state.active !== null && this.#loop.state.active.phase !== "starting") return "turn";
+    if (this.#loop.state.active !== null && this.#loop.state.active.phase !== "starting" && !this.#workspace.isEndingTurn) return "turn";
     const processes = this.#services.hosts.processesOf(this.record.id)?.sessions.get(this.record.id)?.items;
     return this.#change !== null || processes?.some(({ exitCode }) => exitCode === undefined) ? "other" : null;
   }
@@ -394,11 +395,12 @@ export class SessionRuntime {
    * Changes the session while no turn is running. Turns that are accepted in the meantime start afterwards.
    *
    * @param withoutAgent whether the agent is shut down first
+   * @param usesWorkspace false if the change runs no program and reads no working file, so that it needs no worker
    * @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED, TURN_IN_PROGRESS
    */
-  async betweenTurns(withoutAgent: boolean, change: () => Promise<void>): Promise<void> {
+  async betweenTurns(withoutAgent: boolean, change: () => Promise<void>, usesWorkspace = true): Promise<void> {
     this.assertBetweenTurns();
-    await this.#runChange(withoutAgent ? "close" : "hold", change);
+    await this.#runChange(withoutAgent ? "close" : "hold", change, usesWorkspace);
   }
 
   /**
@@ -412,19 +414,19 @@ export class SessionRuntime {
     await this.#runChange("beside", change);
   }
 
-  async #runChange(how: "close" | "hold" | "beside", change: () => Promise<void>): Promise<void> {
+  async #runChange(how: "close" | "hold" | "beside", change: () => Promise<void>, usesWorkspace = true): Promise<void> {
     this.log.assertNotStalled();
     const complete = Promise.withResolvers<void>();
     this.#change = complete.promise;
     try {
       if (how === "hold") this.#loop.dispatch({ kind: "hold", isHeld: true });
       if (how === "close") await this.close("rewound");
-      await this.restoreWorkspace();
+      await (this.isHeld && !usesWorkspace ? this.#services.storage.files.sessions.restore(this.record.id) : this.restoreWorkspace());
       await this.#services.storage.files.sessions.expectChanges(this.record.id);
       await change();
     } finally {
       this.#change = null;
-      this.#services.storage.files.sessions.touch(this.record.id, true);
+      this.#services.storage.files.sessions.touch(this.record.id, "person");
       if (this.#loop.state.closing === "rewound") this.reopen();
       complete.resolve();
       if (how === "hold") this.#loop.dispatch({ kind: "hold", isHeld: false });

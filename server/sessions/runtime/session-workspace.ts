@@ -32,14 +32,21 @@ export interface SessionWorkspaceOptions {
 }
 
 /** Share of its duration for which the end of a turn waits for the bucket, and the shortest wait that can succeed, in ms. */
-const STORE_WAIT = { share: 0.05, minMs: 50 };
+const STORE_WAIT = { share: 0.05, minMs: 100 };
 
 /** Prepares the workspace of a session for its agent, and records it before and after each turn, as file versions and checkpoints. */
 export class SessionWorkspace {
   readonly #options: SessionWorkspaceOptions;
+  /** ID of the last turn whose files were captured. */
+  #captured: string | undefined;
 
   constructor(options: SessionWorkspaceOptions) {
     this.#options = options;
+  }
+
+  /** See `FileActivity`. */
+  get isEndingTurn(): boolean {
+    return this.#captured !== undefined && this.#captured === this.#options.session.state.active?.turn.turnId;
   }
 
   /** Creates the workspace, and collects all that the agent starts with. */
@@ -88,6 +95,7 @@ export class SessionWorkspace {
    */
   beforeTurn(turn: AcceptedTurn, stop: AbortSignal): Promise<AcceptedTurn> | null {
     const { services, session } = this.#options;
+    this.#captured = undefined;
     const expected = services.storage.files.sessions.expectChanges(session.record.id);
     const recorded = this.#recordStart(turn, stop);
     if (expected === null || turn.startedBy === "agent") return recorded;
@@ -140,11 +148,14 @@ export class SessionWorkspace {
   /** Takes the checkpoint at the end of a turn, and stores the versions of all files that the turn has changed. */
   async captureAll(stop: AbortSignal, report: CaptureReport): Promise<void> {
     const { services, session, files } = this.#options;
+    const turnId = session.state.active?.turn.turnId;
     const checkpoint = services.checkpoints.afterTurn(session.log.tenantId, session, stop);
     const capturing = files.captureAll(stop, report, checkpoint.then(readingOf)).finally(() => checkpoint);
     // The end of the turn follows.
     session.log.deferCommit(capturing);
     await capturing;
+    this.#captured = turnId;
+    services.storage.files.sessions.touch(session.record.id, "turn");
     const waitMs = STORE_WAIT.share * (services.now() - (session.state.active?.startedAt ?? services.now()));
     if (waitMs < STORE_WAIT.minMs) return;
     const storing = services.storage.files.sessions.store(session.log.tenantId, session.record.id);

@@ -20,6 +20,15 @@ export interface Found {
   readonly target?: string;
 }
 
+/** The stamps of all folders, files and links, and the entries whose stamp is not the known one. */
+export interface Listing {
+  readonly stamps: Stamps;
+  readonly changed: readonly Found[];
+}
+
+type Omits = (path: string, stats: Stats) => boolean;
+
+export const WORKING_FILE = /^workspace\/(?!\.git(\/|$))/;
 /** Time within which a file can change again without getting another stamp, in ms. */
 const TICK_MS = 20;
 /** Leaves room for the path of the session's folder. */
@@ -29,7 +38,7 @@ const PIECE_BYTES = 256 * 1024;
 const readPiece = promisify(read);
 
 export function stampOf(stats: Stats): string {
-  return stats.isDirectory() ? String(stats.mode) : [stats.ino, stats.size, Math.round(stats.ctimeMs * 1000)].join();
+  return stats.isDirectory() ? String(stats.mode) : `${stats.ino},${stats.size},${stats.ctimeMs}`;
 }
 
 /** Reads the folder of a session while its programs may change it. Follows no link in it. */
@@ -49,12 +58,23 @@ export class FolderScan {
     return root === null ? null : new FolderScan(root, layout.workspace(sessionId));
   }
 
-  /** Returns the stamps of all folders, files and links, and the entries whose stamp is not the known one. */
-  async list(known: Stamps, omits: (path: string, stats: Stats) => boolean): Promise<{ stamps: Stamps; changed: Found[] }> {
+  /** Like `list`, but assumes that no working file has changed. Returns null if more than the agent's home has, which suggests otherwise. */
+  async glance(known: Stamps, omits: Omits): Promise<Listing | null> {
+    const { stamps, changed } = await this.list(known, omits, false);
+    const paths = changed.map(({ path }) => path);
+    for (const [path, stamp] of known) {
+      if (WORKING_FILE.test(path)) stamps.set(path, stamp);
+      else if (!stamps.has(path)) paths.push(path);
+    }
+    return paths.every((path) => path.startsWith("home/")) ? { stamps, changed } : null;
+  }
+
+  async list(known: Stamps, omits: Omits, hasWorkingFiles = true): Promise<Listing> {
     const [stamps, changed]: [Stamps, Found[]] = [new Map(), []];
     const walk = async (folder: OpenFolder, prefix: string): Promise<void> => {
-      const names = orNull(() => readdirSync(folder.location, "latin1")) ?? [];
-      for (const name of prefix === "" ? new Set([...names, "workspace"]) : names) {
+      const names = prefix === "workspace/" && !hasWorkingFiles ? [".git"] : (orNull(() => readdirSync(folder.location, "latin1")) ?? []);
+      // The workspace comes first, so that the records of the turn's end are no longer recent.
+      for (const name of prefix === "" ? new Set(["workspace", ...names]) : names) {
         const pause = yieldIfBusy();
         if (pause !== undefined) await pause;
         const path = prefix + name;

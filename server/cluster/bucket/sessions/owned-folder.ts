@@ -12,12 +12,12 @@ import { SerialQueue } from "../../../core/util/queues.ts";
 import { hasDependencies } from "../../../sessions/reduction/rebuildable.ts";
 import type { Query } from "../../database/database.ts";
 import type { CopyRecords } from "./copy-records.ts";
-import { FolderScan, type Stamps } from "./folder-scan.ts";
+import { FolderScan, type Listing, type Stamps } from "./folder-scan.ts";
 import { Manifest } from "./manifest.ts";
 import { adaptToPlace, realWorkspace } from "./moved-folder.ts";
 import { packFolder } from "./pack-folder.ts";
 import { DamagedFilesError, SegmentReader } from "./segment-reader.ts";
-import { borrowedMirror, SETUP_FILES, selectFiles } from "./selection.ts";
+import { borrowedMirror, SETUP_FILES, type Selection, selectFiles } from "./selection.ts";
 import { announceSegment, NO_ROW, readRow, type StateRow, type StoredState, writeRow } from "./state-rows.ts";
 import { unpackFolder } from "./unpack-folder.ts";
 
@@ -31,6 +31,9 @@ export interface FolderServices {
   readonly records: CopyRecords;
   readonly logger: Logger;
 }
+
+/** Time after a listing for which the working files count as unchanged unless something reports otherwise, in ms. */
+const LISTING_LIFE_MS = 10_000;
 
 /** The local folder of a session that this gateway owns. Calls of `restore`, `store` and `rest` must not overlap. */
 export class OwnedFolder {
@@ -48,7 +51,10 @@ export class OwnedFolder {
   #manifest: Manifest | null = null;
   /** Stamps of the entries that the row's state has. */
   #stamps: Stamps = new Map();
-  #rebuildable: readonly string[] = [];
+  /** The selection of the last listing. */
+  #selection: Selection | null = null;
+  /** Time until which a glance can replace a listing. */
+  #listedUntil = 0;
   /** Number of calls of `expectChanges`. */
   #announced = 0;
   /** The last moment at which the bucket is known to have had everything. A look that finds nothing writes no row. */
@@ -94,21 +100,29 @@ export class OwnedFolder {
   /** Records that the folder may differ from the bucket from now on. */
   expectChanges(): Promise<void> {
     this.#announced++;
+    this.touch();
     return this.#markUnstored();
+  }
+
+  /** Makes the next store compare all working files. */
+  touch(): void {
+    this.#listedUntil = 0;
   }
 
   /** Stores the changes. @param isThorough whether to look for changes in the output of the set-up command, too */
   async store(isThorough: boolean): Promise<void> {
-    const [announced, { writer, seq }, storedAt] = [this.#announced, this.activity(), Date.now()];
+    const [announced, { writer, seq, isEndingTurn }, storedAt] = [this.#announced, this.activity(), Date.now()];
     if (writer !== null) await this.#markUnstored();
+    const rests = () => writer === null && announced === this.#announced && this.activity().writer === null;
     const readsAll = isThorough || (this.#row.unstoredIn !== null && writer === null);
-    const progress = (): Partial<StateRow> => {
-      const rests = writer === null && announced === this.#announced && this.activity().writer === null;
-      return { ...(!this.#row.isLost && { seq, storedAt }), ...(rests && { unstoredIn: null }) };
-    };
-    // Reading the dependencies takes seconds, for which the other changes must not wait.
-    if (readsAll && this.#rebuildable.some(hasDependencies)) await this.#upload(false, () => ({}));
-    const hasChanged = await this.#upload(readsAll, progress);
+    const position = () => (this.#row.isLost ? {} : { seq, storedAt });
+    const progress = (): Partial<StateRow> => ({ ...position(), ...(rests() && { unstoredIn: null }) });
+    // Reading the dependencies takes seconds, for which neither the other changes nor the end of a turn must wait.
+    if (readsAll && this.#selection?.rebuildable.some(hasDependencies)) {
+      await this.#upload(false, rests, position);
+      if (!isThorough && (isEndingTurn || !rests())) return;
+    }
+    const hasChanged = await this.#upload(readsAll, rests, progress);
     if (!hasChanged && this.#row.unstoredIn !== null) await this.#write(progress);
     if (!this.#row.isLost) this.#storedUntil = { seq, storedAt };
   }
@@ -141,14 +155,11 @@ export class OwnedFolder {
   }
 
   /** Returns false if the bucket has the present state already. */
-  async #upload(isThorough: boolean, progress: () => Partial<StateRow>): Promise<boolean> {
+  async #upload(isThorough: boolean, rests: () => boolean, progress: () => Partial<StateRow>): Promise<boolean> {
     const [{ layout, query, objects, mirrors, records }, id, { tenantId }] = [this.#services, this.#sessionId, this];
     const scan = await FolderScan.of(layout, id);
     if (scan === null) return this.#assertIntact().then(() => false);
-    const selection = await selectFiles(layout, id, isThorough ? [] : this.#rebuildable);
-    if (selection.rebuildable.join() !== this.#rebuildable.join() && this.#stamps.has(SETUP_FILES)) this.#stamps.set(SETUP_FILES, "");
-    this.#rebuildable = selection.rebuildable;
-    const found = await scan.list(this.#stamps, selection.omits);
+    const [selection, found] = await this.#list(scan, isThorough, rests());
     if (found.changed.length === 0 && found.stamps.size === this.#stamps.size) return false;
     // Sessions of agents that use no files cost no object.
     if (this.#row.state === null && found.stamps.size === 1 && found.stamps.has("workspace")) return false;
@@ -156,7 +167,15 @@ export class OwnedFolder {
     const isShortened = manifest.segments.length < (this.#row.state?.segments.length ?? 0);
     const listing = isShortened ? await scan.list(new Map(), selection.omits) : found;
     return records.withScratch(async (file) => {
-      const { segment, stamps } = await packFolder({ scan, selection, checkpoints: layout.checkpoints(id), manifest, listing, file });
+      const { segment, stamps } = await packFolder({
+        scan,
+        selection,
+        checkpoints: layout.checkpoints(id),
+        manifest,
+        listing,
+        rests,
+        file,
+      });
       const hasChanged = segment !== null || isShortened;
       if (hasChanged) {
         await this.#markUnstored();
@@ -170,6 +189,20 @@ export class OwnedFolder {
       [this.#manifest, this.#stamps] = [manifest, stamps];
       return hasChanged;
     });
+  }
+
+  async #list(scan: FolderScan, isThorough: boolean, rests: boolean): Promise<[Selection, Listing]> {
+    const last = this.#selection;
+    if (last !== null && rests && !isThorough && performance.now() < this.#listedUntil) {
+      const glanced = await scan.glance(this.#stamps, last.omits);
+      if (glanced !== null) return [last, glanced];
+    }
+    this.#listedUntil = rests ? performance.now() + LISTING_LIFE_MS : 0;
+    const omitted = last?.rebuildable ?? [];
+    const selection = await selectFiles(this.#services.layout, this.#sessionId, isThorough ? [] : omitted);
+    if (selection.rebuildable.join() !== omitted.join() && this.#stamps.has(SETUP_FILES)) this.#stamps.set(SETUP_FILES, "");
+    this.#selection = selection;
+    return [selection, await scan.list(this.#stamps, selection.omits)];
   }
 
   /** Returns the manifest on which the next segment builds. If the bucket has lost an index, this copy replaces all segments. */

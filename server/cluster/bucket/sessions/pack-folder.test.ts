@@ -82,6 +82,19 @@ test("a link that replaces a listed folder is not followed", async () => {
   expect([manifest.numbers.size, manifest.entries.get("workspace/folder")?.target]).toEqual([0, root]);
 });
 
+test("a glance finds changes of the home, and gives up at others", async () => {
+  const { root, at, write } = await createFolder();
+  for (const path of ["workspace/file", "home/old"]) write(path, "text");
+  fs.mkdirSync(at("workspace/.git"));
+  const scan = (await FolderScan.of(new Layout(root), "s")) as FolderScan;
+  const { stamps } = await scan.list(new Map(), () => false);
+  fs.renameSync(at("home/old"), at("home/new"));
+  const glanced = await scan.glance(stamps, () => false);
+  expect(["home/old", "home/new", "workspace/file"].map((path) => glanced?.stamps.has(path))).toEqual([false, true, true]);
+  fs.rmdirSync(at("workspace/.git"));
+  expect(await scan.glance(stamps, () => false)).toBeNull();
+});
+
 test("sign-ins, caches, locks and scratch files stay out", async () => {
   const { write, pack, unpack } = await createFolder();
   const omitted = ["home/.codex/auth.json", "home/.npm/_cacache/a", "home/copied", "workspace/.git/index.lock", "git-1/index"];

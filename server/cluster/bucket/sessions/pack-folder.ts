@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import { Git } from "../../../sessions/git/git.ts";
-import { objectHeaders } from "../../../sessions/git/read-objects.ts";
-import type { FolderScan, Found, Stamps } from "./folder-scan.ts";
+import { objectHeaders, streamObjects } from "../../../sessions/git/read-objects.ts";
+import { type FolderScan, type Found, type Listing, type Stamps, WORKING_FILE } from "./folder-scan.ts";
 import type { Entry, Manifest, Segment } from "./manifest.ts";
 import { SegmentWriter } from "./segment-writer.ts";
-import type { Selection } from "./selection.ts";
+import { LARGE_OBJECT_BYTES, type Selection } from "./selection.ts";
 
 export interface Packing {
   readonly scan: FolderScan;
@@ -14,7 +14,9 @@ export interface Packing {
   /** The stored state. It receives the changes, so discard it if they are not committed. */
   readonly manifest: Manifest;
   /** A listing against stamps that hold for the manifest. */
-  readonly listing: Awaited<ReturnType<FolderScan["list"]>>;
+  readonly listing: Listing;
+  /** Whether no turn, command or person has been at work since that listing began. */
+  readonly rests?: () => boolean;
   /** Path for the new segment. */
   readonly file: string;
 }
@@ -22,6 +24,7 @@ export interface Packing {
 /** Number of passes after which other files than those of git may still be changing, and after which packing fails. */
 const PASSES = { enough: 3, max: 10 };
 const OF_GIT = /^(checkpoints\/|workspace\/\.git\/(objects|refs|packed-refs))/;
+const CHECKPOINT_REFS = "checkpoints/refs/checkpoints";
 const PERMISSIONS = 0o1777;
 /** Number of objects for which git is asked at a time. */
 const OBJECTS_AT_ONCE = 5000;
@@ -34,6 +37,7 @@ export async function packFolder(packing: Packing): Promise<{ segment: Segment |
   const { scan, selection, manifest } = packing;
   const writer = new SegmentWriter(manifest, packing.file);
   let { stamps, changed } = packing.listing;
+  if (stamps.has(CHECKPOINT_REFS) && !manifest.entries.has(CHECKPOINT_REFS)) await addLargeTrees(packing, writer);
   for (let pass = 1; pass <= PASSES.max; pass++) {
     // The next pass finds the packs that have these objects.
     const objects = pass === 1 && stamps.has("checkpoints/HEAD") ? await findObjects(packing, changed) : new Map<string, string>();
@@ -47,9 +51,21 @@ export async function packFolder(packing: Packing): Promise<{ segment: Segment |
     for (const path of manifest.entries.keys()) if (!stamps.has(path) && writer.setEntry(path, null)) paths.push(path);
     const isSettled = paths.length === 0 || (pass >= PASSES.enough && !paths.some((path) => OF_GIT.test(path)));
     if (isSettled) return { segment: await writer.finish(), stamps };
-    ({ stamps, changed } = await scan.list(stamps, selection.omits));
+    const glanced = packing.rests?.() ? await scan.glance(stamps, selection.omits) : null;
+    ({ stamps, changed } = glanced ?? (await scan.list(stamps, selection.omits)));
   }
   throw new Error("The repository kept changing while it was read.");
+}
+
+/** Adds the chunks of git's listings of large folders, so that the first turn in one uploads as little as the later ones. */
+async function addLargeTrees({ checkpoints }: Packing, writer: SegmentWriter): Promise<void> {
+  const git = Git.outside(checkpoints, { GIT_DIR: checkpoints });
+  const trees = await git
+    .text(["rev-list", "--all", "--max-count=1", "--objects", "--no-object-names", "--filter=blob:none"])
+    .then((ids) => objectHeaders(git, ids.split("\n")))
+    .catch(() => []);
+  const large = trees.flatMap(({ id, size }) => (size > LARGE_OBJECT_BYTES ? [id] : []));
+  await streamObjects(git, large, async (_index, pieces) => void (await writer.addContent(pieces)));
 }
 
 async function entryOf(packing: Packing, writer: SegmentWriter, found: Found, object: string | undefined): Promise<Entry | null> {
@@ -71,7 +87,7 @@ async function entryOf(packing: Packing, writer: SegmentWriter, found: Found, ob
 
 /** Returns the IDs of the working files whose bytes the checkpoints or their mirror have, by path. */
 async function findObjects({ scan, checkpoints }: Packing, changed: readonly Found[]): Promise<Map<string, string>> {
-  const files = changed.filter(({ path, stats }) => stats.isFile() && stats.size > 0 && /^workspace\/(?!\.git\/)/.test(path));
+  const files = changed.filter(({ path, stats }) => stats.isFile() && stats.size > 0 && WORKING_FILE.test(path));
   const objects = new Map<string, string>();
   for (let at = 0; at < files.length; at += OBJECTS_AT_ONCE) {
     const ids = new Map<string, string>();

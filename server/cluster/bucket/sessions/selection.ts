@@ -1,5 +1,6 @@
 import { existsSync, type Stats } from "node:fs";
 import { join } from "node:path";
+import { deflateSync, inflateSync } from "node:zlib";
 import { WORKSPACE_CACHE } from "../../../agents/home/package-caches.ts";
 import { withoutFields } from "../../../agents/home/settings-files.ts";
 import { KNOWN_HOMES } from "../../../agents/known-agents.ts";
@@ -30,6 +31,10 @@ type Converter = (content: Buffer) => Buffer | Promise<Buffer>;
 export const SETUP_FILES = "setup-files.json";
 /** Locks and unfinished objects of git. No process would remove them on another machine. */
 const UNFINISHED = /^(checkpoints|workspace\/\.git)\/(((refs|modules|worktrees)\/.*|[^/]*)\.lock|objects\/[^/]+\/\.?tmp[_-].*)$/;
+const LOOSE_OBJECT = /^workspace\/\.git\/objects\/[0-9a-f]{2}\/[0-9a-f]{38}$/;
+/** Size from which an object of git can share chunks with its earlier versions. */
+export const LARGE_OBJECT_BYTES = 8 * 1024;
+const MAX_INFLATED_BYTES = 2 * 1024 * 1024;
 const MAX_CONVERTED_BYTES = 32 * 1024 * 1024;
 /** Beyond it, the file is mostly a listing with which only this machine can continue a turn. */
 const MAX_TURN_START_BYTES = 16 * 1024;
@@ -55,7 +60,10 @@ export async function selectFiles(layout: Layout, sessionId: string, unchanged: 
   }
   return {
     rebuildable,
-    converterOf: (path, { size }) => (size <= MAX_CONVERTED_BYTES ? converters.get(path) : undefined),
+    converterOf(path, { size }) {
+      if (size > LARGE_OBJECT_BYTES && size <= MAX_INFLATED_BYTES && LOOSE_OBJECT.test(path)) return uncompressed;
+      return size <= MAX_CONVERTED_BYTES ? converters.get(path) : undefined;
+    },
     omits(path, { size, blocks }) {
       if (!path.includes("/")) return path === "importing" || isOmitted(`sessions/${sessionId}/${path}`);
       if (path === "baseline/turn.json") return size > MAX_TURN_START_BYTES;
@@ -69,6 +77,15 @@ export async function borrowedMirror(layout: Layout, tenantId: string, sessionId
   const line = await readIfExists(join(layout.checkpoints(sessionId), "objects/info/alternates"));
   const [, name] = /\/mirrors\/([\w-]+)\/objects\n$/.exec(line ?? "") ?? [];
   return name !== undefined && existsSync(layout.mirror(tenantId, name)) ? name : null;
+}
+
+/** Returns a loose object as git writes it with a compression level of 0. Pure. */
+function uncompressed(object: Buffer): Buffer {
+  try {
+    return deflateSync(inflateSync(object, { maxOutputLength: MAX_INFLATED_BYTES }), { level: 0, chunkSize: MAX_INFLATED_BYTES });
+  } catch {
+    return object;
+  }
 }
 
 async function findRebuildable(

@@ -1,19 +1,27 @@
-import type { FileActivity } from "../../../core/storage/file-store/session-files.ts";
+import type { FileActivity, FileCause } from "../../../core/storage/file-store/session-files.ts";
 
 /** Time after a change within which further ones join its store, in ms. */
 const SOON_MS = 50;
 /** Waits between the looks after a change, in ms. Agents write their conversation after the end of a turn. The last one repeats. */
-const LATER_MS = [2000, 10_000, 60_000];
+const LATER_MS = [500, 1500, 6000, 50_000];
 /** Interval of stores while something may be writing, in ms. */
 const WRITING_MS = { turn: 30_000, other: 10_000 };
+/** Time for which further turns can delay the store of one that has ended, in ms. */
+const ENDED_TURN_MS = 5000;
 const RETRY_MS = 5000;
 /** Longest pause that a slow store adds before the next one, in ms. */
 const MAX_PAUSE_MS = 1000;
 
+interface TimedFolder {
+  store(): Promise<void>;
+  /** Waits for the stores that have begun. */
+  settled(): Promise<void>;
+  writer(): FileActivity["writer"];
+}
+
 /** Decides when the folder of a session is stored. */
 export class StoreTimer {
-  readonly #store: () => Promise<void>;
-  readonly #writer: () => FileActivity["writer"];
+  readonly #folder: TimedFolder;
   #timer: NodeJS.Timeout | undefined;
   #dueAt = Number.POSITIVE_INFINITY;
   /** Time from which a look may compete with a turn for the CPU. */
@@ -23,16 +31,22 @@ export class StoreTimer {
   #looks = 0;
   #isStopped = false;
 
-  constructor(store: () => Promise<void>, writer: () => FileActivity["writer"]) {
-    this.#store = store;
-    this.#writer = writer;
+  constructor(folder: TimedFolder) {
+    this.#folder = folder;
   }
 
   /** Reports that files may have changed. A running turn is not disturbed for its own changes. */
-  touch(isByPerson: boolean): void {
+  touch(cause?: FileCause): void {
+    const now = performance.now();
     this.#looks = 0;
-    if (isByPerson) this.#dueInTurnAt = 0;
-    this.#within(Math.max(SOON_MS, this.#pausedUntil - performance.now()));
+    if (cause === "person") this.#dueInTurnAt = 0;
+    if (cause === "turn") [this.#dueInTurnAt, this.#pausedUntil] = [Math.min(this.#dueInTurnAt, now + ENDED_TURN_MS), 0];
+    this.#within(Math.max(SOON_MS, this.#pausedUntil - now));
+  }
+
+  /** Call it when any store begins. */
+  noteStore(): void {
+    this.#dueInTurnAt = this.#folder.writer() === "turn" ? performance.now() + WRITING_MS.turn : Number.POSITIVE_INFINITY;
   }
 
   retry(): void {
@@ -53,13 +67,15 @@ export class StoreTimer {
   }
 
   async #look(): Promise<void> {
+    // The next turn may begin meanwhile.
+    await this.#folder.settled();
+    if (this.#isStopped) return;
     const began = performance.now();
     this.#dueAt = Number.POSITIVE_INFINITY;
     this.#dueInTurnAt = Math.min(this.#dueInTurnAt, began + WRITING_MS.turn);
-    if (this.#writer() === "turn" && began < this.#dueInTurnAt) return this.#within(this.#dueInTurnAt - began);
-    this.#dueInTurnAt = this.#writer() === "turn" ? began + WRITING_MS.turn : Number.POSITIVE_INFINITY;
-    await this.#store().catch(() => this.retry());
-    const [writer, now] = [this.#writer(), performance.now()];
+    if (this.#folder.writer() === "turn" && began < this.#dueInTurnAt) return this.#within(this.#dueInTurnAt - began);
+    await this.#folder.store().catch(() => this.retry());
+    const [writer, now] = [this.#folder.writer(), performance.now()];
     this.#pausedUntil = now + Math.min(3 * (now - began), MAX_PAUSE_MS);
     this.#within(writer === null ? (LATER_MS[Math.min(this.#looks++, LATER_MS.length - 1)] as number) : WRITING_MS[writer]);
   }

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
-import type { FileActivity, RestoreListener, SessionFiles } from "../../../core/storage/file-store/session-files.ts";
+import type { FileActivity, FileCause, RestoreListener, SessionFiles } from "../../../core/storage/file-store/session-files.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { CoalescedTask, SerialQueue } from "../../../core/util/queues.ts";
 import { CopyRecords } from "./copy-records.ts";
@@ -61,10 +61,11 @@ export class StoredSessions implements SessionFiles {
     if (this.#owned.has(sessionId)) return;
     const folder = new OwnedFolder(this.#services, tenantId, sessionId);
     const stores = new CoalescedTask(() => this.#store(sessionId, false));
-    const timer = new StoreTimer(
-      async () => (folder.activity().isCloning && !this.#owned.get(sessionId)?.isFailing ? undefined : stores.run()),
-      () => folder.activity().writer,
-    );
+    const timer = new StoreTimer({
+      store: async () => (folder.activity().isCloning && !this.#owned.get(sessionId)?.isFailing ? undefined : stores.run()),
+      settled: () => stores.settled().catch(() => undefined),
+      writer: () => folder.activity().writer,
+    });
     this.#owned.set(sessionId, { folder, timer, stores, isRestored: isNew, isFailing: false });
   }
 
@@ -91,7 +92,7 @@ export class StoredSessions implements SessionFiles {
     owned.resume = async (isLate) => {
       await listener(owned.folder.loss, isLate);
       await owned.folder.resume();
-      owned.timer.touch(false);
+      this.touch(sessionId);
     };
     if (owned.isRestored) await owned.resume(false);
   }
@@ -102,13 +103,17 @@ export class StoredSessions implements SessionFiles {
     return this.#restored(sessionId)?.folder.expectChanges().catch(warn) ?? null;
   }
 
-  touch(sessionId: string, isByPerson = false): void {
-    this.#restored(sessionId)?.timer.touch(isByPerson);
+  touch(sessionId: string, cause?: FileCause): void {
+    const owned = this.#restored(sessionId);
+    if (cause !== "status") owned?.folder.touch();
+    owned?.timer.touch(cause);
   }
 
   store(tenantId: string, sessionId: string): Promise<void> {
     const storeOnce = () => new OwnedFolder(this.#services, tenantId, sessionId).store(true);
-    return this.#owned.get(sessionId)?.stores.run() ?? this.#queue.run(sessionId, storeOnce);
+    const owned = this.#owned.get(sessionId);
+    owned?.folder.touch();
+    return owned?.stores.run() ?? this.#queue.run(sessionId, storeOnce);
   }
 
   async release(tenantId: string, sessionId: string, isDeleted: () => Promise<boolean>): Promise<void> {
@@ -228,12 +233,14 @@ export class StoredSessions implements SessionFiles {
       try {
         // That is cheaper than packing in vain.
         if (owned?.isFailing) await objects.check();
+        owned?.timer.noteStore();
         await owned?.folder.store(isLast);
       } catch (error) {
         if (owned === undefined || this.#owned.get(sessionId) !== owned) return;
         if (!owned.isFailing) logger.error({ tenantId: owned.folder.tenantId, sessionId, error }, "storing the files of a session failed");
         if (isLast && error instanceof NotOwnerError) return void this.#forget(sessionId);
         owned.isFailing = true;
+        owned.folder.touch();
         owned.timer.retry();
         throw error;
       }

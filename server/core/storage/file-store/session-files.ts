@@ -5,11 +5,16 @@ import type { Layout } from "../data-folder/layout.ts";
 export interface FileActivity {
   /** The work that may be changing its files: `other` is a terminal, a command or a person's change. */
   readonly writer: "turn" | "other" | null;
+  /** Whether the agent has finished, and only the last event of its turn is missing. */
+  readonly isEndingTurn?: boolean;
   /** A part of a clone is not worth storing. */
   readonly isCloning?: boolean;
   /** Sequence number of its last event. */
   readonly seq: number;
 }
+
+/** The reason for a store: a person's change, the end of a turn, or a new status, which changes no working file by itself. */
+export type FileCause = "person" | "turn" | "status";
 
 export type FileLoss = Pick<FilesLost, "afterSeq" | "storedAt">;
 
@@ -33,7 +38,7 @@ export interface SessionFiles {
   /** Records that the loss of this disk would lose something from now on, until the folder is stored at rest. Never rejects. */
   expectChanges(sessionId: string): Promise<void> | null;
   /** Stores the folder soon; in a turn, only for a person. */
-  touch(sessionId: string, isByPerson?: boolean): void;
+  touch(sessionId: string, cause?: FileCause): void;
   /** Stores the changes now. A session that is not open must be new, and have no owner. */
   store(tenantId: string, sessionId: string): Promise<void>;
   /** Stores the folder for the next owner, or removes it. It stays open if that fails. */
