@@ -1,6 +1,6 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { restore } from "../../app/commands/backup/restore.ts";
 import { locateData } from "../../app/commands/backup/run-command.ts";
 import { backupOf, diminuendo, NEVER } from "../../app/commands/backup/testing/backup-commands.ts";
@@ -57,11 +57,20 @@ test("files and keys go from a shared folder to a bucket, through a backup, and 
   await restored.close();
 
   const [other, dataDir] = [await startCluster(), await temporaryFolder()];
-  const folder = { dataDir, filesDir: dataDir, report: () => undefined };
+  const folder = { dataDir, filesDir: dataDir, report: vi.fn() };
   await exportFolder({ ...cluster, ...data, ...folder });
   const importWith = async (variables: object) =>
     importFolder({ ...other, ...(await locateData({ ...other.env, ...variables }, undefined)), ...folder });
   await expect(importWith({ ENCRYPTION_KEYS: "" })).rejects.toThrow("ENCRYPTION_KEYS: must be set");
   await importWith({});
-  expect(await fileAt(await other.start({ withTokens: true }))).toBe("mine");
+  expect(folder.report).toHaveBeenCalledWith(expect.stringContaining("The bucket lacks uploaded files of the tenant acme (1)."));
+
+  // A new installation has generated another key with the same name.
+  const keys = { includesKeys: true, keyVariable: other.env["ENCRYPTION_KEYS"] ?? "" };
+  const withKeys = await backupOf("", { ...(await locateData(other.env, undefined)), ...keys });
+  const fresh = await startCluster();
+  const target = await locateData({ ...env, ...fresh.env, ENCRYPTION_KEYS: `test:${Buffer.alloc(32).toString("base64")}` }, undefined);
+  await restore({ ...target, file: withKeys.file, replaces: false, signal: NEVER });
+  expect(await readFile(join(target.dataDir, "encryption-keys.env"), "utf8")).toBe(`ENCRYPTION_KEYS=${keys.keyVariable}\n`);
+  expect(await fileAt(await fresh.start({ withTokens: true }))).toBe("mine");
 });

@@ -4,7 +4,7 @@ import type { BucketConfig } from "../../core/config/objects.ts";
 import { createLogger } from "../../core/observability/logger.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { S3Store } from "../../files/uploads/objects/s3-store.ts";
-import { restoreContent, storeContent } from "../bucket/content/move-content.ts";
+import { countMissingObjects, restoreContent, storeContent } from "../bucket/content/move-content.ts";
 import { restoreKeyFiles, storeKeyFiles } from "../bucket/key-files/move-key-files.ts";
 import { restoreMirrors, storeMirrors } from "../bucket/mirrors/folder-transfer.ts";
 import { restoreSessionFolder, SEGMENTS, storeSessionFolder } from "../bucket/sessions/folder-transfer.ts";
@@ -21,6 +21,7 @@ export interface DamagedSession {
 
 /** Number of sessions between two reports of progress. */
 const REPORT_SESSIONS = 100;
+const COPY_OBJECTS = "If they are at a former OBJECTS_URL, copy TENANT/objects/ from there.";
 
 /** Copies all files of a cluster between a folder and the bucket, within the transaction of a command. */
 export class BucketTransfer {
@@ -32,18 +33,29 @@ export class BucketTransfer {
     this.keys = keys;
   }
 
-  /** Stores the files of the tenants and sessions that the database lists. No gateway may run. The folder stays unchanged. */
-  async store(query: Query, folder: string, report: (line: string) => void): Promise<{ tenants: number; sessions: number }> {
+  /**
+   * Stores the files of the tenants and sessions that the database lists. No gateway may run. The folder stays unchanged.
+   *
+   * @param keys those with which the gateways will start
+   */
+  async store(
+    query: Query,
+    folder: string,
+    report: (line: string) => void,
+    keys = this.keys,
+  ): Promise<{ tenants: number; sessions: number }> {
     // A command cannot know whether the gateways are in dev mode.
-    if (this.keys.encryptionKeys.length === 0) throw new StorageError("failed", KEYS_FOR_BUCKET);
+    if (keys.encryptionKeys.length === 0) throw new StorageError("failed", KEYS_FOR_BUCKET);
     const [places, tenants] = [{ query, bucket: this.bucket, layout: new Layout(folder) }, await sessionIdsIn(query)];
     const sessions = [...tenants.values()].flat().length;
     let stored = 0;
-    await storeKeyFiles(query, folder, this.keys);
+    await storeKeyFiles(query, folder, keys);
     for (const [tenantId, sessionIds] of tenants) {
       // Gateways remove the objects of an earlier attempt, and of replaced data.
       for await (const left of this.bucket.in(SEGMENTS).list(tenantId)) await announceSegment(query, tenantId, left);
       await storeContent(places, tenantId);
+      const missing = await countMissingObjects(places, tenantId);
+      if (missing > 0) report(`The bucket lacks uploaded files of the tenant ${tenantId} (${missing}). ${COPY_OBJECTS}`);
       await storeMirrors(places, tenantId);
       for (const sessionId of sessionIds) {
         await storeSessionFolder(places, tenantId, sessionId);

@@ -1,6 +1,7 @@
 import { readdir } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { KeyRing } from "../../core/config/environment.ts";
 import { ACCOUNT_SECRETS, findFolderRule } from "../../core/storage/data-folder/folder-rules.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { readIfExists } from "../../core/util/files.ts";
@@ -55,9 +56,9 @@ export function restoreDatabase<T>(target: RestoreTarget, dataDir: string, insta
 /**
  * Like `restoreDatabase`, for a cluster with a bucket. Removes the objects of the tenants that the data folder lacks.
  *
- * @param prepare fills the data folder, once `keysDir` has the present key files of the cluster
+ * @param prepare fills the data folder, once `keysDir` has the present key files of the cluster. Its `keyRing` encrypts the new ones
  */
-export async function restoreIntoBucket<T>(
+export async function restoreIntoBucket<T extends { readonly keyRing: KeyRing }>(
   target: BucketTarget,
   { dataDir, keysDir }: { readonly dataDir: string; readonly keysDir: string },
   prepare: () => Promise<T>,
@@ -70,7 +71,7 @@ export async function restoreIntoBucket<T>(
   });
   const prepared = await prepare();
   const after = await restoreDatabase(target, dataDir, async (query) => {
-    await transfer.store(query, dataDir, () => undefined);
+    await transfer.store(query, dataDir, () => undefined, prepared.keyRing);
     return sessionIdsIn(query);
   });
   // The restore is committed, so it must not fail any more.

@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import { KEY_VARIABLE_FILE, lossWithout } from "../../../core/storage/data-folder/folder-rules.ts";
 import type { DataPlace, WrittenBackup } from "./back-up.ts";
 import { displayPath } from "./entry.ts";
@@ -46,9 +47,12 @@ export function restoreReport(
 ): Report {
   const notes = [...keys.flatMap(restoredKeyNote), ...lacking(manifest)];
   if (keys.some(({ path, state }) => state !== "kept" && path !== KEY_VARIABLE_FILE)) {
-    notes.push("If you have these keys, put them at their paths in the data folder, and restore again with --replace.");
+    notes.push(
+      `If you have these keys, put them at their paths in ${transfer ? dataDir : "the data folder"}, and restore again with --replace.`,
+    );
   }
-  if (hasKeyFile) notes.push(`Start the gateway with the ENCRYPTION_KEYS that are in ${KEY_VARIABLE_FILE}, and delete that file.`);
+  const keyFile = join(transfer ? dataDir : "", KEY_VARIABLE_FILE);
+  if (hasKeyFile) notes.push(`Start the gateway with the ENCRYPTION_KEYS that are in ${keyFile}, and delete that file.`);
   if (links.length > 0) notes.push(`These were links, and now have their data in the data folder itself: ${links.join(", ")}.`);
   if (replaced !== null) notes.push(`What the folder had before is in ${replaced}. Delete it when you no longer need it.`);
   notes.push("Everybody has to sign in again. Members and API keys that were removed since the backup are back: remove them again.");

@@ -18,8 +18,10 @@ import {
   writeSync,
 } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import type { BucketTarget } from "../../../cluster/move/restore-database.ts";
+import { type KeyRing, readKeyRing } from "../../../core/config/environment.ts";
 import { lockFolder } from "../../../core/storage/data-folder/folder-lock.ts";
 import { isStaying, KEY_VARIABLE_FILE, mayHaveKeys, REPLACED, UNPACKED } from "../../../core/storage/data-folder/folder-rules.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
@@ -117,24 +119,32 @@ async function restoreWithBucket(target: BucketTarget, file: string): Promise<Re
   const { restoreIntoBucket } = await import("../../../cluster/move/restore-database.ts");
   const scratch = join(root, UNPACKED);
   const [dataDir, keysDir] = [join(scratch, "data"), join(scratch, "keys")];
+  if (existsSync(dirname(root))) checkOwner(dirname(root));
   await readArchive(file, signal);
   mkdirSync(root, { recursive: true, mode: 0o700 });
   const unlock = lock(root);
   try {
     await removeTree(scratch);
     mkdirSync(dataDir, { recursive: true, mode: 0o700 });
-    const restored = await restoreIntoBucket(target, { dataDir, keysDir }, async () => {
+    const { keyRing, ...restored } = await restoreIntoBucket(target, { dataDir, keysDir }, async () => {
       const manifest = await unpack(file, dataDir, signal);
-      return { manifest, keys: await prepareData(dataDir, manifest, [keysDir, root], signal), replaced: null, links: [] };
+      const keys = await prepareData(dataDir, manifest, [keysDir, root], signal);
+      return { manifest, keys, replaced: null, links: [], keyRing: await neededKeyRing(dataDir, transfer.keys) };
     });
-    const archived = (await readIfExists(join(dataDir, KEY_VARIABLE_FILE)))?.split(",") ?? [];
-    const isKnown = (key: string) => transfer.keys.encryptionKeys.some(({ id, value }) => key.includes(`${id}:${value}`));
-    if (!archived.every(isKnown)) renameSync(join(dataDir, KEY_VARIABLE_FILE), join(root, KEY_VARIABLE_FILE));
+    if (keyRing !== transfer.keys) renameSync(join(dataDir, KEY_VARIABLE_FILE), join(root, KEY_VARIABLE_FILE));
     return restored;
   } finally {
     await removeTree(scratch);
     unlock();
   }
+}
+
+/** Returns the `ENCRYPTION_KEYS` of an unpacked archive, unless the present ones include them. */
+async function neededKeyRing(dataDir: string, present: KeyRing): Promise<KeyRing> {
+  const line = (await readIfExists(join(dataDir, KEY_VARIABLE_FILE))) ?? "";
+  const archived = readKeyRing({ ENCRYPTION_KEYS: line.slice(line.indexOf("=") + 1).trim() }, []);
+  const isKnown = archived.encryptionKeys.every((key) => present.encryptionKeys.some((other) => isDeepStrictEqual(key, other)));
+  return isKnown ? present : archived;
 }
 
 function checkOwner(root: string): void {

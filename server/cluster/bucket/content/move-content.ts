@@ -31,6 +31,14 @@ export async function storeContent({ query, bucket, layout }: ContentPlaces, ten
   }
 }
 
+/** Returns the number of objects that uploaded files of a tenant need, and that the bucket lacks. */
+export async function countMissingObjects({ query, bucket }: ContentPlaces, tenantId: string): Promise<number> {
+  const files = await query<{ hash: string }>("SELECT hash FROM registry_files WHERE tenant_id = $1", [tenantId]);
+  const missing = new Set(files.map(({ hash }) => hash));
+  for await (const { hash } of bucket.list(tenantId)) missing.delete(hash);
+  return missing.size;
+}
+
 /** Copies the skills and unfinished uploads of a tenant to a folder that has none. An upload that ends meanwhile gets a lower offset. */
 export async function restoreContent({ query, bucket, layout }: ContentPlaces, tenantId: string): Promise<void> {
   const skills = bucket.in(ARCHIVES);

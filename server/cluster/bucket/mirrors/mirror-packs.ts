@@ -104,7 +104,8 @@ export async function downloadPack({ objects, tenantId, signal }: PackBucket, pa
     const content = await objects.open(tenantId, pack[ending].key);
     if (content !== null) await pipeline(content, createWriteStream(path, { flush: true }), { signal });
     if (content === null || (await hashOf(path)) !== pack[ending].hash) {
-      throw new LostPackError("OBJECTS_UNAVAILABLE", "A part of the repository is missing or damaged in the store of files.");
+      const object = `${tenantId}/${MIRRORS_FOLDER}/${pack[ending].key.slice(0, 2)}/${pack[ending].key}`;
+      throw new LostPackError("OBJECTS_UNAVAILABLE", `The repository needs the object ${object}, which is missing or damaged.`);
     }
   }
 }
