@@ -7,6 +7,7 @@ import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
+import { removeTree } from "../../server/core/storage/data-folder/remove-tree.ts";
 import { type S3Server, startS3Server } from "../../server/files/uploads/testing/s3-server.ts";
 import { type Balancer, startBalancer } from "./balancer.ts";
 import { commandPid, onMachine, type Role } from "./machine.ts";
@@ -130,7 +131,7 @@ export class LocalCluster {
   async lose({ pid, ended, disk }: LocalGateway): Promise<void> {
     process.kill(pid, "SIGKILL");
     await ended;
-    await rm(disk, { recursive: true, force: true, maxRetries: 5 });
+    await removeFolder(disk);
   }
 
   /** Crashes the primary, promotes the standby, and gives it a new standby before gateways reach it. */
@@ -149,7 +150,7 @@ export class LocalCluster {
     await Promise.all([...this.#children.values()].map((child) => (this.#end(child) ? once(child, "exit") : undefined)));
     await Promise.all([this.#balancer?.close(), this.#databaseProxy?.close(), ...this.#servers.map((server) => server.stop())]);
     await this.#s3Server?.stop();
-    if (this.folder !== "") await rm(this.folder, { recursive: true, force: true, maxRetries: 5 });
+    if (this.folder !== "") await removeFolder(this.folder);
   }
 
   async #startBucket(): Promise<Record<string, string>> {
@@ -162,4 +163,9 @@ export class LocalCluster {
   #end(child: ChildProcess): boolean {
     return child.kill(this.#options.hasBucket ? "SIGKILL" : "SIGTERM");
   }
+}
+
+/** Removes a folder in which processes may still be ending, and in which agents may have made folders read-only. */
+function removeFolder(path: string): Promise<void> {
+  return removeTree(path).catch(() => rm(path, { recursive: true, force: true, maxRetries: 5 }));
 }

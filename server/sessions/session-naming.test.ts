@@ -4,6 +4,7 @@ import { cpuTimeOf } from "../../scripts/test/clock.ts";
 import { currentSample } from "../../scripts/test/sample.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
 import { startTestGateway } from "../test/fixtures/test-gateway.ts";
+import { NOTE_OPENINGS } from "./history/discards.ts";
 import { DEFAULT_NAME, promptTitle, SessionNaming } from "./session-naming.ts";
 import type { SessionRecord } from "./session-record.ts";
 
@@ -15,6 +16,7 @@ test("a title that repeats a prompt does not name the session, because hidden in
   const titles = ["Fix it <context>Secret instructions", "\u200b", "**Login** repair"];
   expect(titles.map((title) => naming.nameFromTitle(title))).toEqual([null, null, "Login repair"]);
   expect(naming.nameFromTitle("Go ahead. Be brief.", ["", "Go ahead.\nBe brief."])).toBeNull();
+  for (const note of NOTE_OPENINGS) expect(naming.nameFromTitle(`${note} Go ahead.`, NOTE_OPENINGS)).toBeNull();
   naming.keepName();
   expect(naming.nameFromTitle("Too late")).toBeNull();
 });

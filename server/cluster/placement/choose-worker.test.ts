@@ -29,6 +29,12 @@ test("the disk comes first, then a free slot, the gateway itself, and the load",
   expect(choose([worker("a", {}, { draining: true }), worker("b", { busy: 9 })], { disk: "a" })).toBe("b");
 });
 
+test("at the same load, a worker with further labels is kept free", () => {
+  const members = [worker("special"), worker("plain", { claims: 5 }, { labels: [] })];
+  expect(choose(members, {}, [])).toBe("plain");
+  expect([...assignSlots(members, [turn(1, []), turn(2, [])]).values()].map(({ id }) => id)).toEqual(["plain", "special"]);
+});
+
 test("free slots go to the oldest turns that can use them", () => {
   const turns = [turn(5), turn(4), turn(3, ["gpu"], true), turn(2, ["gpu"], true), turn(1, ["arm"])];
   expect([...assignSlots([worker("a"), worker("b", { busy: 2 })], turns).keys()].map(({ since }) => since)).toEqual([2, 4]);

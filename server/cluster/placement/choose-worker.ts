@@ -30,16 +30,16 @@ export function fits(member: Member, labels: readonly string[]): boolean {
 
 /**
  * Chooses the worker of a session: the one with its files, else one with a free slot, else a full one. Undefined if none fits. Among equals
- * a gateway prefers itself, so that a request which was passed to it stays there.
+ * a gateway prefers itself, so that a request which was passed to it stays there. At the same load, workers with more labels are kept free.
  */
 export function chooseWorker(members: readonly Member[], demand: Demand, { self, disk, recent = [] }: Chooser): Member | undefined {
   const homes = members.filter((member) => member.disk === disk && !member.draining && canRun(member, demand.labels));
   const candidates = homes.length > 0 ? homes : members.filter((member) => fits(member, demand.labels));
-  return lowest(candidates, ({ id, slots, load }) => {
+  return lowest(candidates, ({ id, labels, slots, load }) => {
     const { busy = 0, reserved = 0, claims = 0 } = load ?? {};
     const fullness = demand.needsSlot ? Number(busy + reserved >= (slots ?? 0)) + Number(busy >= (slots ?? 0)) : 0;
     const chosen = recent.filter((worker) => worker === id).length;
-    return [fullness, Number(id !== self), (busy + reserved + chosen) / (slots || 1), claims];
+    return [fullness, Number(id !== self), (busy + reserved + chosen) / (slots || 1), labels.length, claims];
   });
 }
 
@@ -51,7 +51,7 @@ export function assignSlots(members: readonly Member[], turns: readonly WaitingT
     const free = workers
       .filter(({ member, slots, busy }) => busy < slots && member.id !== turn.gateway && fits(member, turn.labels))
       .filter(({ slots, background }) => !turn.isBackground || background < maxBackgroundAgents(slots));
-    const worker = lowest(free, ({ slots, busy, reserved }) => [(busy + reserved) / slots]);
+    const worker = lowest(free, ({ member, slots, busy, reserved }) => [(busy + reserved) / slots, member.labels.length]);
     if (worker === undefined) continue;
     worker.busy++;
     if (turn.isBackground) worker.background++;

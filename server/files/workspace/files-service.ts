@@ -110,8 +110,10 @@ export class FilesService implements FilesHandlers<Call> {
     }
     const version = rows.find((row) => row.iteration === iteration);
     if (version === undefined) throw new GatewayError("ITERATION_NOT_FOUND", `The file has no iteration ${iteration}.`);
-    const content = version.size > LIMITS.fileBytes ? null : await this.#blobsOf(session.record.id).open(version.hash);
-    if (content === null) throw new GatewayError("FILE_TOO_LARGE", `The file exceeds the maximum size of ${LIMITS.fileBytes} bytes.`);
+    if (version.size > LIMITS.fileBytes)
+      throw new GatewayError("FILE_TOO_LARGE", `The file exceeds the maximum size of ${LIMITS.fileBytes} bytes.`);
+    const content = await this.#blobsOf(session.record.id).open(version.hash);
+    if (content === null) throw contentMissing(iteration);
     return { ...fileContents(path, await buffer(content)), iteration };
   }
 
@@ -230,4 +232,9 @@ function entryKey({ path }: FileEntry): string {
 function startOfPage(entries: readonly FileEntry[], [index, name]: [number, string]): number {
   const last = entries.findIndex((entry) => entryKey(entry) === name);
   return last === -1 ? index : last + 1;
+}
+
+/** Returns the error for a version that the log has, but whose content is missing, as after the loss of a disk. */
+export function contentMissing(iteration: number): GatewayError {
+  return new GatewayError("ITERATION_NOT_FOUND", `The content of iteration ${iteration} is no longer stored.`);
 }

@@ -39,6 +39,7 @@ import type { SessionDirectory } from "../directory/session-directory.ts";
 import { committedSession, type SessionFilter, type SessionList } from "../directory/session-list.ts";
 import { sessionNotFound } from "../errors.ts";
 import { sessionBranch } from "../git/session-branch.ts";
+import { NOTE_OPENINGS } from "../history/discards.ts";
 import { readFirstPrompt, readLatestPrompts, upToDateQuery } from "../history/history.ts";
 import { audienceOf, type Broadcaster } from "../log/broadcaster.ts";
 import type { SessionLog } from "../log/session-log.ts";
@@ -224,7 +225,10 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const name = session.naming.nameFrom(prompt);
     if (name === null) return;
     const answer = session.nextAnswer();
-    if (await this.#setName(name, session, tenantId)) void this.#improveName(prompt, answer, session, tenantId);
+    if (!(await this.#setName(name, session, tenantId))) return;
+    // The next report of a waiting turn may be hours away.
+    if (session.slot.isBlocked) this.#options.activity.changed(tenantId, session);
+    void this.#improveName(prompt, answer, session, tenantId);
   }
 
   /** Replaces an automatic name by the title that the agent has reported. Never rejects. */
@@ -235,7 +239,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     try {
       const query = await upToDateQuery(storage, sessionId);
       await session.naming.recall(() => readFirstPrompt(query));
-      const name = session.naming.nameFromTitle(title, await readLatestPrompts(query));
+      const name = session.naming.nameFromTitle(title, [...NOTE_OPENINGS, ...(await readLatestPrompts(query))]);
       if (name !== null && (await this.#setName(name, session, tenantId))) activity.changed(tenantId, session);
     } catch (error) {
       logger.warn({ tenantId, sessionId, error }, "naming a session failed");

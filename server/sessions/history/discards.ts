@@ -16,6 +16,10 @@ const UNREPORTED = `SELECT json FROM events WHERE ${IS_UNREPORTED} AND type IN (
 const UNREPORTED_LOSS = `SELECT seq FROM events WHERE ${IS_UNREPORTED} AND type = 'files_lost' LIMIT 1`;
 const LOSS_NOTE =
   "[This session has lost its machine, and continues with the files that were stored last. Recent changes and commits may be missing, and no earlier process runs. Check the files before you rely on them.]";
+const DISCARD_HEADING = "[Since your last turn, the user has changed the working files in the review:";
+
+/** The first lines of the notes that can precede a prompt. */
+export const NOTE_OPENINGS: readonly string[] = [LOSS_NOTE, DISCARD_HEADING];
 
 const OF_DISCARD = `
   SELECT json FROM events
@@ -53,7 +57,7 @@ export function discardNote(events: readonly DiscardEvent[]): string | null {
   );
   if (lines.length === 0) return null;
   return [
-    "[Since your last turn, the user has changed the working files in the review:",
+    DISCARD_HEADING,
     ...lines.slice(0, MAX_LISTED),
     ...(lines.length > MAX_LISTED ? [`- and ${lines.length - MAX_LISTED} more; see git status`] : []),
     "Read these files again before you edit them. Do not repeat discarded changes unless the user asks for them.]",

@@ -1,9 +1,10 @@
 import type { RestoreFileReceived, RestoringHandlers, RewindSessionReceived } from "../../../generated/gateway/handlers.ts";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type KeepAnswer, keepNothing } from "../../core/storage/kept-answer.ts";
 import { modeField } from "../../files/workspace/file-mode.ts";
-import type { FilesService } from "../../files/workspace/files-service.ts";
+import { contentMissing, type FilesService } from "../../files/workspace/files-service.ts";
 import { PrivatePaths } from "../../files/workspace/versions/private-paths.ts";
 import type { RestoreTarget } from "../../files/workspace/versions/staged-restore.ts";
 import { findObstacles } from "../../files/workspace/versions/staged-restore.ts";
@@ -72,6 +73,7 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
           { afterSeq: session.log.lastSeq, forgetsAgent: false, permissions: await this.#permissionsOfMissing(call, path) },
           async (files, left) => {
             if (left.length > 0) {
+              if (version.size <= LIMITS.iterationBytes) throw contentMissing(iteration);
               throw new GatewayError("FILE_TOO_LARGE", `The content is not stored: with ${version.size} bytes, it is too large.`);
             }
             session.append(files.map((file) => ({ type: "file_restored" as const, ...file, userId: membership.userId })));

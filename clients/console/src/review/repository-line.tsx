@@ -7,7 +7,7 @@ import { BranchName } from "./branch-name.tsx";
 import { GitIcon } from "./git-icons.tsx";
 import { HostLink } from "./pull-request/host-link.tsx";
 import { PullRequestLink } from "./pull-request.tsx";
-import { originOf, shortHash } from "./session-origin.ts";
+import { cloningText, originOf, shortHash } from "./session-origin.ts";
 
 /** The repository of a session with its branch and its pull request, or the progress of cloning it. */
 export function RepositoryLine({ session, view }: { session: Session; view: SessionView | null }): JSX.Element | null {
@@ -18,13 +18,8 @@ export function RepositoryLine({ session, view }: { session: Session; view: Sess
         Works directly in {session.cwd}
       </span>
     ) : null;
-  const { name, state, progress = 0 } = origin;
-  if (state === "cloning")
-    return (
-      <span class="soft cut">
-        Cloning {name}: {progress} %
-      </span>
-    );
+  const { name, state } = origin;
+  if (state === "cloning") return <span class="soft cut">{cloningText(origin)}</span>;
   if (state === "failed") return <span class="bad cut">{name} could not be cloned.</span>;
   const { source } = session;
   const checkpoint = view?.checkpoint;

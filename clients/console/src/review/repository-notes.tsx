@@ -9,18 +9,18 @@ import { Dot } from "../ui/status.tsx";
 import { ReviewCard } from "./findings/review-card.tsx";
 import { hasNewFeedback } from "./pull-request/steps.ts";
 import { PullRequestCard } from "./pull-request.tsx";
-import { originOf } from "./session-origin.ts";
+import { cloningText, originOf } from "./session-origin.ts";
 
 /** The progress of cloning, the reason why it has failed, or what the clone lacks. */
 export function CloneNote({ session }: { session: Session }): JSX.Element | null {
   const origin = originOf(session);
   if (origin === undefined) return null;
-  const { name, state, progress = 0, message } = origin;
+  const { name, state, message } = origin;
   if (state === "cloning") {
     return (
       <p class="note">
         <Dot state="working" />
-        Cloning {name}: {progress} %
+        {cloningText(origin)}
       </p>
     );
   }

@@ -8,6 +8,11 @@ export function originOf({ source, repository }: Pick<Session, "source" | "repos
   return source ?? (repository && { ...repository, kind: "github", name: `${repository.owner}/${repository.name}` });
 }
 
+/** Describes a clone that is not ready. One without progress may still wait for a worker. Pure. */
+export function cloningText({ name, progress = 0 }: SessionOrigin): string {
+  return progress === 0 ? `${name} is not cloned yet` : `Cloning ${name}: ${progress} %`;
+}
+
 /** Returns the abbreviated hash of a commit. Pure. */
 export function shortHash(commit: string): string {
   return commit.slice(0, 7);

@@ -96,7 +96,7 @@ test.each(["its own", "another"])("changes that the bucket has missed, and a sta
   const stored = stateAt(first);
   bucket.cut();
   sh(workspace(first), "echo late > late; git add -A; git commit -qm Late");
-  const { turnId } = await client.runTurn(id, "Three");
+  const { turnId, seq } = await client.runTurn(id, "Three");
   await expect.poll(async () => (await fetch(`${first.url}/metrics`)).text()).toContain("unstored_sessions 1");
   const unstored = stateAt(first);
   await first.close();
@@ -110,6 +110,9 @@ test.each(["its own", "another"])("changes that the bucket has missed, and a sta
   await expect.poll(async () => (await next.api("GET", "inbox")).body.items).toMatchObject([{ kind: "filesLost" }]);
   expect((await next.api("GET", `sessions/${id}/changes`)).status).toBe(200);
   expect((await next.api("POST", `sessions/${id}/fork`, {})).status).toBe(201);
+  const { body: fork } = await next.api("POST", `sessions/${id}/fork`, { seq });
+  await next.client.join(fork.id);
+  expect(await next.client.runTurn(fork.id, "Forked")).toMatchObject({ finalText: expect.stringContaining("lost its machine") });
   expect((await next.client.ask({ type: "rewind_session", sessionId: id, turnId })).type).not.toBe("error");
   await next.gateway.close();
 

@@ -1,4 +1,5 @@
-import type { DurableEvent, FileChanged, FileRestored, FileSaved } from "../../../../generated/gateway/types.ts";
+import type { DurableEventBody } from "../../../../generated/gateway/serializers.ts";
+import type { DurableEvent, FileChanged, FileRestored, FileSaved, FilesLost } from "../../../../generated/gateway/types.ts";
 import {
   addEvent,
   type CountedEvent,
@@ -22,6 +23,8 @@ const AGENT_CHANGE = `
 const FIRST_CHECKPOINT = `
   SELECT json ->> '$.checkpoint' AS id, json ->> '$.moment' AS moment FROM events
   WHERE type IN ('checkpoint.created', 'file_changed', 'turn_complete', 'turn_stopped', 'turn_error') ORDER BY seq LIMIT 1`;
+
+const LATER_LOSS = "SELECT json FROM events WHERE seq > ? AND type = 'files_lost' AND json ->> '$.afterSeq' < ? ORDER BY seq LIMIT 1";
 
 type FileEvent = FileChanged | FileRestored | FileSaved;
 
@@ -87,4 +90,13 @@ export async function firstCheckpoint(storage: Storage, sessionId: string): Prom
 export async function isOfFormerAgent(storage: Storage, sessionId: string, seq: number): Promise<boolean> {
   const query = await upToDateQuery(storage, sessionId);
   return (await query(AGENT_CHANGE, [seq])).length > 0;
+}
+
+/** Returns the report for a fork at an event whose files the original has lost later; empty if it has not. */
+export async function inheritedLoss(storage: Storage, sessionId: string, seq: number): Promise<DurableEventBody[]> {
+  const query = await upToDateQuery(storage, sessionId);
+  return (await query<{ json: string }>(LATER_LOSS, [seq, seq])).map(({ json }) => {
+    const { type, afterSeq, storedAt } = JSON.parse(json) as FilesLost;
+    return { type, afterSeq, ...(storedAt !== undefined && { storedAt }) };
+  });
 }

@@ -44,7 +44,7 @@ import type { SessionsService, SessionsServiceOptions } from "../sessions-servic
 import type { AttemptAccess } from "../sharing/attempt-access.ts";
 import { inheritedAccess } from "../sharing/attempt-access.ts";
 import { ForkedFiles } from "./forked-files.ts";
-import { ForkedLog, firstCheckpoint, isOfFormerAgent } from "./forked-log.ts";
+import { ForkedLog, firstCheckpoint, inheritedLoss, isOfFormerAgent } from "./forked-log.ts";
 import { forkCheckpoint, forkEarlierRepository, forkedSource, forkRepository } from "./forked-repository.ts";
 
 export interface SessionForkerOptions
@@ -253,7 +253,8 @@ export class SessionForker {
       after = reached;
     }
     if (isSameAgent && untilSeq < source.log.committedSeq) await this.#admitMode(tenantId, source, record.createdBy, copied.choices);
-    for (const event of added) log.append(event);
+    const loss = untilSeq < source.log.committedSeq ? await inheritedLoss(this.#options.storage, source.record.id, untilSeq) : [];
+    for (const event of [...added, ...loss]) log.append(event);
     await log.whenCommitted(log.lastSeq);
     const { status, inputTokens, outputTokens, cost } = copied.totals;
     Object.assign(record, { status, inputTokens, outputTokens, cost, lastSeq: log.lastSeq });
