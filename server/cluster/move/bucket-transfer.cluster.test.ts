@@ -58,9 +58,9 @@ test("files and keys go from a shared folder to a bucket, through a backup, and 
 
   const [other, dataDir] = [await startCluster(), await temporaryFolder()];
   const folder = { dataDir, filesDir: dataDir, report: vi.fn() };
-  await exportFolder({ ...cluster, ...data, ...folder });
+  await exportFolder({ ...data, ...cluster, ...folder });
   const importWith = async (variables: object) =>
-    importFolder({ ...other, ...(await locateData({ ...other.env, ...variables }, undefined)), ...folder });
+    importFolder({ ...(await locateData({ ...other.env, ...variables }, undefined)), ...other, ...folder });
   await expect(importWith({ ENCRYPTION_KEYS: "" })).rejects.toThrow("ENCRYPTION_KEYS: must be set");
   await importWith({});
   expect(folder.report).toHaveBeenCalledWith(expect.stringContaining("The bucket lacks uploaded files of the tenant acme (1)."));

@@ -10,7 +10,7 @@ export interface ObjectCopy {
   /** Adds a pack to `to`. Not called if it has all objects. */
   readonly receive: (pack: AsyncIterable<Uint8Array>) => Promise<unknown>;
   /** Whether a few objects stay uncompressed, so that a bucket receives only their changed parts. */
-  readonly isPlain?: boolean;
+  readonly isPlain?: boolean | undefined;
   readonly signal: AbortSignal;
 }
 

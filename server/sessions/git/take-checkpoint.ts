@@ -17,7 +17,7 @@ export interface CheckpointRequest extends SnapshotRequest {
   /** Called when the working files have been read. */
   readonly onRead: () => void;
   /** See `ObjectCopy`. */
-  readonly isPlain: boolean;
+  readonly isPlain?: boolean;
 }
 
 /** State of a workspace whose index and files are exactly those of a commit of the mirror. */

@@ -32,7 +32,7 @@ export interface SessionWorkspaceOptions {
 }
 
 /** Share of its duration for which the end of a turn waits for the bucket, and the shortest wait that can succeed, in ms. */
-const STORE_WAIT = { share: 0.05, minMs: 100 };
+const STORE_WAIT = { share: 0.08, minMs: 160 };
 
 /** Prepares the workspace of a session for its agent, and records it before and after each turn, as file versions and checkpoints. */
 export class SessionWorkspace {

@@ -44,7 +44,7 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
     cluster === null ? [] : import("./check-cluster.ts").then(({ checkCluster }) => checkCluster(cluster, config.builtinIdentity !== null)),
   ]);
   // Measuring blocks the thread, so it follows the checks that have time limits.
-  return [runtime, environment, ...results.flat(), ...(await checkSizes(config))];
+  return [runtime, environment, ...results.flat(), ...(config.role === "front" ? [] : await checkSizes(config))];
 }
 
 function lines({ status, message, remedy }: Finding): string {

@@ -6,7 +6,7 @@ import { type SessionFiles, sessionsInFolder } from "./session-files.ts";
 import type { UploadBytes } from "./upload-bytes.ts";
 
 /**
- * Keeps the files of `Layout.files` for all gateways. Services work on that folder, and tell the store before they read and after they
+ * Keeps the files of `Layout.files` for all gateways. Services work on that folder, and call the store before they read and after they
  * have written. In a bucket store the folder is a local copy. In a folder store it is the original, so there is nothing to do.
  */
 export interface FileStore {

@@ -55,10 +55,12 @@ export async function startS3Server({ detached = false } = {}): Promise<S3Server
     await closed;
     await rm(folder, { recursive: true, force: true });
   };
-  // The port opens before objects can be stored.
+  // The port opens before objects can be stored and read.
   for (const deadline = Date.now() + START_MS; server.exitCode === null && Date.now() < deadline; await delay(100)) {
     try {
-      await client.putObject({ Bucket: new URL(await newBucketUrl()).host, Key: "ready", Body: "ready" });
+      const place = { Bucket: new URL(await newBucketUrl()).host, Key: "ready" };
+      await client.putObject({ ...place, Body: "ready" });
+      await (await client.getObject(place)).Body?.transformToString();
       return { port, client, newBucketUrl, stop };
     } catch (error) {
       failure ??= error;
