@@ -41,7 +41,9 @@ const { values: options } = parseArgs({
   },
 });
 const { DATA_DIR: folder = "", PORT: port = "0" } = process.env;
-const roles: readonly Role[] = options.bucket === undefined ? ["all", "all", "all"] : ["front", "worker", "worker", "worker"];
+const everyRole: readonly Role[] = options.bucket === undefined ? ["all", "all", "all"] : ["front", "worker", "worker", "worker"];
+/** A check that limits the agents means those of the whole server, so only one gateway runs any. */
+const roles: readonly Role[] = process.env["MAX_RUNNING_AGENTS"] === "1" ? ["front", "worker"] : everyRole;
 /** Name of the database, and prefix in the bucket. */
 const clusterName = `conformance_${createHash("sha256").update(folder).digest("hex").slice(0, 16)}`;
 const exits: Promise<number>[] = [];
