@@ -3,7 +3,7 @@ import { Readable } from "node:stream";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
-import { invalidField } from "../../core/request/gateway-error.ts";
+import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { SSE_TYPE } from "../../sessions/api/event-streams.ts";
@@ -54,7 +54,13 @@ export class ThreadsOperations implements rest.AgUiThreadsOperations<SessionCall
       return { status: 200, contentType: SSE_TYPE, body: Readable.from([toText(events)]) };
     }
     const sessionId = known ?? (await this.#create(prefix, input, call));
-    const session = await directory.findFor(call.membership, sessionId);
+    const unlessDeleted = async (error: unknown) => {
+      if (error instanceof GatewayError && (await readIdByPrefix(storage, tenantId, prefix)) !== sessionId) return null;
+      throw error;
+    };
+    const session = sessionId === null ? null : await directory.findFor(call.membership, sessionId).catch(unlessDeleted);
+    // A concurrent run has created the session, and has deleted it again if that run was rejected.
+    if (sessionId === null || session === null) return this.run(input, call);
     const inSession = call.forSession(session);
     call.afterReply(() => inSession.replied());
     session.runningRequests++;
@@ -70,9 +76,9 @@ export class ThreadsOperations implements rest.AgUiThreadsOperations<SessionCall
     }
   }
 
-  /** Returns the ID of the new session, or of the one that a concurrent run has created. */
-  async #create(prefix: string, input: rest.AgUiThreadsRunInput, call: SessionCall): Promise<string> {
-    const { sessions, storage } = this.#services;
+  /** Returns the ID of the new session; null if a concurrent run was first. */
+  async #create(prefix: string, input: rest.AgUiThreadsRunInput, call: SessionCall): Promise<string | null> {
+    const { sessions } = this.#services;
     const { tenantId } = call.membership;
     requirePermission(call.membership, "session:create");
     const { body, projectId, visibility = "private", agentType = await sessions.defaultAgent(tenantId, projectId) } = input;
@@ -82,9 +88,8 @@ export class ThreadsOperations implements rest.AgUiThreadsOperations<SessionCall
       await sessions.createSession({ ...fields, type: "create_session" }, call, { id }, () => [expectOnlyWithPrefix(id, prefix)]);
       return id;
     } catch (error) {
-      const other = isConditionFailure(error) ? await readIdByPrefix(storage, tenantId, prefix) : undefined;
-      if (other === undefined) throw error;
-      return other;
+      if (isConditionFailure(error)) return null;
+      throw error;
     }
   }
 }

@@ -2,8 +2,10 @@ import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { UserMessage } from "@ag-ui/client";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { SessionsService } from "../../sessions/api/sessions-service.ts";
 import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { httpAgent, TestPage } from "./testing/test-page.ts";
@@ -36,6 +38,13 @@ test("each user and tenant has a private session for a thread, once, and a new o
   expect(await ada.run()).toEqual([]);
   expect(await ada.say("Again")).toEqual(["user: Again", "assistant: Again"]);
   expect(ada.sessionId).not.toBe(tab.sessionId);
+});
+
+test("a first run creates its session although a concurrent one was first, and has deleted its own again", async () => {
+  const { open } = await setUp("echo");
+  const create = vi.spyOn(SessionsService.prototype, "createSession").mockRejectedValueOnce(new StorageError("condition", "Not first."));
+  onTestFinished(() => create.mockRestore());
+  expect(await open().say("One")).toEqual(["user: One", "assistant: One"]);
 });
 
 test("a first run needs session:create, and leaves no session if it is rejected", async () => {
