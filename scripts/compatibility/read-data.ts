@@ -33,7 +33,8 @@ export async function readData(url: string): Promise<TenantData> {
 
 async function readSession(url: string, id: string): Promise<SessionData> {
   const path = `/sessions/${id}`;
-  const files = (await items(url, `${path}/files?depth=5`)).filter(({ type }) => type === "file");
+  // The index of git has inodes and times.
+  const files = (await items(url, `${path}/files?depth=5`)).filter((file) => file.type === "file" && file.path !== ".git/index");
   const { status: _status, updatedAt: _updatedAt, lastSeq: _lastSeq, ...session } = await restRequest(url, path);
   return {
     session,

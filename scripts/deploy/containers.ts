@@ -98,7 +98,7 @@ export async function expectMoveToWorkers({ shared, move, front, worker }: Deplo
   expect(await start(move).exited).toEqual([0, null]);
   await rm(join(folder, "files"), { recursive: true });
 
-  const [entrance, first] = await Promise.all([whenReady(start(front)), whenReady(start(worker))]);
+  const [first, entrance] = [await whenReady(start(worker)), await whenReady(start(front))];
   // In a sandbox, the user is "agent".
   await runAt(entrance, "whoami >> notes.txt");
   const second = await whenReady(start(worker));
