@@ -56,6 +56,8 @@ test.each(["0", "1.5", "1000000"])("%s is rejected as a number of agents or room
 test("an empty environment starts dev mode on a loopback address", () => {
   expect(readConfig({})).toEqual({
     cluster: null,
+    role: "all",
+    workerLabels: [],
     creditGrants: "tenant",
     drainTime: 600_000,
     drainDelay: 3000,

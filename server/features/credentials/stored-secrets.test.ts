@@ -77,7 +77,7 @@ test("a rotation of several tenants adds up, opens no closed one, and needs the 
     stub({
       rotation: { currentKeyId: async () => "new", rotate },
       gateways: { ...ALONE, serve },
-      storage: { transact },
+      storage: { transact, files: { keys: {} } },
       sessions: { openTenant, isActive: (tenantId: string) => tenantId !== "closed" },
     }),
   );

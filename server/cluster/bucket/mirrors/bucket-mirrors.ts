@@ -30,7 +30,7 @@ export function bucketMirrors({ id, layout, database, bucket, logger }: BucketMi
   return {
     restore: (tenantId, name) => copyOf(tenantId, name).restore(),
     store: (tenantId, name) => copyOf(tenantId, name).store(),
-    update: (tenantId, name, fetch, signal) => copyOf(tenantId, name).update(fetch, signal),
+    update: (tenantId, name, write, signal) => copyOf(tenantId, name).update(write, signal),
     remove: (tenantId, name) => copyOf(tenantId, name).remove(),
     defaultBranch: (tenantId, name) => rowsOf(tenantId).defaultBranch(name),
     sizes: (tenantId) => rowsOf(tenantId).sizes(),

@@ -79,7 +79,7 @@ export class MirrorCopy {
   }
 
   /** See `MirrorFiles.update`. */
-  async update(fetch: () => Promise<void>, signal: AbortSignal): Promise<void> {
+  async update(write: () => Promise<void>, signal: AbortSignal): Promise<void> {
     const { tenantId, name, logger } = this.#options;
     const warn = (error: unknown) => void (signal.aborted || logger.warn({ tenantId, name, error }, "transferring a mirror failed"));
     const fetched = Promise.withResolvers<void>();
@@ -89,7 +89,7 @@ export class MirrorCopy {
     };
     try {
       await untilAborted(this.#inTurn(begin), signal);
-      await fetch();
+      await write();
     } finally {
       this.#fetching = null;
       fetched.resolve();

@@ -31,7 +31,7 @@ export interface MirrorFiles {
   /** Stores the objects of the local mirror that are not stored yet. */
   store(tenantId: string, name: string): Promise<void>;
   /** Runs a function that writes a mirror, between `restore` and `store`, whose failures are only logged. One at a time for each mirror. */
-  update(tenantId: string, name: string, fetch: () => Promise<void>, signal: AbortSignal): Promise<void>;
+  update(tenantId: string, name: string, write: () => Promise<void>, signal: AbortSignal): Promise<void>;
   /** Removes what is stored, but not the local mirror. */
   remove(tenantId: string, name: string): Promise<void>;
   /** Returns the default branch of a stored mirror; null if there is none, as in a folder store. */
@@ -57,7 +57,7 @@ const done = () => Promise.resolve();
 export const FOLDER_MIRRORS: MirrorFiles = {
   restore: done,
   store: done,
-  update: (_tenantId, _name, fetch) => fetch(),
+  update: (_tenantId, _name, write) => write(),
   remove: done,
   defaultBranch: () => Promise.resolve(null),
   sizes: () => Promise.resolve(new Map()),

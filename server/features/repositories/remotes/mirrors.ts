@@ -224,9 +224,9 @@ export class Mirrors {
     }
   }
 
-  #write(remote: Remote, signal: AbortSignal, fetch: () => Promise<void>): Promise<void> {
+  #write(remote: Remote, signal: AbortSignal, write: () => Promise<void>): Promise<void> {
     const { queue, files } = this.#options;
-    return queue.run(mirrorKey(remote), () => files.update(remote.tenantId, basename(remote.mirror), fetch, signal));
+    return queue.run(mirrorKey(remote), () => files.update(remote.tenantId, basename(remote.mirror), write, signal));
   }
 
   #creationsOf(tenantId: string): BulkheadPolicy {
