@@ -46,7 +46,7 @@ export function readCluster(
   const urls = readUrls(env, ofValues);
   if (!env["DATABASE_URL"]) return null;
   problems.push(...ofValues);
-  if (!FILES_DIR && !env["OBJECTS_URL"]) {
+  if (!FILES_DIR && bucket === null) {
     problems.push("FILES_DIR: must be set together with DATABASE_URL, unless OBJECTS_URL names a bucket for all files.");
   }
   const files = FILES_DIR
