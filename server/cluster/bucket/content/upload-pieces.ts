@@ -5,7 +5,7 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { withTemporaryPath } from "../../../core/storage/data-folder/temporary-path.ts";
-import type { ObjectStore } from "../../../core/storage/file-store/object-store.ts";
+import { type ObjectStore, sweepObjects } from "../../../core/storage/file-store/object-store.ts";
 import type { UploadBytes, UploadKey } from "../../../core/storage/file-store/upload-bytes.ts";
 import type { S3Store } from "../../../files/uploads/objects/s3-store.ts";
 import type { Database, Query } from "../../database/database.ts";
@@ -95,10 +95,7 @@ export class UploadPieces implements UploadBytes {
   async sweep(tenantId: string, before: number): Promise<string[]> {
     const rows = await this.#read<{ id: string; name: string }>(PIECES_OF_TENANT, [tenantId]);
     const used = new Set(rows.map(({ name }) => name));
-    for await (const { hash, storedAt } of this.#objects.list(tenantId)) {
-      if (!used.has(hash) && storedAt < before) await this.#objects.remove(tenantId, hash);
-    }
-    await this.#objects.removeUnfinished(tenantId, before);
+    await sweepObjects(this.#objects, tenantId, used, before);
     return [...new Set(rows.map(({ id }) => id))];
   }
 

@@ -1,6 +1,7 @@
 import type { Logger } from "../../../core/observability/logger.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { MirrorFiles } from "../../../core/storage/file-store/file-store.ts";
+import { sweepObjects } from "../../../core/storage/file-store/object-store.ts";
 import type { S3Store } from "../../../files/uploads/objects/s3-store.ts";
 import type { Database } from "../../database/database.ts";
 import { MirrorCopy } from "./mirror-copy.ts";
@@ -38,10 +39,7 @@ export function bucketMirrors({ id, layout, database, bucket, logger }: BucketMi
       const [rows, before] = [rowsOf(tenantId), now - UNUSED_MS];
       await rows.removeReplaced();
       const used = new Set(keysOf(await rows.packs()));
-      for await (const { hash, storedAt } of objects.list(tenantId)) {
-        if (storedAt < before && !used.has(hash)) await objects.remove(tenantId, hash);
-      }
-      await objects.removeUnfinished(tenantId, before);
+      await sweepObjects(objects, tenantId, used, before);
     },
   };
 }

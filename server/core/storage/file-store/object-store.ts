@@ -40,3 +40,11 @@ export interface ObjectStore {
   check(): Promise<void>;
   close(): void;
 }
+
+/** Removes the unused objects and the unfinished writes of a tenant. @param before younger ones stay, in Unix milliseconds */
+export async function sweepObjects(store: ObjectStore, tenantId: string, used: ReadonlySet<string>, before: number): Promise<void> {
+  for await (const { hash, storedAt } of store.list(tenantId)) {
+    if (!used.has(hash) && storedAt < before) await store.remove(tenantId, hash);
+  }
+  await store.removeUnfinished(tenantId, before);
+}
