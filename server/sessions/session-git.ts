@@ -28,7 +28,7 @@ export function rebuilder({ layout }: Storage, launchSettings: LaunchSettings): 
   return async (session) => {
     const { tenantId, id } = session.log;
     if (!(await new SetupFiles(layout, id).isDue())) return;
-    const place = { workspace: layout.workspace(id), filesPlaced: (folder: string) => session.filesPlaced(folder) };
+    const place = { workspace: layout.workspace(id), filesPlaced: (folder: string) => session.workspace.filesPlaced(folder) };
     await launchSettings.collect({ ...place, tenantId, session: session.record, signal: new AbortController().signal, isTerminal: true });
   };
 }

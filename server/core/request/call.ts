@@ -14,8 +14,8 @@ export interface SessionRef {
   readonly log: { readonly committedSeq: number };
   /** See `SessionRuntime.deletion`. */
   readonly deletion?: Promise<void> | null;
-  /** See `SessionRuntime.restoreWorkspace`. */
-  restoreWorkspace?(): Promise<void>;
+  /** See `SessionWorkspace`. */
+  readonly workspace?: { restore(): Promise<void> };
 }
 
 /** Context of an HTTP request. */

@@ -99,9 +99,9 @@ async function fork(parts: ComparisonParts, origin: SessionRuntime, input: Compa
   if (!isComplete) {
     if (attempt.step.isStopped) return;
     const call = await callFor(parts, input, attempt.step.requester, origin);
-    await origin.restoreFolder();
+    await origin.workspace.restoreFolder();
     const seq = progress.seq ?? (await presentSeq(parts, call));
-    await origin.storeFolder();
+    await origin.workspace.storeFolder();
     // An incomplete fork has been deleted, and the ID of a deleted session cannot be used again.
     const sessionId = attempt.fork === "begun" ? randomUUID() : attempt.sessionId;
     await store.change(input, (changed) => {

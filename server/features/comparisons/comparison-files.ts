@@ -50,10 +50,10 @@ export class ComparisonFiles {
       const copied = await new CheckpointHistory(storage).newest(fork);
       return copied === null ? null : { ...unchanged, checkpoint: copied };
     }
-    await fork.restoreFolder();
+    await fork.workspace.restoreFolder();
     const checkpoint = await sessions.git.checkpoints.take(tenantId, fork, signal);
     if (checkpoint === null) return null;
-    await fork.storeFolder();
+    await fork.workspace.storeFolder();
     await copyFromFork({ tenantId, sessionId, forkId: fork.record.id, id: checkpoint.id, head: checkpoint.head }, signal);
     return { ...unchanged, checkpoint: checkpoint.id };
   }
@@ -67,11 +67,11 @@ export class ComparisonFiles {
   ): Promise<AttemptFiles> {
     const { storage, sessions } = this.#options;
     if (base === null) return { snapshot: null };
-    await session.restoreFolder();
+    await session.workspace.restoreFolder();
     const checkpoint = await sessions.git.checkpoints.current(tenantId, session, signal);
     if (checkpoint === null) throw noRepository();
     // Other gateways test and show the result.
-    await session.storeFolder();
+    await session.workspace.storeFolder();
     const side = { sessionId: session.record.id, checkpoint: checkpoint.id, skippedPath: checkpoint.skipped[0]?.path };
     return CheckpointDiff.read(storage.files.sessions, tenantId, [base, side], (diff) => this.#describe(tenantId, settings, side, diff));
   }

@@ -26,9 +26,9 @@ export function comparisonsModule(context: ModuleContext, { sessions, files: { u
   const { storage, gateways, logger, now } = context;
   const store = new ComparisonStore(storage, now);
   const copyFromFork: ComparisonFilesOptions["copyFromFork"] = sessions.owners.define("comparison.base", async (origin, request) => {
-    await origin.restoreFolder();
+    await origin.workspace.restoreFolder();
     await sessions.git.checkpoints.copyFromFork(request.tenantId, origin.record, request.forkId, request);
-    await origin.storeFolder();
+    await origin.workspace.storeFolder();
     return null;
   });
   let loaded: Promise<TestRunner> | undefined;

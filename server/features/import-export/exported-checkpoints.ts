@@ -29,7 +29,7 @@ export async function takeExportedState(
   signal?: AbortSignal,
 ): Promise<ExportedState> {
   try {
-    if (session.lacksFolder) await session.restoreFolder();
+    if (session.workspace.lacksFolder) await session.workspace.restoreFolder();
     const checkpoint = await git.checkpoints.take(tenantId, session, signal);
     await session.log.whenCommitted(session.log.lastSeq);
     if (!checkpoint?.head || session.record.inPlaceFolder !== null) return { current: checkpoint?.id ?? null, otherRefs: [] };

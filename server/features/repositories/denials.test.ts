@@ -44,7 +44,7 @@ test("moving a repository needs credential:manage if it keeps its credential", a
 test("an automation proposes work only for a member, and none of a private session", async () => {
   const run = (name: "commit" | "propose", visibility: string, current: () => Promise<Member | null>) => {
     const define = (_name: string, operation: (...call: unknown[]) => unknown) => (work: unknown) =>
-      operation({ record: { visibility }, restoreFolder: () => null }, work);
+      operation({ record: { visibility }, workspace: { restoreFolder: () => null } }, work);
     const parts = { owners: { define }, members: { current }, diffs: { ofBranch: pass }, pullRequests: { propose: pass } };
     return unattendedProposals(stub(parts))[name](stub({ commit: "commit", body: "" }));
   };

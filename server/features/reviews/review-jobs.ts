@@ -147,7 +147,7 @@ async function runFix(parts: ReviewParts, author: SessionRuntime, step: Step, si
   });
   const checkpoint = end && (await checkpoints.ofTurn(author, end.turnId))?.after;
   // Another worker may test it.
-  await author.storeFolder();
+  await author.workspace.storeFolder();
   await store.change(step, (changed) => {
     spend(changed, costOf(usage));
     if (end === null || state !== "completed") return interrupt(changed, error);

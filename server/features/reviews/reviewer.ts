@@ -31,7 +31,7 @@ export async function forkReviewer(parts: ReviewParts, author: SessionRuntime, k
   let sessionId = review.reviewerSessionId;
   if (sessionId === undefined || !(isForked || (await sessions.background.summary({ ...key, sessionId }).catch(nullIfDeleted)))) {
     const call = await callFor(parts, key, review.requester, author);
-    await author.restoreFolder();
+    await author.workspace.restoreFolder();
     // An incomplete fork has been deleted, and the ID of a deleted session cannot be used again.
     sessionId = randomUUID();
     await store.change(key, (changed) => Object.assign(changed, { reviewerSessionId: sessionId }));
@@ -123,7 +123,7 @@ async function withTests(
   const relativePath = (path: string) => posix.normalize(path.split(workspace.slice(workspace.indexOf(id)).concat("/")).at(-1) ?? path);
   const paths = answer.findings.map(({ testPath }) => testPath && relativePath(testPath));
   const checkpoint = (await checkpoints.ofTurn(reviewer, turnId))?.after ?? work.checkpoint;
-  await reviewer.restoreFolder();
+  await reviewer.workspace.restoreFolder();
   // The store of a fork has all objects of its original.
   const between = (from: string, to: string) =>
     CheckpointDiff.open(layout, { sessionId: id, checkpoint: from }, { sessionId: id, checkpoint: to });

@@ -95,7 +95,7 @@ export class ReviewsOperations implements rest.ReviewsOperations<SessionCall> {
       if (reproduced(before).length === 0) throw new GatewayError("INVALID_STATE", "The review has no reproduced findings to test again.");
       const checkpoint = await reportingGitErrors(() => this.#parts.sessions.git.checkpoints.take(membership.tenantId, session));
       if (checkpoint === null) throw noRepository();
-      await session.storeFolder();
+      await session.workspace.storeFolder();
       return this.#change(call, before, "review.retested", (review) => {
         review.allowance = { rounds: 0 };
         confirm(review, { checkpoint: checkpoint.id, seq: session.log.lastSeq }, reproduced(review));

@@ -89,7 +89,7 @@ export class Reviews {
     const { session, membership } = call;
     const { id = randomUUID(), settings, maxCost, allowance } = request;
     return this.exclusively(call, async () => {
-      if (session.lacksFolder) await session.restoreFolder();
+      if (session.workspace.lacksFolder) await session.workspace.restoreFolder();
       session.assertBetweenTurns();
       const agentType = request.agentType ?? (await this.#defaultReviewer(call));
       const terms = {
@@ -105,7 +105,7 @@ export class Reviews {
       await sessions.forker.whenCloned(call);
       const { files, ...work } = await reportingGitErrors(() => this.#readWork(call, request, true));
       if (files.length === 0) return null;
-      await session.storeFolder();
+      await session.workspace.storeFolder();
       const review: StoredReview = {
         ...{ id, sessionId: session.record.id, ...terms, ...work, state: "reviewing", step: 1, due: [], findings: [] },
         restrictions: restrictionsFor(session.record),

@@ -150,7 +150,7 @@ export class FilesService implements FilesHandlers<Call> {
   }
 
   async #workspace(session: SessionRef): Promise<string> {
-    await session.restoreWorkspace?.();
+    await session.workspace?.restore();
     return projectFolder(session.record) ?? this.#storage.layout.workspace(session.record.id);
   }
 }

@@ -19,7 +19,7 @@ test("a start that was abandoned while its workspace was prepared starts no agen
   slow.resolve();
   // The first start continues after its launch settings, and first stores the versions of the files.
   await new Promise(setImmediate);
-  await session.filesPlaced("");
+  await session.workspace.filesPlaced("");
   await new Promise(setImmediate);
   agents.context?.settingsChanged(scriptedSettings("plan"));
   expect([starts, agents.started, session.settings?.modes?.currentModeId]).toEqual([2, 1, "plan"]);

@@ -79,7 +79,7 @@ export class ConversationsService implements ConversationsHandlers<SessionCall> 
         if (isOtherAgent) await this.#replaceAgent(call);
       };
       // A restore without files discards the agent's memory exactly if the event is committed, also after a crash.
-      const forget = () => session.restoreFiles([], { afterSeq: log.lastSeq, forgetsAgent: true }, commit, call.logger);
+      const forget = () => session.workspace.restoreFiles([], { afterSeq: log.lastSeq, forgetsAgent: true }, commit, call.logger);
       return session.betweenTurns(true, () => this.#options.copies.after(call, "cleared", forget), false);
     });
     // The start of the agent reports a failure.

@@ -9,6 +9,6 @@ test.each([
   ["a cluster", true, true, null],
 ])("the path of a workspace on %s", async (_, isDevelopment, hasCopies, path) => {
   const operations = new SessionFoldersOperations({ hasCopies, workspace: (_id) => "/" } as Layout, isDevelopment);
-  const call = { session: { restoreWorkspace: async () => {}, record: { id: "a", inPlaceFolder: null } } } as SessionCall;
+  const call = { session: { workspace: { restore: async () => {} }, record: { id: "a", inPlaceFolder: null } } } as SessionCall;
   expect((await operations.read({ sessionId: "a" }, call)).body).toEqual({ path });
 });

@@ -16,7 +16,7 @@ export class SessionFoldersOperations implements rest.SessionFoldersOperations<S
   }
 
   async read(_input: rest.SessionFoldersReadInput, { session }: SessionCall) {
-    if (this.#isOwnMachine) await session.restoreWorkspace();
+    if (this.#isOwnMachine) await session.workspace.restore();
     const path = this.#isOwnMachine ? await realpath(workspaceOf(this.#layout, session.record)).catch(nullIfAbsent) : null;
     return { status: 200, body: { path } } as const;
   }

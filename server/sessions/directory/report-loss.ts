@@ -21,7 +21,7 @@ export async function reportLoss(storage: Storage, session: SessionRuntime, loss
   if (stored !== null) await memory.write(JSON.stringify({ ...stored, attempts: 0 }));
   await (await import("../../agents/podium/open-instance.ts")).markAsWorking(memory);
   // Otherwise the next turn reports the older files as its own changes.
-  await session.filesPlaced("").catch(() => undefined);
+  await session.workspace.filesPlaced("").catch(() => undefined);
   if (!isReported) session.append([{ type: "files_lost", ...loss }]);
   await log.whenCommitted(log.lastSeq);
 }

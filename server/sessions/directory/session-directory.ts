@@ -172,7 +172,7 @@ export class SessionDirectory {
         const runtime = this.#builder.build(record, log, NO_TURNS, log.lastSeq === 0);
         runtime.endForkedTurn(openTurn);
         this.#memory.add(tenantId, record.id, Promise.resolve(runtime));
-        await Promise.all([log.whenCommitted(log.lastSeq), runtime.storeFolder()]);
+        await Promise.all([log.whenCommitted(log.lastSeq), runtime.workspace.storeFolder()]);
         await this.#services.storage.transact({ kind: "registry", tenantId }, [
           setSessionFields(record.id, { isCopying: false }),
           ...keep(record),

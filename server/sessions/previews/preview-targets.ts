@@ -68,7 +68,7 @@ export class PreviewTargets {
     }
     return {
       connect: (port) => hosts.connect(sessionId, port),
-      openFile: (path) => session.restoreWorkspace().then(() => openPreviewFile(workspaceOf(layout, record), path, closed)),
+      openFile: (path) => session.workspace.restore().then(() => openPreviewFile(workspaceOf(layout, record), path, closed)),
     };
   }
 

@@ -37,7 +37,7 @@ export class SessionPreviewsOperations implements rest.SessionPreviewsOperations
     const origin = hosts.originOf(sessionId, port, http.gatewayUrl);
     if (session.record.archived) throw sessionArchived();
     if (path === undefined) await session.scope.admit(call);
-    else await session.restoreWorkspace().then(() => openPreviewFile(workspaceOf(layout, session.record), path, http.closed));
+    else await session.workspace.restore().then(() => openPreviewFile(workspaceOf(layout, session.record), path, http.closed));
     const first =
       path === undefined ? (page ?? "/") : `/${normalizePath(path).toWellFormed().split("/").map(encodeURIComponent).join("/")}`;
     const ancestors = hosts.ancestorsFor(http.gatewayUrl);

@@ -111,7 +111,7 @@ export class ProcessStarter {
     const { launchSettings, storage } = this.#options;
     await createWorkspace(storage.layout, session.record.id);
     const signal = AbortSignal.timeout(CLONE_MS);
-    const filesPlaced = (folder: string) => session.filesPlaced(folder);
+    const filesPlaced = (folder: string) => session.workspace.filesPlaced(folder);
     const starting = { tenantId, session: session.record, workspace, filesPlaced, signal, isTerminal: true };
     const { home, ...provided } = await launchSettings.collect(starting).catch((error: unknown) => {
       if (signal.aborted)

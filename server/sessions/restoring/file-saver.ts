@@ -42,7 +42,10 @@ export class FileSaver {
       const content = await receive(body.bytes, source);
       await persisted(session, (onRecorded) =>
         session.besideTurns(async () => {
-          saved = await session.saveFile({ path, source, ...content, preconditions: { ifMatch, ifNoneMatch } }, membership.userId);
+          saved = await session.workspace.saveFile(
+            { path, source, ...content, preconditions: { ifMatch, ifNoneMatch } },
+            membership.userId,
+          );
           await onRecorded();
         }),
       );

@@ -111,7 +111,9 @@ export class RepositoryRewinder {
     });
     // Otherwise the next turn reports what git has written as its own changes.
     if (checkpoint !== undefined) {
-      await session.filesPlaced("").catch((error: unknown) => logger.warn({ error }, "storing the versions of rewound files failed"));
+      await session.workspace
+        .filesPlaced("")
+        .catch((error: unknown) => logger.warn({ error }, "storing the versions of rewound files failed"));
     }
     await attempt("The state after the rewind was not stored.", () => checkpoints.take(tenantId, session));
     await session.log.whenCommitted(session.log.lastSeq);

@@ -68,7 +68,7 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
         const mode = await this.#options.files.modeOf(session, path, iteration);
         newest = versions.at(-1)?.iteration ?? iteration;
         const target: RestoreTarget = { path, size: version.size, hash: version.hash, ...modeField(mode), obstacles };
-        await session.restoreFiles(
+        await session.workspace.restoreFiles(
           [target],
           { afterSeq: session.log.lastSeq, forgetsAgent: false, permissions: await this.#permissionsOfMissing(call, path) },
           async (files, left) => {

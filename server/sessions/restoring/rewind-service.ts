@@ -97,7 +97,8 @@ export class RewindService {
     const files = await planRewind(layout, session.record, query, start);
     const restored = new Set(files.targets.map(({ path }) => path));
     if (await wasLastTurnInterrupted(query, start.seq - 1)) {
-      for (const path of await session.unrecordedFiles(repository?.present ?? null)) if (!restored.has(path)) files.left.add(path);
+      for (const path of await session.workspace.unrecordedFiles(repository?.present ?? null))
+        if (!restored.has(path)) files.left.add(path);
     }
     const workspace = workspaceOf(layout, session.record);
     const scope =
@@ -126,7 +127,7 @@ export class RewindService {
     const rewound = { type: "session_rewound", fromTurnId: start.turnId, afterSeq: start.seq - 1, userId, ...checkpoint } as const;
     const afterSeq = session.log.lastSeq;
     const restoreFiles = () =>
-      session.restoreFiles(
+      session.workspace.restoreFiles(
         plan.files.targets,
         { afterSeq, forgetsAgent: true, permissions },
         (files, left) => {

@@ -11,22 +11,18 @@ import { TurnCharges, type TurnCredits } from "../../billing/turn-charges.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { FileActivity } from "../../core/storage/file-store/session-files.ts";
 import type { OpenTurns } from "../../core/storage/projections/session-database.ts";
-import { FileEditor, type SaveReport } from "../../files/workspace/versions/file-editor.ts";
 import { FileVersions } from "../../files/workspace/versions/file-versions.ts";
-import type { FileSave, SaveResult } from "../../files/workspace/versions/save-file.ts";
 import { AgentDriver } from "../agent/agent-driver.ts";
 import type { SessionDriver } from "../agent/session-driver.ts";
 import { LastSettings } from "../agent/settings/last-settings.ts";
 import { TurnHosts } from "../agent/turn-hosts.ts";
 import { CredentialScopeGuard } from "../credential-scope.ts";
 import { assertPlaced, sessionArchived, sessionChanging, sessionNotFound, turnInProgress } from "../errors.ts";
-import type { TakenCheckpoint } from "../git/checkpoint.ts";
-import { CheckpointFiles, readingOf } from "../git/checkpoint-files.ts";
+import { CheckpointFiles } from "../git/checkpoint-files.ts";
 import type { FormerAgent } from "../hosting/agent-hosts.ts";
 import { type ContinuedTurn, continuedState, passOn } from "../hosting/continue-session.ts";
 import type { Subscriber } from "../log/broadcaster.ts";
 import type { SessionLog } from "../log/session-log.ts";
-import { SetupFiles } from "../reduction/setup-files.ts";
 import { SessionNaming } from "../session-naming.ts";
 import { type SessionRecord, toSession } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
@@ -84,6 +80,7 @@ export class SessionRuntime {
   readonly turn: TurnControl;
   readonly agent: AgentControl;
   readonly slot: AgentSlot;
+  readonly workspace: SessionWorkspace;
   readonly naming: SessionNaming;
   readonly scope: CredentialScopeGuard;
   /** The settings that the agent reported last, for clients. */
@@ -107,9 +104,7 @@ export class SessionRuntime {
   /** The agent if it runs in the gateway; null if it runs in an agent host. */
   #localAgent: DrivenAgent | null = null;
   readonly #files: FileVersions;
-  readonly #editor: FileEditor;
   readonly #telemetry: SessionTelemetry;
-  readonly #workspace: SessionWorkspace;
   #driver: SessionDriver;
   readonly #projection: SessionProjection;
   readonly #intake: TurnIntake;
@@ -135,7 +130,6 @@ export class SessionRuntime {
     this.#logger = logger;
     const checkpoints = new CheckpointFiles(storage.layout, sessionId);
     this.#files = new FileVersions(storage, sessionId, { isNew, hasRunTurns, project: record, checkpoints });
-    this.#editor = new FileEditor(this.#files);
     this.#telemetry = new SessionTelemetry(services, tenantId, record);
     this.#projection = new SessionProjection(record);
     this.lastSettings = new LastSettings({ storage, sessionId, isNew, logger });
@@ -166,7 +160,7 @@ export class SessionRuntime {
     this.#loop = loop;
     storage.files.sessions.follow(sessionId, () => ({
       writer: this.#writer,
-      isEndingTurn: this.#workspace.isEndingTurn,
+      isEndingTurn: this.workspace.isEndingTurn,
       seq: log.lastSeq,
       isCloning: (record.source ?? record.repository)?.state === "cloning",
     }));
@@ -177,7 +171,7 @@ export class SessionRuntime {
     const change = () => (loop.state.isHeld ? null : this.#change);
     this.#intake = new TurnIntake({ services, loop, log, charges, hosts, logger, isNew, change });
     const workspace = new SessionWorkspace({ services, session: this, loop, files: this.#files, lastSettings: this.lastSettings, logger });
-    this.#workspace = workspace;
+    this.workspace = workspace;
     this.#driver = this.#createDriver();
     const driver = () => this.#driver;
     this.agent = new AgentControl({ record, loop, log, driver, approvers, assertPlaced: () => this.assertPlaced() });
@@ -194,13 +188,13 @@ export class SessionRuntime {
     // The agents of a tenant can change while a session is loaded. All of them outlive the gateway.
     const { operator } = services.catalogues;
     this.#localAgent = operator.entries.has(agentType) && operator.outliving(agentType) === null ? operator.driven(agentType) : null;
-    if (this.#localAgent !== null) return this.#localDriver(this.#localAgent, this.#workspace);
+    if (this.#localAgent !== null) return this.#localDriver(this.#localAgent);
     return new RemoteDriver({
       services,
       agentType,
       loop: this.#loop,
       log: this.log,
-      workspace: this.#workspace,
+      workspace: this.workspace,
       charges: this.#charges,
       turnHosts: this.#hosts,
       turn: this.turn,
@@ -220,13 +214,13 @@ export class SessionRuntime {
   }
 
   /** Creates the driver of an agent in the gateway. It takes functions, because it also runs in agent hosts, which have no services. */
-  #localDriver(agent: DrivenAgent, workspace: SessionWorkspace): AgentDriver {
+  #localDriver(agent: DrivenAgent): AgentDriver {
     return new AgentDriver({
       agent,
       log: this.log,
-      files: workspace,
+      files: this.workspace,
       prepareWorkspace: async (signal) => ({
-        ...(await workspace.prepare(signal)),
+        ...(await this.workspace.prepare(signal)),
         mcpToken: (request) => this.#mcpToken(request),
         readConfig: (key) => this.#readConfig(key),
       }),
@@ -302,7 +296,7 @@ export class SessionRuntime {
   }
 
   get #writer(): FileActivity["writer"] {
-    if (this.#loop.state.active !== null && this.#loop.state.active.phase !== "starting" && !this.#workspace.isEndingTurn) return "turn";
+    if (this.#loop.state.active !== null && this.#loop.state.active.phase !== "starting" && !this.workspace.isEndingTurn) return "turn";
     const processes = this.#services.hosts.processesOf(this.record.id)?.sessions.get(this.record.id)?.items;
     return this.#change !== null || processes?.some(({ exitCode }) => exitCode === undefined) ? "other" : null;
   }
@@ -421,7 +415,7 @@ export class SessionRuntime {
     try {
       if (how === "hold") this.#loop.dispatch({ kind: "hold", isHeld: true });
       if (how === "close") await this.close("rewound");
-      await (this.isHeld && !usesWorkspace ? this.#services.storage.files.sessions.restore(this.record.id) : this.restoreWorkspace());
+      await (this.isHeld && !usesWorkspace ? this.#services.storage.files.sessions.restore(this.record.id) : this.workspace.restore());
       await this.#services.storage.files.sessions.expectChanges(this.record.id);
       await change();
     } finally {
@@ -461,69 +455,13 @@ export class SessionRuntime {
       this.lastSettings.apply(event, appended);
       this.mayHaveDiscards ||= event.type === "session_rewound" || event.type === "files_lost" || event.type.startsWith("changes.");
       this.mayBeCleared ||= event.type === "conversation.started";
-      if (event.type !== "process.output") this.touchFolder();
+      if (event.type !== "process.output") this.workspace.touchFolder();
     }
   }
 
-  /** Reports that the session's folder may have changed. */
-  touchFolder(): void {
-    this.#services.storage.files.sessions.touch(this.record.id);
-  }
-
-  /** Whether `restoreFolder` has anything to do. */
-  get lacksFolder(): boolean {
-    return this.isHeld || this.#services.storage.files.sessions.isMissing(this.record.id);
-  }
-
-  /** See `SessionFiles.restore`. @throws GatewayError OWNER_UNAVAILABLE, OBJECTS_UNAVAILABLE */
-  restoreFolder(): Promise<void> | null {
-    this.assertPlaced();
-    return this.#services.storage.files.sessions.restore(this.record.id);
-  }
-
-  /**
-   * Records that another program than the agent has placed, changed or removed files in a folder of the workspace (`""` for the whole), so
-   * that no turn reports them as its own changes.
-   */
+  /** See `SessionWorkspace`. */
   filesPlaced(folder: string): Promise<void> {
-    return this.#files.captureBaseline(folder);
-  }
-
-  /** See `ReducedWorkspaces.restore`. */
-  async restoreWorkspace(): Promise<void> {
-    if (this.lacksFolder) await this.restoreFolder();
-    return this.#services.workspaces.restore(this.log.tenantId, this.record);
-  }
-
-  /** See `SessionFiles.store`. */
-  storeFolder(): Promise<void> {
-    return this.#services.storage.files.sessions.store(this.log.tenantId, this.record.id);
-  }
-
-  /** Records that a clone has filled the workspace. Before the first turn, the start of the agent reads all files anyway. */
-  async cloned(stop: AbortSignal): Promise<void> {
-    if (this.#files.hasRunTurns) await this.#files.captureBaseline("", stop);
-  }
-
-  /** Restores files of the workspace. See `FileEditor`. */
-  restoreFiles(...restore: Parameters<FileEditor["restore"]>): Promise<void> {
-    return this.#editor.restore(...restore);
-  }
-
-  /** Saves a user's content as a file of the workspace, and appends the events. See `FileEditor`. */
-  saveFile(save: FileSave, userId: string): Promise<SaveResult> {
-    const turnId = () => this.#loop.state.active?.turn.turnId;
-    const report: SaveReport = {
-      isInTurn: () => turnId() !== undefined,
-      changed: (change) => this.append([{ type: "file_changed", turnId: turnId() ?? "", ...change }]),
-      saved: (file) => this.append([{ type: "file_saved", ...file, userId }]),
-    };
-    return new SetupFiles(this.#services.storage.layout, this.record.id).saving(() => this.#editor.save(save, report));
-  }
-
-  /** Returns the files of the workspace that differ from their newest version. @param present a checkpoint of its present state */
-  unrecordedFiles(present: TakenCheckpoint | null): Promise<string[]> {
-    return this.#files.unrecordedPaths(readingOf(present));
+    return this.workspace.filesPlaced(folder);
   }
 
   /** Shuts down an idle agent. No-op while the agent is starting or a turn is running or queued. */

@@ -4,7 +4,9 @@ import type { Logger } from "../../core/observability/logger.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { keepFileOfAgent } from "../../files/workspace/kept-files.ts";
+import { FileEditor, type SaveReport } from "../../files/workspace/versions/file-editor.ts";
 import type { CaptureReport, FileChange, FileVersions } from "../../files/workspace/versions/file-versions.ts";
+import type { FileSave, SaveResult } from "../../files/workspace/versions/save-file.ts";
 import { createWorkspace } from "../../files/workspace/workspace.ts";
 import type { AgentEnvironment } from "../agent/agent-driver.ts";
 import { MemoryFile, transcriptFiles } from "../agent/agent-files.ts";
@@ -12,19 +14,27 @@ import { mergeLaunchSettings } from "../agent/launch-settings.ts";
 import { NO_CHOICES, type WantedSetting, wantedSettings } from "../agent/settings/chosen-settings.ts";
 import type { LastSettings } from "../agent/settings/last-settings.ts";
 import { readChoices } from "../agent/settings/read-choices.ts";
+import type { TakenCheckpoint } from "../git/checkpoint.ts";
 import { readingOf } from "../git/checkpoint-files.ts";
 import type { CheckpointedSession } from "../git/checkpoints.ts";
 import { discardNote, lossNote, unreportedDiscards } from "../history/discards.ts";
 import { EarlierConversation } from "../history/earlier-conversation.ts";
 import { countMessagesBefore, readConversationStart, upToDateQuery } from "../history/history.ts";
 import { summaryNote } from "../history/summaries.ts";
+import { SetupFiles } from "../reduction/setup-files.ts";
 import { workspaceOf } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
 import type { SessionLoop } from "./session-loop.ts";
 
 export interface SessionWorkspaceOptions {
   readonly services: SessionServices;
-  readonly session: CheckpointedSession & { hadProcesses: boolean; mayHaveDiscards: boolean; readonly mayBeCleared: boolean };
+  readonly session: CheckpointedSession & {
+    hadProcesses: boolean;
+    mayHaveDiscards: boolean;
+    readonly mayBeCleared: boolean;
+    readonly isHeld: boolean;
+    assertPlaced(): void;
+  };
   readonly loop: SessionLoop;
   readonly files: FileVersions;
   readonly lastSettings: LastSettings;
@@ -34,19 +44,86 @@ export interface SessionWorkspaceOptions {
 /** Share of its duration for which the end of a turn waits for the bucket, and the shortest wait that can succeed, in ms. */
 const STORE_WAIT = { share: 0.08, minMs: 160 };
 
-/** Prepares the workspace of a session for its agent, and records it before and after each turn, as file versions and checkpoints. */
+/** The files of a session: restores and edits them, prepares them for its agent, and records them before and after each turn. */
 export class SessionWorkspace {
   readonly #options: SessionWorkspaceOptions;
+  readonly #session: SessionWorkspaceOptions["session"];
+  readonly #folders: SessionServices["storage"]["files"]["sessions"];
+  readonly #editor: FileEditor;
   /** ID of the last turn whose files were captured. */
   #captured: string | undefined;
 
   constructor(options: SessionWorkspaceOptions) {
     this.#options = options;
+    this.#session = options.session;
+    this.#folders = options.services.storage.files.sessions;
+    this.#editor = new FileEditor(options.files);
   }
 
   /** See `FileActivity`. */
   get isEndingTurn(): boolean {
-    return this.#captured !== undefined && this.#captured === this.#options.session.state.active?.turn.turnId;
+    return this.#captured !== undefined && this.#captured === this.#session.state.active?.turn.turnId;
+  }
+
+  /** Reports that the session's folder may have changed. */
+  touchFolder(): void {
+    this.#folders.touch(this.#session.record.id);
+  }
+
+  /** Whether `restoreFolder` has anything to do. */
+  get lacksFolder(): boolean {
+    return this.#session.isHeld || this.#folders.isMissing(this.#session.record.id);
+  }
+
+  /** See `SessionFiles.restore`. @throws GatewayError OWNER_UNAVAILABLE, OBJECTS_UNAVAILABLE */
+  restoreFolder(): Promise<void> | null {
+    this.#session.assertPlaced();
+    return this.#folders.restore(this.#session.record.id);
+  }
+
+  /**
+   * Records that another program than the agent has placed, changed or removed files in a folder of the workspace (`""` for the whole), so
+   * that no turn reports them as its own changes.
+   */
+  filesPlaced(folder: string): Promise<void> {
+    return this.#options.files.captureBaseline(folder);
+  }
+
+  /** See `ReducedWorkspaces.restore`. */
+  async restore(): Promise<void> {
+    if (this.lacksFolder) await this.restoreFolder();
+    return this.#options.services.workspaces.restore(this.#session.log.tenantId, this.#session.record);
+  }
+
+  /** See `SessionFiles.store`. */
+  storeFolder(): Promise<void> {
+    return this.#folders.store(this.#session.log.tenantId, this.#session.record.id);
+  }
+
+  /** Records that a clone has filled the workspace. Before the first turn, the start of the agent reads all files anyway. */
+  async cloned(stop: AbortSignal): Promise<void> {
+    if (this.#options.files.hasRunTurns) await this.#options.files.captureBaseline("", stop);
+  }
+
+  /** Restores files of the workspace. See `FileEditor`. */
+  restoreFiles(...restore: Parameters<FileEditor["restore"]>): Promise<void> {
+    return this.#editor.restore(...restore);
+  }
+
+  /** Saves a user's content as a file of the workspace, and appends the events. See `FileEditor`. */
+  saveFile(save: FileSave, userId: string): Promise<SaveResult> {
+    const turnId = () => this.#session.state.active?.turn.turnId;
+    const report: SaveReport = {
+      isInTurn: () => turnId() !== undefined,
+      changed: (change) => this.#session.append([{ type: "file_changed", turnId: turnId() ?? "", ...change }]),
+      saved: (file) => this.#session.append([{ type: "file_saved", ...file, userId }]),
+    };
+    return new SetupFiles(this.#options.services.storage.layout, this.#session.record.id).saving(() => this.#editor.save(save, report));
+  }
+
+  /** Returns the files of the workspace that differ from their newest version. @param present a checkpoint of its present state */
+  unrecordedFiles(present: TakenCheckpoint | null): Promise<string[]> {
+    return this.#options.files.unrecordedPaths(readingOf(present));
   }
 
   /** Creates the workspace, and collects all that the agent starts with. */
@@ -94,9 +171,8 @@ export class SessionWorkspace {
    * it, when it may; null if it may at once.
    */
   beforeTurn(turn: AcceptedTurn, stop: AbortSignal): Promise<AcceptedTurn> | null {
-    const { services, session } = this.#options;
     this.#captured = undefined;
-    const expected = services.storage.files.sessions.expectChanges(session.record.id);
+    const expected = this.#folders.expectChanges(this.#session.record.id);
     const recorded = this.#recordStart(turn, stop);
     if (expected === null || turn.startedBy === "agent") return recorded;
     // Only a repository has discards, but any workspace can have lost files.
@@ -155,12 +231,11 @@ export class SessionWorkspace {
     session.log.deferCommit(capturing);
     await capturing;
     this.#captured = turnId;
-    services.storage.files.sessions.touch(session.record.id, "turn");
+    this.#folders.touch(session.record.id, "turn");
     const waitMs = STORE_WAIT.share * (services.now() - (session.state.active?.startedAt ?? services.now()));
     if (waitMs < STORE_WAIT.minMs) return;
-    const storing = services.storage.files.sessions.store(session.log.tenantId, session.record.id);
     // The store reports and repeats what fails.
-    await waitAtMost(untilAborted(storing, stop), waitMs).catch(() => undefined);
+    await waitAtMost(untilAborted(this.storeFolder(), stop), waitMs).catch(() => undefined);
   }
 
   /** Returns what the agent gets of the conversations before its own. Never rejects. */

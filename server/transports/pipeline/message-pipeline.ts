@@ -116,7 +116,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
       }
       checkLimit(rateLimit);
       const session = membership === null ? null : await authorize(row, message, membership, this.#options.sessions);
-      if (session?.lacksFolder && needsWorker(row.type)) await session.restoreFolder();
+      if (session?.workspace.lacksFolder && needsWorker(row.type)) await session.workspace.restoreFolder();
       // Drop queued messages if the gateway has closed the connection. If the client has closed it, handle them.
       if (connection.wasClosed) throw new GatewayError("INVALID_STATE", "The connection is closed.");
       const { address, clientId: correlationId } = connection;

@@ -15,7 +15,7 @@ const ADA = new Member("ada", "acme", "", "owner");
 const LIMITED = { admit: () => ({ kind: "limited", retryAfterMs: 7 }) };
 
 function open(options: object = {}) {
-  const session = { record: { id: sessionId }, runningRequests: 0, deletion: null as Promise<void> | null };
+  const session = { record: { id: sessionId }, workspace: {}, runningRequests: 0, deletion: null as Promise<void> | null };
   const handle = vi.fn(async (_message: unknown, _call: Call): Promise<object> => ({ sessionId, ts: 1 }));
   const group = new Proxy({}, { get: () => handle });
   const [add, recordMessage, close, lifecycle] = [vi.fn(), vi.fn(), vi.fn(), new Lifecycle()];

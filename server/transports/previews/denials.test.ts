@@ -28,7 +28,7 @@ async function prepared() {
     now: 0,
     member: memberWithout(),
     record: { id: "session", createdBy: "ada", credentialScope: "personal", archived: false },
-    restoreWorkspace: async () => {},
+    workspace: { restore: async () => {} },
   };
   const [layout, now, ignore] = [stub({ workspace: () => folder }), () => state.now, () => undefined];
   const hosts = new PreviewHosts({ devMode: false, previewDomain: "previews.example", allowedOrigins: [] });

@@ -146,7 +146,7 @@ export class OperationPipeline {
   async #run(row: RouteRow, request: HttpRequest, membership: Membership | null, logger: () => Logger): Promise<HandledRequest> {
     const input = decodeInput(row, request);
     const session = membership === null ? null : await authorize(row, input, membership, this.#options.sessions);
-    if (session?.lacksFolder && needsWorker(row.operation)) await session.restoreFolder();
+    if (session?.workspace.lacksFolder && needsWorker(row.operation)) await session.workspace.restoreFolder();
     // Errors would reveal to a visitor which addresses belong to members.
     if (membership !== null && !row.forOperators && !(membership instanceof VisitorAccess)) {
       await replaceAddresses(row.operation, input, (reference) => this.#options.members.userIdOf(membership.tenantId, reference));
@@ -221,7 +221,7 @@ export class OperationPipeline {
       throw await unlessDeleted(error, session);
     } finally {
       if (session !== null) session.runningRequests--;
-      if (request.method !== "GET") session?.touchFolder();
+      if (request.method !== "GET") session?.workspace.touchFolder();
       await form?.discard();
     }
   }

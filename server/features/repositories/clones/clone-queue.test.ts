@@ -25,7 +25,10 @@ async function startQueue(fields: Partial<SessionRecord> = { source: { ...SOURCE
   const queue = new CloneQueue({
     filler: { fill },
     directory: {
-      find: async (_tenantId: string, id: string) => ({ record: recordOf(id, fields), cloned, storeFolder: async () => undefined }),
+      find: async (_tenantId: string, id: string) => ({
+        record: recordOf(id, fields),
+        workspace: { cloned, storeFolder: async () => undefined },
+      }),
     } as never,
     git: { checkpoints: { take }, setFields } as never,
     layout,

@@ -115,7 +115,7 @@ export class CloneQueue {
       const session = await directory.find(tenantId, sessionId);
       const { record } = session;
       if (session.isHeld) return CANCELLED;
-      if (session.lacksFolder) await session.restoreFolder();
+      if (session.workspace.lacksFolder) await session.workspace.restoreFolder();
       if (!(await needsClone(layout, record))) return null;
       report = (next) => git.setFields(tenantId, sessionId, withState(record, next));
       if ((record.source ?? record.repository)?.state !== "cloning") await report({ state: "cloning" });
@@ -127,9 +127,9 @@ export class CloneQueue {
         report({ state: "cloning", progress }).catch(warn("reporting the progress of a clone failed"));
       });
       await git.checkpoints.take(tenantId, session, signal, checkout).catch(warn("the first checkpoint of a clone failed"));
-      await session.cloned(signal).catch(warn("storing the first versions of files failed"));
+      await session.workspace.cloned(signal).catch(warn("storing the first versions of files failed"));
       // A clone that is ready is never made again.
-      await session.storeFolder();
+      await session.workspace.storeFolder();
       // Directly before the report, from which on `renameBranch` changes the clone itself.
       if (record.source !== null && record.source.branch !== first) await this.#moveBranch(tenantId, record, first, record.source.branch);
       if (signal.aborted) return CANCELLED;

@@ -64,7 +64,7 @@ export class Committer {
     );
     const [outcome] = await Promise.allSettled([committing]);
     // Hooks may have changed files, also if they have rejected the commit.
-    if (runsHooks) await session.filesPlaced("");
+    if (runsHooks) await session.workspace.filesPlaced("");
     // The receipt comes from the store, because hooks control what git in the workspace reports.
     const created = (await checkpoints.take(tenantId, session))?.head ?? null;
     const isRefused = outcome.status === "rejected" && outcome.reason instanceof GatewayError && outcome.reason.code === "CONFLICT";

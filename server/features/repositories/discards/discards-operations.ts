@@ -130,7 +130,7 @@ export class DiscardsOperations implements rest.SessionDiscardsOperations<Sessio
       return true;
     });
     if (!isWritten) return null;
-    await session.filesPlaced("");
+    await session.workspace.filesPlaced("");
     return this.#checkpoint(call);
   }
 

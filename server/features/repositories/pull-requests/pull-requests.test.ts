@@ -45,8 +45,7 @@ function prepared(fields: object = {}, open: HostedPullRequest[] = [], root = "/
   const log = { whenPersisted: async () => undefined, assertNotStalled: vi.fn() };
   const accept = vi.fn(async (_message: { text: string }) => ({ turnId: "turn", begin: () => undefined }));
   const session = {
-    restoreFolder: () => null,
-    storeFolder: () => null,
+    workspace: { restoreFolder: () => null, storeFolder: () => null },
     record,
     log,
     accept,

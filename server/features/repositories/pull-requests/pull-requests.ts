@@ -353,7 +353,7 @@ export class PullRequests {
   }
 
   /** Returns the session's branch, unless an open pull request of a branch with its name may be somebody else's. */
-  async #searchedBranch(tenantId: string, { record, lacksFolder }: SessionRuntime): Promise<string | undefined> {
+  async #searchedBranch(tenantId: string, { record, workspace: { lacksFolder } }: SessionRuntime): Promise<string | undefined> {
     const name = ownBranchOf(record);
     if (record.source === null || isReservedFor(record.id, name)) return name;
     if (name === record.pullRequest?.head) return undefined;

@@ -62,7 +62,7 @@ export function unattendedProposals({ owners, diffs, commits, pullRequests, stor
     commit: owners.define("session.commit_work", (session, work) =>
       reportingGitErrors(async () => {
         if (session.record.visibility === "private") throw sessionMadePrivate();
-        await session.restoreFolder();
+        await session.workspace.restoreFolder();
         const diff = await diffs.ofBranch(work.tenantId, session);
         const { store, from, checkpoint, unpushed } = diff;
         const { tree, head } = checkpoint;
@@ -78,7 +78,7 @@ export function unattendedProposals({ owners, diffs, commits, pullRequests, stor
         const input = { sessionId: work.sessionId, body: { message: work.title, tree, omitPersonal: true } };
         const { commit } = (await commits.create(input, await callFor(session, work))).body;
         // The next owner may have to push it.
-        await session.storeFolder();
+        await session.workspace.storeFolder();
         return commit;
       }),
     ),
@@ -88,7 +88,7 @@ export function unattendedProposals({ owners, diffs, commits, pullRequests, stor
       // Somebody may have closed it since the answer was lost.
       if (known?.commit === commit) return known.url;
       if (session.record.visibility === "private") throw sessionMadePrivate();
-      await session.restoreFolder();
+      await session.workspace.restoreFolder();
       const call = await callFor(session, work);
       const proposed = await pullRequests.propose({ commit, title, body: withoutLoopbackLinks(body) }, call);
       await recordProposal(storage, call, proposed);

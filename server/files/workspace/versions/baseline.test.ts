@@ -131,6 +131,6 @@ test("files that are placed, changed and removed between turns are not changes o
   expect(await turn(() => writeFile(skill, "own"))).toEqual([[path, "created", 5, null]]);
 
   await writeFile(join(workspace, "own"), "changed by hand");
-  await session.filesPlaced("");
+  await session.workspace.filesPlaced("");
   expect(await turn(() => writeFile(join(workspace, "own"), "again"))).toEqual([["own", "modified", 3, sha256("changed by hand")]]);
 });

@@ -148,7 +148,7 @@ export class WorkspaceReducer {
     const session = await directory.find(tenantId, id);
     const { record } = session;
     const isCloned = ((record.source ?? record.repository)?.state ?? "ready") === "ready";
-    if (record.inPlaceFolder !== null || !isCloned || session.lacksFolder || !this.#hasFiles(id)) return true;
+    if (record.inPlaceFolder !== null || !isCloned || session.workspace.lacksFolder || !this.#hasFiles(id)) return true;
     if (typeof reason === "number" && Math.max(workspaces.usedAt(id), record.archived ? 0 : record.updatedAt) > reason) return true;
     if (!this.#rests(session, reason)) return false;
     const checkpoint = await git.checkpoints.take(tenantId, session, signal);

@@ -16,7 +16,7 @@ test("a copy from before a change has the earlier content, also if files were pl
   turn.complete();
   while (session.state.active !== null) await new Promise(setImmediate);
   await writeFile(join(workspace, "b.txt"), "placed");
-  await session.filesPlaced("");
+  await session.workspace.filesPlaced("");
   const files = await ForkedFiles.read(layout, session.record, "copy", { files: [], kept: new Set() });
   await files.copyVersions();
   await files.write(files.paths);
