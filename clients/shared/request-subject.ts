@@ -1,8 +1,6 @@
 import type { DiffBlock, PermissionRequested, ToolContent } from "#sdk";
+import { shellWord } from "../../packages/text-files/shell-words.ts";
 import { relativeTitle, type Workspace } from "./workspace-paths.ts";
-
-/** Characters that a word of a command may have without quotes. */
-const PLAIN = /^[\w@%+=:,./-]+$/;
 
 /** Names of the fields in which tools take the text of a change. Other short values may occur in a file by chance. */
 const CHANGE_FIELD = /^(old|new|edits$|content$|text$|file_?text$)/i;
@@ -143,6 +141,5 @@ function written(value: unknown): string {
 }
 
 function word(part: unknown): string {
-  const text = typeof part === "string" ? part : JSON.stringify(part);
-  return PLAIN.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+  return shellWord(typeof part === "string" ? part : JSON.stringify(part));
 }

@@ -1,4 +1,5 @@
-import { type Commands, ECOSYSTEMS, MANIFESTS, MARKERS, makeCommands, type ProjectFolder, shellWord } from "./ecosystems.ts";
+import { shellWord } from "../text-files/shell-words.ts";
+import { type Commands, ECOSYSTEMS, MANIFESTS, MARKERS, makeCommands, type ProjectFolder } from "./ecosystems.ts";
 
 /** Commands for the shell, to be run at the top of a repository. */
 export interface DetectedCommands {

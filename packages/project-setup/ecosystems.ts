@@ -1,3 +1,5 @@
+import { shellWord } from "../text-files/shell-words.ts";
+
 /** A folder of a repository. */
 export interface ProjectFolder {
   /** Empty for the top of the repository. */
@@ -226,11 +228,6 @@ export function makeCommands({ text }: ProjectFolder): Commands {
   const target = (...names: string[]) =>
     names.filter((name) => new RegExp(`^${name} *:(?!:?=)`, "m").test(makefile)).map((name) => `make ${name}`)[0];
   return { install: target("setup", "bootstrap", "deps"), run: target("dev", "run", "serve", "start"), test: target("test", "check") };
-}
-
-/** Quotes a text for the shell, unless that is unnecessary. Pure. */
-export function shellWord(text: string): string {
-  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
 
 function has({ text }: ProjectFolder, ...names: string[]): boolean {

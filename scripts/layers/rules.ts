@@ -14,10 +14,11 @@ const PRODUCTS = ["server", "concordance", "clients", "conformance"];
 const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   async: [],
   bundle: [],
+  "docs-page": [],
   "event-log": [],
   metrics: [],
   network: ["async"],
-  "project-setup": [],
+  "project-setup": ["text-files"],
   rooms: ["async", "event-log"],
   "text-files": [],
 };

@@ -4,6 +4,7 @@ import { CreateSession } from "../../generated/gateway/validators.js";
 import { explain } from "../../generated/runtime/validation.ts";
 import { ConfigError } from "../core/config/environment.ts";
 import { parseSettingsFile, readSettingsFile } from "../core/config/settings-file.ts";
+import { escapePointer } from "../core/util/escaping.ts";
 import { isRecord } from "../core/util/objects.ts";
 import { sandboxProblemsOf } from "./entry-sandbox.ts";
 import { mcpProblemsOf } from "./mcp/agent-servers.ts";
@@ -78,9 +79,4 @@ function entryProblems(agentType: string, entry: unknown): string[] {
 function runtimes(): readonly string[] {
   AgentsFile({ agent: { runtime: "" } });
   return (AgentsFile.errors ?? []).flatMap(({ params }) => (params["allowedValues"] as string[] | undefined) ?? []);
-}
-
-/** Escapes a name for use in a JSON Pointer. */
-function escapePointer(name: string): string {
-  return name.replaceAll("~", "~0").replaceAll("/", "~1");
 }

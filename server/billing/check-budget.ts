@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { AgentPricing, Budget, SpendingLimit, SpendingLimits, TokenPricing } from "../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../core/request/gateway-error.ts";
+import { escapePointer } from "../core/util/escaping.ts";
 import { isRecord } from "../core/util/objects.ts";
 import { ownLimits, PERIODS } from "./budget.ts";
 import { costsCredits, toMicros } from "./credits.ts";
@@ -30,7 +31,7 @@ export function checkBudget(budget: Budget, stored: Budget, { agents, isMember }
   const prices = new Map(Object.entries(budget.prices ?? {}));
   for (const [agentType, price] of prices) {
     if (isDeepStrictEqual(price, stored.prices?.[agentType])) continue;
-    const path = `/prices/${escaped(agentType)}`;
+    const path = `/prices/${escapePointer(agentType)}`;
     if (!agents.has(agentType)) {
       const summary = `There is no agent "${agentType}". Use a name from the list of agents: diminuendo agents`;
       throw invalidField(path, "must name an agent of the catalogue", summary);
@@ -47,7 +48,7 @@ export function checkBudget(budget: Budget, stored: Budget, { agents, isMember }
     ...checkLimits("/eachMember", budget.eachMember, stored.eachMember),
   ];
   for (const [userId, limits] of members) {
-    const path = `/members/${escaped(userId)}`;
+    const path = `/members/${escapePointer(userId)}`;
     const before = ownLimits(stored, userId);
     const own = checkLimits(path, limits, before);
     if ((before === undefined || own.length > 0) && !isMember(userId)) {
@@ -91,11 +92,6 @@ function amountsProblem(amounts: unknown, names: readonly string[]): string | nu
   }
   const isValid = Object.values(amounts).every((amount) => typeof amount === "string" && AMOUNT.test(amount));
   return isValid ? null : "must have amounts from 0 to 999999999, with at most 6 decimal places";
-}
-
-/** Escapes a name for use in a JSON Pointer. */
-function escaped(name: string): string {
-  return name.replaceAll("~", "~0").replaceAll("/", "~1");
 }
 
 /** Checks the limits of the tenant or of a member. Returns the paths of the amounts that are new or changed. */

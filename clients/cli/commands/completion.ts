@@ -1,3 +1,4 @@
+import { shellQuoted } from "../../../packages/text-files/shell-words.ts";
 import { HELP_OPTION } from "../arguments.ts";
 import { type Command, command, groupsOf } from "../command.ts";
 
@@ -77,7 +78,7 @@ complete -o default -F _diminuendo diminuendo
 }
 
 function zsh(commands: readonly Command[]): string {
-  const entry = ([word, about]: readonly [string, string]) => zshText(about === "" ? word : `${word}:${about}`);
+  const entry = ([word, about]: readonly [string, string]) => shellQuoted(about === "" ? word : `${word}:${about}`);
   const cases = contextsOf(commands).map(
     (place) => `    ${patternsOf(commands, place)}) choices=(${place.choices.map(entry).join(" ")}) ;;`,
   );
@@ -123,9 +124,4 @@ ${[...words, ...options].join("\n")}
 /** Quotes a text for fish. */
 function fishText(text: string): string {
   return `'${text.replace(/[\\']/g, "\\$&")}'`;
-}
-
-/** Quotes a text for zsh. */
-function zshText(text: string): string {
-  return `'${text.replaceAll("'", "'\\''")}'`;
 }

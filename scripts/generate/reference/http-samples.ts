@@ -1,4 +1,5 @@
 import type { OperationModel } from "@diminuendo/typespec-protocol/model";
+import { shellQuoted } from "../../../packages/text-files/shell-words.ts";
 import { type ExampleRequest, parametersIn } from "../example-requests.ts";
 
 const BOUNDARY = "boundary";
@@ -18,10 +19,10 @@ export function inCurl(operation: OperationModel, request: ExampleRequest, url: 
   const { method, takesFiles } = operation;
   const body = bodyOf(operation, request);
   const lines = [
-    `curl ${accept ? "-N " : ""}${method === "GET" ? "" : `-X ${method} `}${quoted(url + targetOf(operation, request))}`,
-    ...[...headersOf(operation, request), ...(accept ? [`accept: ${accept}`] : [])].map((header) => `-H ${quoted(header)}`),
+    `curl ${accept ? "-N " : ""}${method === "GET" ? "" : `-X ${method} `}${shellQuoted(url + targetOf(operation, request))}`,
+    ...[...headersOf(operation, request), ...(accept ? [`accept: ${accept}`] : [])].map((header) => `-H ${shellQuoted(header)}`),
     ...(request.sender === "browser" ? [`-H 'origin: ${url}' -H 'cookie: COOKIES'`] : []),
-    ...(body === null ? [] : [`--data-binary ${quoted(body.replaceAll("\n", request.body === null ? "\n" : "\n  "))}`]),
+    ...(body === null ? [] : [`--data-binary ${shellQuoted(body.replaceAll("\n", request.body === null ? "\n" : "\n  "))}`]),
     ...(takesFiles ? [`-F 'file=@-;filename=${request.file.name}' <<'END'\n${request.file.content}\nEND`] : []),
   ];
   return lines.join(" \\\n  ");
@@ -47,8 +48,4 @@ function bodyOf({ takesBytes, takesForm }: OperationModel, { body, file }: Examp
   if (takesBytes) return file.content;
   if (takesForm) return String(new URLSearchParams(body as Record<string, string>));
   return body === null ? null : JSON.stringify(body, null, 2);
-}
-
-function quoted(text: string): string {
-  return `'${text.replaceAll("'", "'\\''")}'`;
 }

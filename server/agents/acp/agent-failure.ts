@@ -3,12 +3,11 @@ import { RequestError } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import { redactSecrets } from "../../core/security/redact-secrets.ts";
-import { isRecord } from "../../core/util/objects.ts";
+import { isRecord, textField } from "../../core/util/objects.ts";
 import type { Isolation } from "../process/isolation.ts";
 import type { ExitStatus } from "../process/process-group.ts";
 import { missingProgramAdvice } from "../process/sandbox.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
-import { textField } from "./json-fields.ts";
 import type { LastOutput } from "./program/last-output.ts";
 
 /** Maximum length of a program's name in an error message, in UTF-16 units. */

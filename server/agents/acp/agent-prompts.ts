@@ -1,6 +1,6 @@
 import { type ClientConnection, type ContentBlock, methods, type PromptResponse } from "@agentclientprotocol/sdk";
 import { safeMessage } from "../../core/security/error-message.ts";
-import { isRecord } from "../../core/util/objects.ts";
+import { fieldsOf, isRecord } from "../../core/util/objects.ts";
 import type { KnownAgent } from "../known-agents.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { blamesKey } from "../runtime/blames-key.ts";
@@ -137,7 +137,7 @@ const STOP_REASONS: Readonly<Record<PromptResponse["stopReason"], TurnOutcome>> 
  * @throws AgentError if the response has no valid stop reason
  */
 export function promptOutcome(response: unknown): TurnOutcome {
-  const stopReason = isRecord(response) ? response["stopReason"] : undefined;
+  const stopReason = fieldsOf(response)["stopReason"];
   if (typeof stopReason === "string" && Object.hasOwn(STOP_REASONS, stopReason)) {
     return STOP_REASONS[stopReason as PromptResponse["stopReason"]];
   }
@@ -188,7 +188,7 @@ export class PromptFailure {
       this.#reason ??= "";
       return;
     }
-    const update = isRecord(notification.params) ? notification.params["update"] : undefined;
+    const update = fieldsOf(notification.params)["update"];
     if (!isRecord(update) || !isRecord(update["content"])) return;
     // The model answers, so the key works again.
     if (this.#rejections < MAX_KEY_REJECTIONS) this.#rejections = 0;

@@ -1,7 +1,7 @@
 import type { InitializeResponse } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
-import { isRecord } from "../../core/util/objects.ts";
+import { fieldsOf, isRecord } from "../../core/util/objects.ts";
 import type { AcpTurn } from "./acp-turn.ts";
 import type { AgentPrompts } from "./agent-prompts.ts";
 
@@ -23,7 +23,7 @@ export interface GuidanceDelivery {
 
 /** Whether an agent announces the extension `_session/steering`. */
 export function announcesSteering({ _meta: meta }: InitializeResponse): boolean {
-  const steering = isRecord(meta) ? meta["steering"] : undefined;
+  const steering = fieldsOf(meta)["steering"];
   return isRecord(steering) && steering["supported"] === true;
 }
 

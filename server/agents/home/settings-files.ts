@@ -3,7 +3,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { blankComments } from "../../../packages/text-files/json-with-comments.ts";
 import { TaskPool } from "../../core/threads/task-pool.ts";
 import { hasTooManyValues, parsedLargeRecord } from "../../core/util/json.ts";
-import { isRecord } from "../../core/util/objects.ts";
+import { type Fields, fieldsOf } from "../../core/util/objects.ts";
 import type { HomeFile } from "../process/isolation.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import type { CommentTasks } from "./comments.worker.ts";
@@ -13,8 +13,6 @@ import type { SignInFields } from "./home-plan.ts";
 /** Length above which a thread removes the comments. That is slow, and an agent can write the files in its home. */
 const MAX_INLINE_SETTINGS_LENGTH = 256 * 1024;
 const COMMENT_POOL = new TaskPool<CommentTasks>(new URL("./comments.worker.ts", import.meta.url), { timeMs: 5000, heapMib: 256 });
-
-type Fields = Record<string, unknown>;
 
 /**
  * Copies a file of settings into a home. Changes never go back. Returns false if the original does not exist.
@@ -52,9 +50,9 @@ export async function withoutFields(text: string, fields: readonly string[]): Pr
 
 function withField(record: Fields, original: unknown, [name = "", ...deeper]: readonly string[]): Fields {
   const { [name]: present, ...others } = record;
-  const wanted = isRecord(original) ? original[name] : undefined;
+  const wanted = fieldsOf(original)[name];
   if (deeper.length === 0) return wanted === undefined ? others : { ...others, [name]: wanted };
-  const inner = withField(isRecord(present) ? present : {}, wanted, deeper);
+  const inner = withField(fieldsOf(present), wanted, deeper);
   return present === undefined && Object.keys(inner).length === 0 ? others : { ...others, [name]: inner };
 }
 

@@ -1,7 +1,5 @@
 import { parsedRecord } from "../../core/util/json.ts";
-import { isRecord, omitUndefined } from "../../core/util/objects.ts";
-
-type Fields = Record<string, unknown>;
+import { type Fields, fieldsOf, omitUndefined } from "../../core/util/objects.ts";
 
 /** Tokens in the sign-in file of a known agent, whose provider accepts each refresh token only once. */
 export interface TokenGrant {
@@ -82,10 +80,6 @@ export function withGrantedTokens({ section, names, refreshedAt }: TokenGrant, t
 
 function withTokens(file: Fields, section: string, tokens: Fields): Fields {
   return { ...file, [section]: { ...fieldsOf(file[section]), ...tokens } };
-}
-
-function fieldsOf(value: unknown): Fields {
-  return isRecord(value) ? value : {};
 }
 
 /** Returns the expiry of the access token in Unix milliseconds; NaN if it has none. */

@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import type { ModelMessage } from "ai";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { isRecord } from "../../core/util/objects.ts";
+import { fieldsOf } from "../../core/util/objects.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { ATTACHMENTS_FOLDER } from "../runtime/store-attachment.ts";
@@ -101,7 +101,7 @@ export async function folderInstructions(call: ToolCall, known: readonly ModelMe
 }
 
 function toolCallPaths({ input }: ToolCall): string[] {
-  const { path, folder, command } = isRecord(input) ? input : {};
+  const { path, folder, command } = fieldsOf(input);
   const base = typeof folder === "string" ? folder : ".";
   const words = typeof command === "string" ? (command.match(COMMAND_PATHS) ?? []).slice(0, MAX_FOLDERS) : [];
   return [

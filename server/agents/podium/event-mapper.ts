@@ -1,10 +1,10 @@
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { PermissionOption, PlanEntry, QuestionOption } from "../../../generated/gateway/types.ts";
 import { safeMessage, truncate } from "../../core/security/error-message.ts";
-import { isRecord, omitUndefined } from "../../core/util/objects.ts";
+import { type Fields, isRecord, objectsIn, omitUndefined } from "../../core/util/objects.ts";
 import type { AgentEvent, AgentPermission, AgentQuestion } from "../runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
-import { type Fields, firstCount, firstText, type PodiumMessage, recordsIn } from "./podium-messages.ts";
+import { firstCount, firstText, type PodiumMessage } from "./podium-messages.ts";
 
 /** Effect of a message on the running turn. */
 export type MappedMessage =
@@ -155,7 +155,7 @@ function resolved(content: Fields): MappedMessage[] {
 }
 
 function planned(content: Fields): MappedMessage[] {
-  const entries = recordsIn(content, "steps").map((step): PlanEntry => {
+  const entries = objectsIn(content["steps"]).map((step): PlanEntry => {
     const status = step["status"];
     return {
       content: firstText(step, "content", "title", "description") ?? "",

@@ -3,11 +3,11 @@ import { WebSocket } from "ws";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { outgoingSocketOptions } from "../../../packages/network/agents.ts";
 import type { PodiumConfig } from "../../core/config/podium.ts";
-import { isRecord } from "../../core/util/objects.ts";
+import { type Fields, isRecord } from "../../core/util/objects.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
 import { EndpointFetch, RedirectError } from "../model/requests/endpoint-fetch.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
-import { type Fields, firstCount, firstText, recordsIn } from "./podium-messages.ts";
+import { firstCount, firstText } from "./podium-messages.ts";
 
 /** A file in the workspace of an instance. */
 export interface RemoteFile {
@@ -109,7 +109,7 @@ export class PodiumClient {
   async listFiles(instanceId: string, signal: AbortSignal): Promise<RemoteFile[]> {
     const response = await this.#request("GET", `${filesPath(instanceId)}?depth=${FILE_DEPTH}`, { signal });
     const answer = await read(response);
-    return [...recordsIn(answer, "files"), ...recordsIn(answer, "entries")].flatMap((entry) => {
+    return [...objectsIn(answer["files"]), ...objectsIn(answer["entries"])].flatMap((entry) => {
       const path = firstText(entry, "path");
       const kind = firstText(entry, "type", "kind") ?? "file";
       if (path === undefined || kind !== "file" || entry["is_directory"] === true) return [];

@@ -1,12 +1,9 @@
 import type { HistoryMessage } from "../../../generated/gateway/types.ts";
 import { parsedRecord } from "../../core/util/json.ts";
-import { isRecord } from "../../core/util/objects.ts";
+import { type Fields, isRecord, textField } from "../../core/util/objects.ts";
 import type { RequestAnswer } from "../runtime/turn-outcome.ts";
 
 /* Reads the messages of an agent on Podium, and builds those to it. */
-
-/** Fields of a message from Podium. */
-export type Fields = Readonly<Record<string, unknown>>;
 
 /** A message from Podium: its event type in the form `tool_call_start`, and its fields. */
 export interface PodiumMessage {
@@ -30,20 +27,13 @@ export function readMessage(text: string): PodiumMessage | null {
 
 /** Returns the first of the fields that is a text that is not empty; undefined if there is none. */
 export function firstText(content: Fields, ...names: readonly string[]): string | undefined {
-  const found = names.map((name) => content[name]).find((value) => typeof value === "string" && value !== "");
-  return found as string | undefined;
+  return names.map((name) => textField(content, name)).find(Boolean);
 }
 
 /** Returns the first of the fields that is a whole number that is not negative; undefined if there is none. */
 export function firstCount(content: Fields, ...names: readonly string[]): number | undefined {
   const found = names.map((name) => content[name]).find((value) => Number.isSafeInteger(value) && (value as number) >= 0);
   return found as number | undefined;
-}
-
-/** Returns the objects in a field that is a list. */
-export function recordsIn(content: Fields, name: string): Fields[] {
-  const value = content[name];
-  return Array.isArray(value) ? value.filter(isRecord) : [];
 }
 
 interface EarlierMessage {

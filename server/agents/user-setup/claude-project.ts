@@ -3,7 +3,7 @@ import { mkdir, rmdir, stat } from "node:fs/promises";
 import { basename, dirname, isAbsolute, join, matchesGlob, relative, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import { omitUndefined } from "../../core/util/objects.ts";
+import { type Fields, fieldsAt, fieldsOf, omitUndefined } from "../../core/util/objects.ts";
 import { excludeFiles } from "../../files/workspace/git-exclusions.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { isWithin, nullIfMissing } from "../../files/workspace/workspace-path.ts";
@@ -12,7 +12,6 @@ import { filesBelow } from "../home/home-sources.ts";
 import { parseSettings } from "../home/settings-files.ts";
 import type { AgentEvent, AgentLaunchSettings } from "../runtime/agent-runtime.ts";
 import { nested, valueAt } from "../sandbox/keys/config-fields.ts";
-import { type Fields, fieldsOf } from "../sandbox/keys/model-apis.ts";
 import { ancestry } from "../sandbox/mounts/installations.ts";
 import { resolvePath } from "../sandbox/mounts/resolve-path.ts";
 import { CLAUDE_SETUP } from "../setup-facts.ts";
@@ -38,7 +37,7 @@ export async function provideClaudeProject(project: Project, places: ProjectPlac
   const { folder, workspace, home } = project;
   if (home === undefined && (folder ?? workspace) === workspace) return {};
   const state = await places.read(STATE_FILE);
-  const decided = folder === undefined ? {} : fieldsOf(valueAt(state, ["projects", mainFolderOf(folder)]));
+  const decided = folder === undefined ? {} : fieldsAt(state, "projects", mainFolderOf(folder));
   const ofProject = ["settings.json", "settings.local.json"].map((name) => readFields(workspace, `.claude/${name}`));
   const settings = await Promise.all([places.read(".claude/settings.json"), ...ofProject]);
   await changeFile(project, places, STATE_FILE, (before) => {

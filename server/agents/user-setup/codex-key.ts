@@ -2,9 +2,9 @@ import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import type { AuthenticateRequest } from "@agentclientprotocol/sdk";
+import { type Fields, fieldsAt, fieldsOf } from "../../core/util/objects.ts";
 import type { Environment } from "../process/process-environment.ts";
-import { merge, parseConfig, valueAt } from "../sandbox/keys/config-fields.ts";
-import { type Fields, fieldsOf } from "../sandbox/keys/model-apis.ts";
+import { merge, parseConfig } from "../sandbox/keys/config-fields.ts";
 
 const DEFAULT_URL = "https://api.openai.com/v1";
 
@@ -18,7 +18,7 @@ export async function codexKeyRequest(env: Readonly<Environment>): Promise<Authe
   const key = env["CODEX_API_KEY"]?.trim() || env["OPENAI_API_KEY"]?.trim();
   const config = await readCodexConfig(env);
   if (!key || config["forced_login_method"] === "chatgpt") return undefined;
-  const provider = fieldsOf(valueAt(config, ["model_providers", String(env["MODEL_PROVIDER"] ?? config["model_provider"])]));
+  const provider = fieldsAt(config, "model_providers", String(env["MODEL_PROVIDER"] ?? config["model_provider"]));
   const baseUrl = provider["base_url"] || config["openai_base_url"] || env["OPENAI_BASE_URL"] || DEFAULT_URL;
   const variables = { "OpenAI-Organization": "OPENAI_ORGANIZATION", "OpenAI-Project": "OPENAI_PROJECT" };
   const named = Object.entries(merge(variables, fieldsOf(provider["env_http_headers"])));
@@ -34,5 +34,5 @@ async function readCodexConfig(env: Readonly<Environment>): Promise<Fields> {
   const given = (await parseConfig(env["CODEX_CONFIG"] || "{}")) ?? {};
   const layers = [await read("/etc/codex/config.toml"), await read(ofUser), given, await read("/etc/codex/managed_config.toml")];
   const config = layers.reduce(merge, {});
-  return merge(config, fieldsOf(valueAt(config, ["profiles", String(config["profile"])])));
+  return merge(config, fieldsAt(config, "profiles", String(config["profile"])));
 }

@@ -1,6 +1,6 @@
+import { type Fields, fieldsAt, fieldsOf } from "../../core/util/objects.ts";
 import type { AgentLaunchSettings } from "../runtime/agent-runtime.ts";
 import { merge, parseConfig, valueAt } from "../sandbox/keys/config-fields.ts";
-import { type Fields, fieldsOf } from "../sandbox/keys/model-apis.ts";
 import { mainFolderOf, type Project, type ProjectPlaces } from "./project.ts";
 
 /** The adapter's variable for the mode of a session that has not chosen one. */
@@ -24,7 +24,7 @@ export async function provideCodexMode({ folder, environment }: Project, places:
   if (environment[MODE_VARIABLE]) return {};
   const file = await places.read(".codex/config.toml");
   const given = (await parseConfig(environment["CODEX_CONFIG"] || "{}")) ?? {};
-  const profile = fieldsOf(valueAt(merge(file, given), ["profiles", String(given["profile"] ?? file["profile"])]));
+  const profile = fieldsAt(merge(file, given), "profiles", String(given["profile"] ?? file["profile"]));
   const roots = folder === undefined ? [] : [folder, mainFolderOf(folder)];
   const trust = roots.map((root) => valueAt(file, ["projects", root, "trust_level"])).find(Boolean);
   const defaults = trust === "untrusted" ? { approval_policy: "untrusted" } : {};

@@ -1,11 +1,10 @@
 import { readdirSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, resolve } from "node:path";
-import { isRecord } from "../../core/util/objects.ts";
+import { type Fields, fieldsOf, isRecord } from "../../core/util/objects.ts";
 import { readHomeFile } from "../home/home-files.ts";
 import type { HomeFile } from "../process/isolation.ts";
 import type { Environment } from "../process/process-environment.ts";
 import { merge, parseConfig, valueAt } from "../sandbox/keys/config-fields.ts";
-import { type Fields, fieldsOf } from "../sandbox/keys/model-apis.ts";
 import { SCRIPT } from "../sandbox/mounts/installations.ts";
 import type { ResolvedPath } from "../sandbox/mounts/resolve-path.ts";
 import type { SetupFacts } from "../setup-facts.ts";

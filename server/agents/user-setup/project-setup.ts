@@ -1,10 +1,10 @@
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
+import { fieldsAt } from "../../core/util/objects.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
 import { homeFactsOf, knownAgentOf } from "../known-agents.ts";
 import type { AgentEvent, AgentLaunchSettings } from "../runtime/agent-runtime.ts";
-import { merge, parseConfig, valueAt } from "../sandbox/keys/config-fields.ts";
-import { fieldsOf } from "../sandbox/keys/model-apis.ts";
+import { merge, parseConfig } from "../sandbox/keys/config-fields.ts";
 import { provideClaudeProject } from "./claude-project.ts";
 import { provideCodexMode } from "./codex-mode.ts";
 import { mainFolderOf, type Project, ProjectPlaces } from "./project.ts";
@@ -37,7 +37,7 @@ export async function provideProjectSetup(entry: AgentConfig, project: Project):
 /** Codex skips the hooks of a project unless the user has trusted them at that path. Its adapter trusts the project itself. */
 async function provideCodexProject({ folder, workspace, environment, isSandboxed }: Project, places: ProjectPlaces): Promise<Provided> {
   if (folder === undefined || folder === workspace) return {};
-  const states = Object.entries(fieldsOf(valueAt(await places.read(".codex/config.toml"), ["hooks", "state"])));
+  const states = Object.entries(fieldsAt(await places.read(".codex/config.toml"), "hooks", "state"));
   const moved = [mainFolderOf(folder), folder].flatMap((root) =>
     states.flatMap(([key, state]) => (key.startsWith(`${root}/.codex/`) ? [[workspace + key.slice(root.length), state]] : [])),
   );

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
+import type { Fields } from "../../core/util/objects.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
 import { readHomeFile } from "../home/home-files.ts";
 import { operatorFile } from "../home/home-plan.ts";
@@ -7,7 +8,6 @@ import type { HomeFacts } from "../known-agents.ts";
 import type { HomeFile } from "../process/isolation.ts";
 import type { Environment } from "../process/process-environment.ts";
 import { parseConfig } from "../sandbox/keys/config-fields.ts";
-import type { Fields } from "../sandbox/keys/model-apis.ts";
 import { resolvePath } from "../sandbox/mounts/resolve-path.ts";
 
 const MAX_PATH_BYTES = 4096;

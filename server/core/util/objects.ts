@@ -1,6 +1,30 @@
+/** A JSON object from elsewhere. Its fields are not validated. */
+export type Fields = Readonly<Record<string, unknown>>;
+
 /** Whether a JSON value is an object. */
 export function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+/** Returns no fields for anything but an object. */
+export function fieldsOf(value: unknown): Fields {
+  return isRecord(value) ? value : {};
+}
+
+/** Returns the object at a path of nested fields. Empty if there is none. */
+export function fieldsAt(value: unknown, ...path: string[]): Fields {
+  return path.reduce((outer, name) => fieldsOf(outer[name]), fieldsOf(value));
+}
+
+/** Returns the text in a field of an object; undefined if it is empty or not a string. */
+export function textField(object: unknown, name: string): string | undefined {
+  const value = fieldsOf(object)[name];
+  return typeof value === "string" && value !== "" ? value : undefined;
+}
+
+/** Returns the objects in a list, without any other items. Empty if the value is not a list. */
+export function objectsIn(list: unknown): Fields[] {
+  return Array.isArray(list) ? list.filter(isRecord) : [];
 }
 
 /** Returns a copy of an object without its undefined properties. */

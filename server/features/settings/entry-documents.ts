@@ -5,6 +5,7 @@ import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import { hashVersion } from "../../core/request/etag.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import { checkPreconditions, hasPreconditions, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
+import { escapePointer } from "../../core/util/escaping.ts";
 import type { TenantConfiguration } from "./tenant-configuration.ts";
 
 /** All entries of a namespace, as one object. */
@@ -42,10 +43,7 @@ export function patchOperations(
   if (entries.length > max) throw invalidField(at, `must have at most ${max} keys`);
   return entries.map(([key, value]) => {
     if (key.length < minLength || Buffer.byteLength(key) > maxBytes || !KEY.test(key)) {
-      throw invalidField(
-        `${at}/${key.replaceAll("~", "~0").replaceAll("/", "~1")}`,
-        `must have a key of 1 to ${maxBytes} bytes without control characters`,
-      );
+      throw invalidField(`${at}/${escapePointer(key)}`, `must have a key of 1 to ${maxBytes} bytes without control characters`);
     }
     return value === null ? { op: "delete", namespace, key } : { op: "set", namespace, key, value };
   });

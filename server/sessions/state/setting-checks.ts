@@ -1,6 +1,7 @@
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import { truncate } from "../../core/security/error-message.ts";
+import { escapePointer } from "../../core/util/escaping.ts";
 
 /** Maximum length of a list of values in an error, in code points. */
 const MAX_LIST_LENGTH = 240;
@@ -10,7 +11,7 @@ export type OptionFields = (optionId: string) => { readonly id: string; readonly
 
 /** Paths in `SettingValues`, as JSON Pointers. */
 export const inOptions: OptionFields = (optionId) => {
-  const path = `/options/${shown(optionId).replaceAll("~", "~0").replaceAll("/", "~1")}`;
+  const path = `/options/${escapePointer(shown(optionId))}`;
   return { id: path, value: path };
 };
 

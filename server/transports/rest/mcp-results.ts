@@ -2,6 +2,7 @@ import { hash } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { McpRange } from "../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { escapePointer } from "../../core/util/escaping.ts";
 
 /* Fits the results of tools into the context of a model. Sizes are bytes of JSON. Pure. */
 
@@ -87,7 +88,7 @@ function shorten(value: unknown, field: string, room: number, entryBytes: number
     return kept;
   }
   const isList = Array.isArray(value);
-  const pointerTo = (key: string) => `${field}/${key.replaceAll("~", "~0").replaceAll("/", "~1")}`;
+  const pointerTo = (key: string) => `${field}/${escapePointer(key)}`;
   const join = (entries: [string, unknown][]) => (isList ? entries.map(([, child]) => child) : Object.fromEntries(entries));
   const entries = Object.entries(value as object);
   const parts = entries.map(([key, child]) => ({ key, size: sizeOf(child), frame: isList ? 1 : sizeOf(key) + 2 }));

@@ -1,9 +1,8 @@
 import { hash, randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { parsedRecord } from "../../../core/util/json.ts";
-import { isRecord, omitUndefined } from "../../../core/util/objects.ts";
+import { isRecord, omitUndefined, textField } from "../../../core/util/objects.ts";
 import type { AgentContext, AgentCopies, AgentEvent, AgentMemory } from "../../runtime/agent-runtime.ts";
-import { textField } from "../json-fields.ts";
 import type { FormerCost } from "../updates/cost-counter.ts";
 
 /** Session of an agent, stored for its next process. */
@@ -41,7 +40,7 @@ export async function readStoredSession(memory: AgentMemory): Promise<StoredSess
 /** Parses the text of an agent's memory. Returns null if it contains no valid session. Pure. */
 export function parseStoredSession(text: string | null): StoredSession | null {
   const stored = parsedRecord(text ?? "");
-  const acpSessionId = stored === null ? undefined : textField(stored, "acpSessionId");
+  const acpSessionId = textField(stored, "acpSessionId");
   if (stored === null || acpSessionId === undefined) return null;
   const { attempts, copies, notices } = stored;
   return {

@@ -1,10 +1,9 @@
 import { methods } from "@agentclientprotocol/sdk";
 import type { AgentAccount, SessionModes, SessionOption } from "../../../../generated/gateway/types.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { type Fields, fieldsOf, isRecord, textField } from "../../../core/util/objects.ts";
 import { type KnownAgent, knownAgentNamed } from "../../known-agents.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 import { modeOptionOf } from "../../runtime/agent-settings.ts";
-import { type Fields, textField } from "../json-fields.ts";
 import { toAgentCommands, toModelOption, toSessionModes, toSessionOptions } from "./settings-mapper.ts";
 
 const { session, initialize } = methods.agent;
@@ -75,7 +74,7 @@ export class AgentSetup {
 
   /** Handles the result of a request. Must be called before later messages of the agent are handled. */
   answered({ method, params }: { method: string; params: unknown }, result: unknown): void {
-    const answer: Fields = isRecord(result) ? result : {};
+    const answer: Fields = fieldsOf(result);
     switch (method) {
       case initialize:
         if (!isRecord(answer["agentInfo"])) break;
@@ -123,7 +122,7 @@ export class AgentSetup {
   /** Handles a text with which the agent reports its mode. Returns false for other content. */
   #enterAnnounced(content: unknown): boolean {
     const prefix = this.#known?.modeMessagePrefix;
-    const text = isRecord(content) ? content["text"] : undefined;
+    const text = fieldsOf(content)["text"];
     return prefix !== undefined && typeof text === "string" && text.startsWith(prefix) && this.#enter(text.slice(prefix.length));
   }
 

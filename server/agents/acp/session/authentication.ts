@@ -1,14 +1,13 @@
 import { type AuthenticateRequest, type ClientContext, methods, RequestError } from "@agentclientprotocol/sdk";
 import type { AcpAgent, AgentAccount } from "../../../../generated/gateway/types.ts";
 import { safeMessage, truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { type Fields, fieldsOf, isRecord, objectsIn, textField } from "../../../core/util/objects.ts";
 import { announcesSignIn } from "../../known-agents.ts";
 import type { Environment } from "../../process/process-environment.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
 import { blamesKey } from "../../runtime/blames-key.ts";
 import { codexKeyRequest } from "../../user-setup/codex-key.ts";
 import { agentErrorOf, asksForAuthentication } from "../agent-failure.ts";
-import { type Fields, objectsIn, textField } from "../json-fields.ts";
 import type { AgentSetup } from "./agent-setup.ts";
 
 /** Some agents use the HTTP status of their provider as the code of an error. */
@@ -166,7 +165,7 @@ export function readAccountReport({ method, params }: { method: string; params: 
   if (method !== "_auth/status_update" || !isRecord(status)) return null;
   const { kind, account } = status;
   return {
-    account: kind === "none" ? { signedIn: false } : signedInAccount(status, isRecord(account) ? account : {}),
+    account: kind === "none" ? { signedIn: false } : signedInAccount(status, fieldsOf(account)),
     isExternal: kind === "gateway" || kind === "external",
   };
 }

@@ -10,14 +10,13 @@ import {
   type PromptCapabilities,
   RequestError,
 } from "@agentclientprotocol/sdk";
-import { isRecord, omitUndefined } from "../../../core/util/objects.ts";
+import { fieldsOf, isRecord, objectsIn, omitUndefined, textField } from "../../../core/util/objects.ts";
 import { ownVersion } from "../../../core/util/own-version.ts";
 import type { ForkFacts, KnownAgent } from "../../known-agents.ts";
 import { sessionMcpServers } from "../../mcp/agent-servers.ts";
 import { type AgentContext, AgentError } from "../../runtime/agent-runtime.ts";
 import { merge } from "../../sandbox/keys/config-fields.ts";
 import { agentErrorOf } from "../agent-failure.ts";
-import { objectsIn, textField } from "../json-fields.ts";
 import { announcesSteering } from "../steering.ts";
 import {
   copiesOf,
@@ -118,7 +117,7 @@ export async function openSession(
       return { sessionId: own.acpSessionId, ...abilities, isFormer: true, reason: "", attempts: 0, stored: own };
     }
     const created = await authentication.run(() => agent.request(methods.agent.session.new, opening));
-    const sessionId = isRecord(created) ? textField(created, "sessionId") : undefined;
+    const sessionId = textField(created, "sessionId");
     if (sessionId === undefined) throw new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent opened a session without an ID." });
     const attempts = stored?.attempts ?? 0;
     const knowsAll = (await conversation.count().catch(() => null)) === 0;
@@ -142,7 +141,7 @@ function deletionFields(
   const { agentInfo } = initialized;
   return {
     copies: [...new Set(sessionIds)],
-    ...omitUndefined({ program: isRecord(agentInfo) ? textField(agentInfo, "name") : undefined }),
+    ...omitUndefined({ program: textField(agentInfo, "name") }),
   };
 }
 
@@ -153,7 +152,7 @@ export async function initialize(agent: ClientContext, clientCapabilities = CAPA
     clientCapabilities,
     clientInfo: { name: "diminuendo", title: "Diminuendo", version: ownVersion() },
   });
-  const version = isRecord(answer) ? answer["protocolVersion"] : undefined;
+  const version = fieldsOf(answer)["protocolVersion"];
   if (version !== PROTOCOL_VERSION) {
     const message = `The agent uses version ${JSON.stringify(version)} of the Agent Client Protocol. The gateway supports version ${PROTOCOL_VERSION}.`;
     throw new AgentError({ code: "AGENT_UNAVAILABLE", message });
@@ -193,7 +192,7 @@ function usableServers(
   context: Pick<AgentContext, "launchSettings" | "mcpServers" | "warn">,
   { agentCapabilities }: InitializeResponse,
 ): McpServer[] {
-  const capabilities: unknown = isRecord(agentCapabilities) ? agentCapabilities["mcpCapabilities"] : undefined;
+  const capabilities: unknown = fieldsOf(agentCapabilities)["mcpCapabilities"];
   return sessionMcpServers(context).filter((server) => {
     if (!("type" in server) || (isRecord(capabilities) && capabilities[server.type] === true)) return true;
     if (!context.mcpServers.includes(server)) {
@@ -235,7 +234,7 @@ async function forkOriginal(
     const { acpSessionId: sessionId, instructions } = original;
     const cost = countsCostFromZero ? undefined : original.cost;
     const forked: unknown = await authentication.run(() => agent.request(FORK_METHOD, { ...opening, sessionId }));
-    const acpSessionId = isRecord(forked) ? textField(forked, "sessionId") : undefined;
+    const acpSessionId = textField(forked, "sessionId");
     if (acpSessionId === undefined || acpSessionId === sessionId) throw new Error("The agent returned no new session.");
     const isExact = typeof (await memory.ofOriginal?.().catch(() => null)) === "string";
     if (!isExact) await agent.request(methods.agent.session.close, { sessionId: acpSessionId }).catch(() => undefined);

@@ -1,8 +1,7 @@
 import type { AgentCommand, SessionMode, SessionModes, SessionOption, SessionOptionChoice } from "../../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../../generated/runtime/validation.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/objects.ts";
-import { type Fields, objectsIn, textField } from "../json-fields.ts";
+import { type Fields, isRecord, objectsIn, textField } from "../../../core/util/objects.ts";
 
 /*
  * Converts the modes, options and commands of an agent to the format of the gateway's events. Truncates texts that are too
@@ -93,7 +92,7 @@ function toOptionChoice(fields: Fields): SessionOptionChoice | undefined {
 function toAgentCommand(fields: Fields): AgentCommand | undefined {
   const name = textField(fields, "name");
   if (name === undefined || name.length > COMMAND_LENGTH) return undefined;
-  const hint = isRecord(fields["input"]) ? textField(fields["input"], "hint") : undefined;
+  const hint = textField(fields["input"], "hint");
   return {
     name,
     description: truncate(textField(fields, "description") ?? "", DESCRIPTION_LENGTH),

@@ -4,12 +4,11 @@ import { type ClientCapabilities, client, type InitializeResponse, methods, Requ
 import type { AcpAgent, AgentSignInMethod } from "../../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../../packages/async/timeout.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { fieldsOf, objectsIn, textField } from "../../../core/util/objects.ts";
 import { type KnownAgent, knownAgentNamed, knownAgentOf } from "../../known-agents.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
 import type { SignInContext } from "../../runtime/sign-in-context.ts";
 import { agentErrorOf } from "../agent-failure.ts";
-import { objectsIn, textField } from "../json-fields.ts";
 import { initialize } from "../session/handshake.ts";
 import { SignInProgram } from "./sign-in-program.ts";
 
@@ -69,7 +68,7 @@ async function authenticate(entry: AcpAgent, program: SignInProgram, context: Si
     .connect(program.stream);
   try {
     const initialized = await initialize(agent, CAPABILITIES);
-    const name = isRecord(initialized.agentInfo) ? textField(initialized.agentInfo, "name") : undefined;
+    const name = textField(initialized.agentInfo, "name");
     const method = choose(signInMethods(initialized, knownAgentOf(entry) ?? knownAgentNamed(name ?? "")), context);
     if (method.terminal !== null) return method;
     program.showsText = true;
@@ -85,7 +84,7 @@ function signInMethods({ authMethods }: InitializeResponse, known: KnownAgent | 
     const methodId = textField(method, "id");
     if (methodId === undefined || known?.signIn?.methods.includes(methodId) === false) return [];
     const { type, args, env } = method;
-    const variables = Object.entries(isRecord(env) ? env : {}).map(([name, value]) => [name, String(value)]);
+    const variables = Object.entries(fieldsOf(env)).map(([name, value]) => [name, String(value)]);
     const terminal = type === "terminal" ? { args: Array.isArray(args) ? args.map(String) : [], env: Object.fromEntries(variables) } : null;
     return [{ methodId, name: textField(method, "name")?.trim() ?? methodId, terminal }];
   });

@@ -2,9 +2,8 @@ import { fileURLToPath } from "node:url";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Media, ToolContent } from "../../../../generated/gateway/types.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { type Fields, isRecord, objectsIn, textField } from "../../../core/util/objects.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
-import { type Fields, objectsIn, textField } from "../json-fields.ts";
 import { relativeLocation } from "./workspace-location.ts";
 
 const MAX_MIME_TYPE_LENGTH = 255;

@@ -1,8 +1,7 @@
 import type { PlanEntry } from "../../../../generated/gateway/types.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { type Fields, isRecord, objectsIn, textField } from "../../../core/util/objects.ts";
 import type { AgentPermission, TextDetail, TurnOutput } from "../../runtime/agent-runtime.ts";
-import { type Fields, objectsIn, textField } from "../json-fields.ts";
 import { blockMedia, blockText } from "./content-blocks.ts";
 import type { PossibleOwner, TerminalOwners } from "./terminal-owners.ts";
 import { parentCallId, ToolCalls, type UnfinishedCalls } from "./tool-calls.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import type { Fields } from "../../../core/util/objects.ts";
 import type { AgentEvent } from "../../runtime/agent-runtime.ts";
 import { eventChecker } from "../../testing/event-schema.ts";
-import type { Fields } from "../json-fields.ts";
 import { ToolCalls } from "./tool-calls.ts";
 
 const violation = eventChecker();

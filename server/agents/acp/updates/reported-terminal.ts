@@ -1,7 +1,6 @@
 import type { TerminalComplete } from "../../../../generated/gateway/types.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/objects.ts";
-import { type Fields, textField } from "../json-fields.ts";
+import { type Fields, isRecord, textField } from "../../../core/util/objects.ts";
 
 /** Maximum length of the name of a signal, in code points. */
 const MAX_SIGNAL_LENGTH = 32;
@@ -28,7 +27,7 @@ export function terminalReportOf({ _meta: meta }: Fields): TerminalReport | unde
   if (part === undefined) return undefined;
   return {
     terminalId: textField(part, "terminal_id"),
-    data: isRecord(output) ? (textField(output, "data") ?? "") : "",
+    data: textField(output, "data") ?? "",
     exit: isRecord(exit) ? reportedExit(exit) : undefined,
   };
 }

@@ -1,6 +1,6 @@
 import type { ModelUsage } from "../../../../generated/gateway/types.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { type Fields, fieldsAt, isRecord, objectsIn, textField } from "../../../core/util/objects.ts";
 import {
   MAX_MODEL_LENGTH,
   MAX_MODELS,
@@ -9,7 +9,6 @@ import {
   type TokenCounts,
   validTokenCount,
 } from "../../runtime/token-counts.ts";
-import { type Fields, objectsIn, textField } from "../json-fields.ts";
 
 /**
  * Reads the usage in the response to a prompt: its `usage`, and by model `_meta.quota`. Returns undefined if there is none.
@@ -18,8 +17,7 @@ import { type Fields, objectsIn, textField } from "../json-fields.ts";
  * tokens of reasoning apart from the output, and in `_meta.quota` neither. The sum `totalTokens` distinguishes them.
  */
 export function reportedUsage(response: Fields): ReportedUsage | undefined {
-  const meta = isRecord(response["_meta"]) ? response["_meta"] : {};
-  const quota = isRecord(meta["quota"]) ? meta["quota"] : {};
+  const quota = fieldsAt(response, "_meta", "quota");
   const total = tokenCounts(response["usage"], isSnakeCase(quota["token_count"])) ?? tokenCounts(quota["token_count"]);
   if (total === undefined) return undefined;
   const models = usageByModel(quota["model_usage"], total);

@@ -1,9 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { type Fields, fieldsAt, isRecord, objectsIn, textField } from "../../../core/util/objects.ts";
 import type { KnownAgent } from "../../known-agents.ts";
 import type { AgentContext, AgentEvent, TurnOutput } from "../../runtime/agent-runtime.ts";
-import { type Fields, fieldsAt, objectsIn, textField } from "../json-fields.ts";
 
 /** Maximum number of notices that wait for a turn. The oldest ones are discarded. */
 const MAX_WAITING_NOTICES = 20;
@@ -111,7 +110,6 @@ function notice(severity: Notice["severity"], title: string, description: string
  * the user, as opposed to `ambient` housekeeping; undefined if it contains no list. Pure.
  */
 export function listsBackgroundWork(params: unknown): boolean | undefined {
-  const message = isRecord(params) ? params["message"] : undefined;
-  const tasks = isRecord(message) ? message["tasks"] : undefined;
+  const { tasks } = fieldsAt(params, "message");
   return Array.isArray(tasks) ? objectsIn(tasks).some((task) => task["ambient"] !== true) : undefined;
 }

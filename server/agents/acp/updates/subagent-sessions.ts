@@ -1,7 +1,6 @@
 import { randomUUID } from "node:crypto";
-import { isRecord } from "../../../core/util/objects.ts";
+import { type Fields, fieldsAt, isRecord, textField } from "../../../core/util/objects.ts";
 import { validTokenCount } from "../../runtime/token-counts.ts";
-import { type Fields, fieldsAt, textField } from "../json-fields.ts";
 import { withParent } from "./tool-calls.ts";
 import { SUBAGENT_REQUEST } from "./usage-meter.ts";
 

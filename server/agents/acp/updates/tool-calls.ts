@@ -3,9 +3,8 @@ import { isDeepStrictEqual } from "node:util";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { ToolContent, ToolKind, ToolLocation } from "../../../../generated/gateway/types.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { type Fields, fieldsAt, isRecord, objectsIn, textField } from "../../../core/util/objects.ts";
 import type { AgentEvent, AgentPermission, TurnOutput } from "../../runtime/agent-runtime.ts";
-import { type Fields, fieldsAt, objectsIn, textField } from "../json-fields.ts";
 import { toolContent, toolContentText } from "./content-blocks.ts";
 import { InterruptedWork } from "./interrupted-work.ts";
 import { failureOfExit, type ReportedExit, reportedExit, type TerminalReport, terminalReportOf } from "./reported-terminal.ts";
@@ -365,9 +364,5 @@ function failureMessage({ content = [], output }: Reported, exit: ReportedExit =
   const said = toolContentText(content);
   if (said !== "") return said;
   if (typeof output === "string" && output !== "") return output;
-  if (isRecord(output)) {
-    const text = textField(output, "error") ?? textField(output, "message");
-    if (text !== undefined) return text;
-  }
-  return failureOfExit(exit) ?? "The tool failed.";
+  return textField(output, "error") ?? textField(output, "message") ?? failureOfExit(exit) ?? "The tool failed.";
 }

@@ -1,9 +1,8 @@
 import type { ContextSize, Cost } from "../../../../generated/gateway/types.ts";
 import { fromScaled, toScaled } from "../../../core/util/money.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { type Fields, isRecord } from "../../../core/util/objects.ts";
 import type { AgentEvent } from "../../runtime/agent-runtime.ts";
 import { addReported, type ReportedUsage, sumTokens, validTokenCount } from "../../runtime/token-counts.ts";
-import type { Fields } from "../json-fields.ts";
 import { COST_PLACES, CostCounter } from "./cost-counter.ts";
 import { reportedUsage } from "./reported-usage.ts";
 

@@ -1,6 +1,6 @@
 import { APICallError, StreamProviderError } from "ai";
 import { parsedJson } from "../../../core/util/json.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { fieldsAt, isRecord } from "../../../core/util/objects.ts";
 import type { EndpointError } from "./endpoint-limit.ts";
 
 /** Wordings by which endpoints reject a conversation that exceeds the model's context. */
@@ -51,7 +51,7 @@ export function reasonIn(value: unknown): string | undefined {
 
 /** Returns the message of the provider behind OpenRouter, whose own message says only that the provider has returned an error. */
 export function relayedReason(error: unknown): string | undefined {
-  const raw = isRecord(error) && isRecord(error["metadata"]) ? error["metadata"]["raw"] : undefined;
+  const { raw } = fieldsAt(error, "metadata");
   if (typeof raw !== "string") return reasonIn(raw);
   // The page of a proxy does not help the user.
   return raw.trimStart().startsWith("<") ? undefined : reasonIn(parsedJson(raw) ?? raw);

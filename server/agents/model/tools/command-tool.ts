@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { z } from "zod";
+import { shellQuoted } from "../../../../packages/text-files/shell-words.ts";
 import { withoutEscapes } from "../../../core/util/text.ts";
 import { relativeToWorkspace } from "../../../files/workspace/workspace-path.ts";
 import { HostedTerminals } from "../../acp/requests/hosted-terminals.ts";
@@ -90,7 +91,7 @@ async function startInBackground({ command, folder }: CommandRequest, options: C
   if (options.startInBackground === undefined || options.host()?.terminals) {
     throw new ToolFailure("Commands cannot run in the background here. Ask the user to start it.");
   }
-  const line = folder === "" ? command : `cd './${relativeToWorkspace(options.root, folder).replaceAll("'", "'\\''")}' || exit; ${command}`;
+  const line = folder === "" ? command : `cd ${shellQuoted(`./${relativeToWorkspace(options.root, folder)}`)} || exit; ${command}`;
   const { output, exitCode } = await options.startInBackground(line);
   if (exitCode !== undefined)
     return { text: describeOutput(output, false, { exitCode, signal: null, timedOutAfter: null }, run.resultUnits) };

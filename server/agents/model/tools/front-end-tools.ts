@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { isRecord } from "../../../core/util/objects.ts";
+import { fieldsOf, isRecord } from "../../../core/util/objects.ts";
 import type { TurnInput, TurnOutput } from "../../runtime/agent-runtime.ts";
 import type { ToolSource } from "./agent-tools.ts";
 import { textPrefix, withNote } from "./result-text.ts";
@@ -67,7 +67,7 @@ export class FrontEndTools implements ToolSource {
 
   #toolOf(name: string, { description: given, parameters }: Record<string, unknown>): Tool {
     const description = typeof given === "string" && given !== "" ? given : name;
-    const { $schema: _, ...schema } = isRecord(parameters) ? parameters : {};
+    const { $schema: _, ...schema } = fieldsOf(parameters);
     return {
       description: { name, description, inputSchema: { properties: {}, ...schema, type: "object" } },
       kind: "other",

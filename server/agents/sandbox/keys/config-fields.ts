@@ -1,7 +1,6 @@
 import { parseEnv } from "node:util";
-import { isRecord } from "../../../core/util/objects.ts";
+import { type Fields, fieldsOf, isRecord } from "../../../core/util/objects.ts";
 import { parseSettings } from "../../home/settings-files.ts";
-import { type Fields, fieldsOf } from "./model-apis.ts";
 
 /**
  * Parses TOML, variables or JSON, by the file's name. Returns null for invalid text, which the agent reports itself.

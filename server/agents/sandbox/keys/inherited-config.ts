@@ -1,6 +1,6 @@
 import { basename, dirname, isAbsolute } from "node:path";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { type Fields, fieldsAt, fieldsOf, isRecord } from "../../../core/util/objects.ts";
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
 import { readHomeFile } from "../../home/home-files.ts";
 import { hasTokens } from "../../home/refreshed-tokens.ts";
@@ -9,7 +9,6 @@ import type { HomeFile, PrivateHome } from "../../process/isolation.ts";
 import type { Environment } from "../../process/process-environment.ts";
 import { merge, parseConfig, valueAt } from "./config-fields.ts";
 import { KEY_PROVIDERS, KEY_VARIABLES } from "./key-providers.ts";
-import { type Fields, fieldsOf } from "./model-apis.ts";
 
 const URL_FIELD = /(?:base[-_]?url|api[-_]?base)$/i;
 const URL_VARIABLES = KEY_PROVIDERS.flatMap(({ urlVariables }) => urlVariables);
@@ -53,7 +52,7 @@ async function readConfig(agent: KnownAgent, { home, operators, environment }: C
   const isOperators = isAbsolute(named) && !home?.mounts?.some(({ source }) => isWithin(source, named));
   const own = isOperators ? [{ path: named, source: { folder: dirname(named), path: basename(named) } }] : [];
   const files = (await Promise.all([...(config?.files ?? []).map(settings), ...own].map(fieldsIn))).reduce(merge, {});
-  const profile = config?.hasProfiles ? fieldsOf(valueAt(files, ["profiles", String(files["profile"])])) : {};
+  const profile = config?.hasProfiles ? fieldsAt(files, "profiles", String(files["profile"])) : {};
   const { variable = "" } = config ?? {};
   const given = await parseConfig(environment[variable] || "{}");
   const variables = valueAt(await fieldsIn(settings(variablesFile?.path)), variablesFile?.field === undefined ? [] : [variablesFile.field]);

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ModelUsage } from "../../../../generated/gateway/types.ts";
 import { parsedLargeRecord, parsedRecord } from "../../../core/util/json.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { type Fields, fieldsOf, isRecord } from "../../../core/util/objects.ts";
 import { SMALL_JSON } from "../../../core/util/sliced-json.ts";
 import { decodeInSlices } from "../../../core/util/time-slice.ts";
 import {
@@ -25,8 +25,6 @@ const PARAMETERS =
 const FREE_DECLINES: ReadonlySet<unknown> = new Set([null, "cyber", "cryptanalysis", "general_harms"]);
 /** Limits the work for a response. Real ones have far fewer. */
 const MAX_ITERATIONS = 1_000;
-
-export type Fields = Readonly<Record<string, unknown>>;
 
 /** Tokens that a provider bills for one step of a request. */
 interface BilledStep extends TokenCounts {
@@ -249,9 +247,4 @@ export function modelName(value: unknown): string | undefined {
 
 function asList(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
-}
-
-/** Returns no fields for anything but an object. */
-export function fieldsOf(value: unknown): Fields {
-  return isRecord(value) ? value : {};
 }

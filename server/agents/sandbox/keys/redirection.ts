@@ -1,12 +1,11 @@
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { type Fields, isRecord } from "../../../core/util/objects.ts";
 import { readHomeFile, writeHomeFile } from "../../home/home-files.ts";
 import type { ProviderConfig } from "../../known-agents.ts";
 import type { Environment } from "../../process/process-environment.ts";
 import { merge, nested, parseConfig, valueAt } from "./config-fields.ts";
 import { type InheritedConfig, isUrlField, keysOfTable } from "./inherited-config.ts";
 import type { KeyPlan, Upstream } from "./key-plan.ts";
-import type { Fields } from "./model-apis.ts";
 
 /** Name of an argument with the base URL of a model. `--jira-base-url` has that of another service. */
 const URL_NAME = String.raw`(?<![a-z\d][-_]?)(?:(?:openai|anthropic|gemini|google|llm|model|provider|api)[-_]?)*(?:base[-_]?url|api[-_]?base)`;

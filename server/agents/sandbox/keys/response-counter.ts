@@ -1,10 +1,10 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ModelUsage } from "../../../../generated/gateway/types.ts";
 import { parsedJson, parsedLargeRecord, parsedRecord } from "../../../core/util/json.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { type Fields, fieldsOf, isRecord } from "../../../core/util/objects.ts";
 import { parseInSlices, SMALL_JSON } from "../../../core/util/sliced-json.ts";
 import { BYTES_PER_TOKEN } from "../../runtime/token-counts.ts";
-import { type Fields, fieldsOf, isFailure, type ModelApi, modelName } from "./model-apis.ts";
+import { isFailure, type ModelApi, modelName } from "./model-apis.ts";
 
 /** Fields of an answer that hold generated text. */
 const GENERATED = new Set(["text", "content", "delta", "thinking", "partial_json", "arguments", "reasoning", "reasoning_content"]);

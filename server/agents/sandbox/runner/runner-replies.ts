@@ -1,37 +1,35 @@
 import type { IncomingHttpHeaders } from "node:http2";
 import { constants } from "node:os";
 import type { Connection } from "../../../../packages/network/tcp-sockets.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { type Fields, isRecord } from "../../../core/util/objects.ts";
 import type { ExitStatus } from "../../process/process-group.ts";
 import type { SandboxProcess } from "../../process/sandbox.ts";
 
 /* Programs of a sandbox can tamper with its runner. Each function returns a reply without unknown fields, or null if it is invalid. */
 
-type Reply = Readonly<Record<string, unknown>>;
-
 const MAX_PROCESS_ID = 2 ** 22;
 
-export function parseExitStatus({ exitCode, signal }: Reply): ExitStatus | null {
+export function parseExitStatus({ exitCode, signal }: Fields): ExitStatus | null {
   if (isBetween(exitCode, 0, 255)) return { exitCode, signal: null };
   // Node.js has no names for real-time signals.
   const isKnown = typeof signal === "string" && Object.hasOwn(constants.signals, signal);
   return exitCode === null ? { exitCode, signal: isKnown ? (signal as NodeJS.Signals) : "SIGKILL" } : null;
 }
 
-export function parseProcesses({ processes }: Reply): SandboxProcess[] | null {
+export function parseProcesses({ processes }: Fields): SandboxProcess[] | null {
   if (!Array.isArray(processes) || !processes.every(isProcess)) return null;
   return processes.map(({ id, ancestors, isOrphan }) => ({ id, ancestors, isOrphan }));
 }
 
-export function parsePort({ port }: Reply): number | null {
+export function parsePort({ port }: Fields): number | null {
   return isBetween(port, 1, 65_535) ? port : null;
 }
 
-export function parseSocketTable({ table }: Reply): string | null {
+export function parseSocketTable({ table }: Fields): string | null {
   return typeof table === "string" ? table : null;
 }
 
-export function parseInodes({ inodes }: Reply): string[] | null {
+export function parseInodes({ inodes }: Fields): string[] | null {
   return Array.isArray(inodes) && inodes.every((inode) => typeof inode === "string") ? inodes : null;
 }
 

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { constants } from "node:os";
 import { Readable, Writable } from "node:stream";
 import { waitAtMost } from "../../../../packages/async/timeout.ts";
+import { shellQuoted } from "../../../../packages/text-files/shell-words.ts";
 import { type Command, type ExitStatus, ProcessGroup, type RunningProcess, signalGroup } from "../../process/process-group.ts";
 
 /** Maximum number of shells. Starting one is a fork of this process. */
@@ -87,7 +88,7 @@ async function openShell(): Promise<ProcessGroup | undefined> {
 /** Returns a script that runs a program, and ends both outputs with a mark and its status; null if a shell cannot run it. Pure. */
 function scriptOf({ command, args, cwd, env, plainInput }: Command, mark: string): string | null {
   if (plainInput === undefined) return null;
-  const words = (list: readonly string[]) => list.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(" ");
+  const words = (list: readonly string[]) => list.map(shellQuoted).join(" ");
   const variables = Object.entries(env).map(([name, value]) => `${name}=${value}`);
   const input = plainInput.replace(/[^\w\n ./]/g, (byte) => `\\${byte.charCodeAt(0).toString(8).padStart(3, "0")}`);
   const prepare = `cd -P ${words([cwd])} && export ${words(variables)} && command -v ${words([command])}`;

@@ -1,4 +1,5 @@
 import type { Session } from "#sdk";
+import { shellWord } from "../../../../../packages/text-files/shell-words.ts";
 import { ownPullRequest, updatedSource, type Way } from "../../../../shared/next-step.ts";
 
 const NAMES = {
@@ -32,5 +33,5 @@ export function effectOf(way: Way, branch: string): string {
 
 /** Returns the command that checks out a branch, quoted for a POSIX shell. Pure. */
 export function switchCommand(branch: string): string {
-  return `git switch ${/^[\w./-]+$/.test(branch) ? branch : `'${branch.replaceAll("'", "'\\''")}'`}`;
+  return `git switch ${shellWord(branch)}`;
 }
