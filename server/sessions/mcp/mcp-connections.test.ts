@@ -70,8 +70,10 @@ test("a connection serves only the personal sessions of its member, until they d
   expect(agents.context?.launchSettings.oauthServers).toEqual([]);
   expect(await (await agentOf(own))()).toContain(RESULT);
 
+  await connect();
+  expect([hosted.revocations, await use()]).toEqual([1, expect.stringContaining(RESULT)]);
   await call(BOB, "DELETE", CONNECTION);
-  expect([await status(), hosted.revocations, await use()]).toEqual(["disconnected", 1, expect.stringContaining("It needs a sign-in.")]);
+  expect([await status(), hosted.revocations, await use()]).toEqual(["disconnected", 2, expect.stringContaining("It needs a sign-in.")]);
 });
 
 test("a token is renewed once for all requests, an outage keeps the grant, and a revocation ends it", async () => {
@@ -148,6 +150,8 @@ test("a client that an administrator enters replaces the registration, and its s
   expect(await use()).toContain("rejects the client ID or secret");
   await set({ oauth: HOSTED_CLIENT });
   expect(await use()).toContain(RESULT);
+  await connect();
+  expect(hosted.revocations).toBe(0);
   await call(BOB, "DELETE", CONNECTION);
   expect(hosted.revocations).toBe(1);
 });

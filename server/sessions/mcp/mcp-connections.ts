@@ -84,7 +84,7 @@ export class McpConnections {
   async complete(caller: Caller, name: string, response: McpAuthorizationResponse): Promise<McpConnection> {
     const { pending, grants, now } = this.#options;
     const person = caller.membership;
-    await this.#exclusively(person, name, async () => {
+    const replaced = await this.#exclusively(person, name, async () => {
       const server = await this.#server(person, name);
       const begun = (await pending.read(person, name))?.value;
       if (begun?.registration.binding !== bindingOf(server) || now() >= begun.expiresAt || !isSameSecret(response.state, begun.state)) {
@@ -93,15 +93,19 @@ export class McpConnections {
       const client = await this.#clientFor(server);
       const tokens = await client.exchange(begun, response).catch(failing(client, name));
       const others = [entry(caller, "created", name), pending.deletion(name, person.userId)];
+      const former = await this.#find(person, name);
       await grants.write(person, name, { registration: begun.registration, tokens }, others);
+      // A provider may keep one grant for each user and client, so that the new tokens would end with the former ones.
+      return former?.registration.client.client_id === begun.registration.client.client_id ? null : former;
     });
     await this.#outdate(person, name);
+    await this.#revoke(person, name, replaced);
     return { name, status: "connected" };
   }
 
   /** @throws GatewayError NOT_FOUND */
   async disconnect(caller: Caller, name: string): Promise<void> {
-    const { storage, pending, grants, logger } = this.#options;
+    const { storage, pending, grants } = this.#options;
     const person = caller.membership;
     const { tenantId, userId } = person;
     const grant = await this.#exclusively(person, name, async () => {
@@ -112,7 +116,13 @@ export class McpConnections {
       return usable;
     });
     await this.#outdate(person, name);
+    await this.#revoke(person, name, grant);
+  }
+
+  /** Only logs a failure, because the gateway no longer has the tokens. */
+  async #revoke({ tenantId }: Person, name: string, grant: FoundGrant | null): Promise<void> {
     if (!grant?.tokens) return;
+    const { logger } = this.#options;
     const client = await this.#clientFor(grant.server);
     await client
       .revoke(grant.registration, grant.tokens)
