@@ -46,5 +46,13 @@ test("agents of the operator take precedence over those of a tenant, whose model
   const ofTenant = await new Catalogues(catalogue, { agentsOf, pricesOf: async () => ({}) }).of("acme");
   expect(ofTenant.list().flatMap(({ agentType, editable }) => (editable ? agentType : []))).toEqual(["mine"]);
   expect([ofTenant.defaultType(), catalogue.defaultType()]).toEqual(["mine", "coding-agent"]);
-  expect(await ofTenant.titleFor("mine", { prompt: "Hello", answer: "Hi" }, async () => null, AbortSignal.abort())).toBeNull();
+  expect(
+    await ofTenant.titleFor(
+      "mine",
+      { prompt: "Hello", answer: "Hi" },
+      async () => null,
+      async () => undefined,
+      AbortSignal.abort(),
+    ),
+  ).toBeNull();
 });

@@ -7,7 +7,7 @@ import { entryMcpServers, mcpRejectionOf } from "./mcp/agent-servers.ts";
 import { modelEndpoint, offeredModels } from "./model/providers/model-entry.ts";
 import { providerAddress } from "./model/providers/providers.ts";
 import { ModelClient } from "./model/requests/model-client.ts";
-import type { FirstTurn } from "./model/session-title.ts";
+import type { FirstTurn, RecordTitleUsage } from "./model/session-title.ts";
 import type { Podium } from "./podium/podium.ts";
 import { type SkillsFolder, skillsFolderOf } from "./skills-folder.ts";
 import type { TenantAgent, TenantAgentSource } from "./tenant-agent.ts";
@@ -142,6 +142,7 @@ export class AgentCatalogue {
     agentType: string,
     turn: FirstTurn,
     keyOf: (name: string) => Promise<string | null>,
+    record: RecordTitleUsage,
     signal: AbortSignal,
   ): Promise<string | null> {
     const isNaming = (candidate: AgentConfig) => candidate.runtime === "ensemble" && candidate.namesSessions === true;
@@ -156,7 +157,7 @@ export class AgentCatalogue {
     // Loaded on demand, because it needs the library of the Agent Client Protocol.
     const { requestTitle } = await import("./model/session-title.ts");
     const endpoint = modelEndpoint(entry, (name) => credentials.get(name), limits);
-    return requestTitle(this.#models, endpoint, turn, signal);
+    return requestTitle(this.#models, endpoint, turn, record, signal);
   }
 
   /** Ends the thread that sends requests to models. */

@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { isProgram } from "../agents/agent-problems.ts";
 import { AgentsOperations, type AgentWriter } from "../agents/agents-operations.ts";
 import { refreshableFiles, shareSignIn } from "../agents/home/shared-sign-ins.ts";
@@ -172,11 +173,14 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     catalogues,
     broadcaster,
     activity,
-    titleFor: async (tenantId, { agentType, createdBy: userId, credentialScope }, turn, signal) => {
+    titleFor: async (tenantId, { id: sessionId, agentType, createdBy: userId, credentialScope }, turn, signal) => {
       const agents = await catalogues.of(tenantId, agentType);
       const isShared = credentialScope === "shared" || agents.tenantAgent(agentType) !== undefined;
       const ofCreator = async (name: string) => (isShared ? null : personal.find({ tenantId, userId }, name));
-      return agents.titleFor(agentType, turn, async (name) => (await ofCreator(name)) ?? credentials.find(tenantId, name), signal);
+      const keyOf = async (name: string) => (await ofCreator(name)) ?? credentials.find(tenantId, name);
+      const ids = { sessionId, userId, turnId: randomUUID() };
+      // Without a cost, the usage is only counted.
+      return agents.titleFor(agentType, turn, keyOf, (usage) => credits.chargeSideQuestion(tenantId, ids, usage), signal);
     },
     scopeOf,
     approvers: parts.approvers,

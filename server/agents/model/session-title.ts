@@ -1,3 +1,4 @@
+import type { ReportedUsage, TokenCounts } from "../runtime/token-counts.ts";
 import { modelMessageText, userMessage } from "./model-messages.ts";
 import type { ModelEndpoint } from "./model-request.ts";
 import { type ModelClient, NO_READER } from "./requests/model-client.ts";
@@ -17,12 +18,22 @@ export interface FirstTurn {
   readonly answer: string;
 }
 
+/** Stores the tokens of a request for a title. */
+export type RecordTitleUsage = (usage: ReportedUsage) => Promise<void>;
+
 /**
  * Asks a model to name a session, with as little reasoning as it allows.
  *
+ * @param record also called if the request fails after it was billed
  * @throws ModelError
  */
-export async function requestTitle(models: ModelClient, endpoint: ModelEndpoint, turn: FirstTurn, signal: AbortSignal): Promise<string> {
+export async function requestTitle(
+  models: ModelClient,
+  endpoint: ModelEndpoint,
+  turn: FirstTurn,
+  record: RecordTitleUsage,
+  signal: AbortSignal,
+): Promise<string> {
   const reasoningEffort = (await models.traits(endpoint)).efforts?.[0];
   const request = {
     endpoint: { ...endpoint, reasoningEffort },
@@ -31,8 +42,13 @@ export async function requestTitle(models: ModelClient, endpoint: ModelEndpoint,
     tools: [],
     outputTokens: TITLE_TOKENS + (reasoningEffort === undefined || reasoningEffort === "none" ? 0 : REASONING_TOKENS),
   };
-  const { messages } = await models.request(request, NO_READER, signal);
-  return messages.map(modelMessageText).join("");
+  const billed: TokenCounts[] = [];
+  try {
+    const { messages } = await models.request(request, { ...NO_READER, count: (used) => billed.push(...used) }, signal);
+    return messages.map(modelMessageText).join("");
+  } finally {
+    for (const tokens of billed) await record({ ...tokens, models: [{ ...tokens, model: endpoint.model }] });
+  }
 }
 
 function titleQuestion({ prompt, answer }: FirstTurn): string {

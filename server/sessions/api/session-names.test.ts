@@ -59,7 +59,11 @@ test("sessions are found by words of their names, in pages and in their tenant o
 });
 
 test("the model that names sessions does so after their first turn, unless a budget rejects it, somebody has named it or the model fails", async () => {
-  const titles: Reply[] = [{ steps: [{ text: '"Broken **login** test"' }] }, { steps: [{ text: "Never used" }] }, { status: 400 }];
+  const titles: Reply[] = [
+    { steps: [{ text: '"Broken **login** test"' }], usage: { input: 70, cached: 0, output: 4 } },
+    { steps: [{ text: "Never used" }] },
+    { status: 400 },
+  ];
   const renamed = Promise.withResolvers<void>();
   const endpoint = await startEndpoint("openai", async (_, index) => {
     if (index === 1) await renamed.promise;
@@ -81,6 +85,8 @@ test("the model that names sessions does so after their first turn, unless a bud
   const named = await run("Fix it");
   await expect.poll(() => nameOf(gateway, named)).toBe("Broken login test");
   expect(JSON.stringify(endpoint.requests[0]?.body.messages)).toContain("Fix it");
+  const { items } = (await (await gateway.request("GET", "/api/v1/billing/usage?by=model")).json()) as { items: unknown[] };
+  expect(items).toContainEqual(expect.objectContaining({ key: "m", turns: 0, inputTokens: 70, outputTokens: 4, credits: "0" }));
   const byUser = await run("Second");
   await expect.poll(() => endpoint.requests.length).toBe(2);
   await client.request({ type: "rename_session", sessionId: byUser, name: "Mine" }, "session_updated");
