@@ -6,6 +6,7 @@ import type { Logger } from "../core/observability/logger.ts";
 import { Metrics } from "../core/observability/metrics.ts";
 import { readFact, writeFact } from "../core/platform/gateway-facts.ts";
 import type { PlatformDatabase } from "../core/platform/platform-database.ts";
+import { DAY_MS, HOUR_MS } from "../core/util/durations.ts";
 import { type Gateways, OwnedElsewhereError } from "../core/util/gateways.ts";
 import type { Drain } from "../features/gateways/drain.ts";
 import type { OpenAccess } from "../identity/people/access/open-access.ts";
@@ -16,8 +17,6 @@ import { type CoreOptions, openCore } from "./core.ts";
 import { createModules } from "./modules.ts";
 import type { Transports } from "./transports.ts";
 
-const HOUR_MS = 60 * 60 * 1000;
-const DAY_MS = 24 * HOUR_MS;
 /** Maximum time for which requests wait for built-in accounts after a restart, in ms. */
 const ACCOUNTS_MS = 30_000;
 const SWEEP_CLAIM = { key: "sweep/daily", tenantId: "" };

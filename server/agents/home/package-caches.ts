@@ -1,9 +1,9 @@
-import { createHash, randomUUID } from "node:crypto";
+import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { mkdir, readdir, rename, stat, utimes, writeFile } from "node:fs/promises";
+import { mkdir, readdir, stat, utimes, writeFile } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
-import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
+import { removeAside } from "../../core/storage/data-folder/remove-tree.ts";
 import { removeFromWorkspace, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfMissing, nullIfOutside, withFolder } from "../../files/workspace/workspace-path.ts";
 import type { Mount } from "../process/isolation.ts";
@@ -90,10 +90,7 @@ export class PackageCaches {
     const folder = this.#layout.tenantCaches(tenantId);
     for (const name of (await readdir(folder).catch(nullIfMissing)) ?? []) {
       if (this.#now() - (await stat(join(folder, name))).mtimeMs < UNUSED_MS) continue;
-      // An agent that starts meanwhile must not find half of a cache.
-      const removed = join(folder, randomUUID());
-      await rename(join(folder, name), removed);
-      await removeTree(removed);
+      await removeAside(join(folder, name));
     }
   }
 }

@@ -1,4 +1,5 @@
 import type { ModuleContext } from "../../core/modules/module.ts";
+import { DAY_MS } from "../../core/util/durations.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import { RETENTION_DAYS, readSetting } from "../settings/values/known-settings.ts";
 
@@ -6,7 +7,6 @@ export interface RetentionOptions extends Pick<ModuleContext, "storage" | "logge
   store: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
 }
 
-const DAY_MS = 24 * 60 * 60 * 1000;
 /** Number of entries that one transaction removes, so that other changes need not wait. */
 const STEP = 1000;
 /**

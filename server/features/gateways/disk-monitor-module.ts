@@ -21,6 +21,7 @@ const MEASURE_MS = 30_000;
 /** Measures the disks of the gateway for its metrics and the reduction of workspaces, and notifies the operators before one is full. */
 export function diskMonitorModule({ config, storage, platform, metrics, logger, now }: ModuleContext, { sessions, people }: Needs) {
   let workspaceDisk: DiskSpace | null = null;
+  let isLow = false;
 
   /** Notifies an operator in only one of their tenants, so that they get one email. */
   async function notifyOperator(notice: Notice): Promise<void> {
@@ -42,7 +43,8 @@ export function diskMonitorModule({ config, storage, platform, metrics, logger, 
       metrics.diskFree.set({ folder }, space.free);
       if (folder === "files" || storage.layout.hasLocalFiles) {
         workspaceDisk = { sizeBytes: space.size, freeBytes: space.free };
-        sessions.reducer.diskMeasured(diskLevel(space.size, space.free) !== null);
+        isLow = diskLevel(space.size, space.free) !== null;
+        sessions.reducer.diskMeasured(isLow);
       }
       const warning = config.devMode ? null : diskWarning(name, space, now());
       if (warning === null || warning.key === sentKey) return;
@@ -60,10 +62,11 @@ export function diskMonitorModule({ config, storage, platform, metrics, logger, 
   let timer: NodeJS.Timeout | undefined;
   return {
     workspaceDisk: () => workspaceDisk,
+    isLow: () => isLow,
     async start() {
       measure();
       timer = setInterval(measure, MEASURE_MS).unref();
     },
     stop: async () => clearInterval(timer),
-  } satisfies Module & { workspaceDisk(): DiskSpace | null };
+  } satisfies Module & { workspaceDisk(): DiskSpace | null; isLow(): boolean };
 }

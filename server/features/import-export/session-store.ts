@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { mkdir, rename } from "node:fs/promises";
-import { join } from "node:path";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
-import { removeSessionFiles, removeTree } from "../../core/storage/data-folder/remove-tree.ts";
+import { removeSessionFiles } from "../../core/storage/data-folder/remove-tree.ts";
+import { withTemporaryPath } from "../../core/storage/data-folder/temporary-path.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { nullIfAbsent, syncUpTo } from "../../core/util/files.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
@@ -49,9 +49,8 @@ export class LocalSessionStore implements SessionStore {
 
 /** Removes the folder of a session. A file in it names its tenant, so it must not be left half removed. */
 export async function removeAtOnce(layout: Layout, sessionId: string): Promise<void> {
-  const moved = join(layout.incoming, sessionId);
-  await mkdir(layout.incoming, { recursive: true });
-  await rename(layout.session(sessionId), moved);
-  await removeSessionFiles(layout, sessionId);
-  await removeTree(moved);
+  await withTemporaryPath(layout, async (moved) => {
+    await rename(layout.session(sessionId), moved);
+    await removeSessionFiles(layout, sessionId);
+  });
 }

@@ -17,7 +17,7 @@ import type { PreparedRepositories } from "../../sessions/session-repositories.t
 import { findAgentFiles } from "./clones/agent-files.ts";
 import type { CloneQueue } from "./clones/clone-queue.ts";
 import { ignoredFiles } from "./clones/copy-files.ts";
-import { splitRecords, textOrNull } from "./clones/git-data.ts";
+import { textOrNull } from "./clones/git-data.ts";
 import type { SessionClones } from "./clones/session-clones.ts";
 import { fullNames, listRefs } from "./clones/source-finder.ts";
 import { folderGit } from "./folders/folder-git.ts";
@@ -96,7 +96,7 @@ export class PreparedClones implements PreparedRepositories {
   async #stateOfFolder({ location: folder, copyFiles }: Remote, includeUncommitted: boolean): Promise<string> {
     const git = folderGit(folder);
     const signal = AbortSignal.timeout(LIMITS.checkpointTimeout);
-    const list = async (args: string[]) => splitRecords(await git.bytes(args, { signal }));
+    const list = async (args: string[]) => await git.records(args, { signal });
     const ofGit = async () => {
       const common = resolve(folder, await git.text(["rev-parse", "--git-common-dir"], { signal }));
       const inside = async (name: string) => (await namesIn(join(common, name))).map((entry) => join(common, name, entry));

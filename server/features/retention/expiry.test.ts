@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
+import { DAY_MS } from "../../core/util/durations.ts";
 import { newRecord } from "../../sessions/session-record.ts";
 import type { StoredSession } from "../../sessions/session-store.ts";
-import { DAY_MS, expiryOf, groupSessions, isOfAutomation, type SessionGroup, toCandidate } from "./expiry.ts";
+import { expiryOf, groupSessions, isOfAutomation, type SessionGroup, toCandidate } from "./expiry.ts";
 
 const REVIEWER = { id: "reviewer", attemptOf: "s", metadata: { review: {} }, restrictions: { git: "read" } } as const;
 

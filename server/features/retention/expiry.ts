@@ -1,13 +1,12 @@
 import type { ExpiredSession, RetentionPolicy } from "../../../generated/gateway/types.ts";
 import { type Readers, readersOf } from "../../core/request/session-access.ts";
+import { DAY_MS } from "../../core/util/durations.ts";
 import { isRecord } from "../../core/util/objects.ts";
 import { isReviewer } from "../../sessions/session-kinds.ts";
 import type { StoredSession } from "../../sessions/session-store.ts";
 import type { StoredAutomation } from "../automations/automation.ts";
 
 /* Decides which sessions have expired. All functions are pure. */
-
-export const DAY_MS = 86_400_000;
 
 /** The facts about a session that retention needs. */
 export interface Candidate extends Pick<StoredSession, "id" | "name" | "archived" | "updatedAt" | "createdBy" | "attemptOf"> {

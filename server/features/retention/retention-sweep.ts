@@ -1,6 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { RetentionPolicy } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
+import { DAY_MS } from "../../core/util/durations.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
 import { hasSessionUnusedSince } from "../../sessions/session-store.ts";
@@ -8,7 +9,7 @@ import type { StoredAutomation } from "../automations/automation.ts";
 import { requireRetention } from "../automations/automation-access.ts";
 import type { AutomationStore } from "../automations/automation-store.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
-import { DAY_MS, type Expiry, expiryOf, isOfAutomation, type SessionGroup } from "./expiry.ts";
+import { type Expiry, expiryOf, isOfAutomation, type SessionGroup } from "./expiry.ts";
 import type { ExpiryCalls } from "./expiry-calls.ts";
 import { readGroups, readTenantPolicy } from "./retention-store.ts";
 

@@ -2,10 +2,10 @@ import { existsSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import type { Session } from "../../../generated/gateway/types.ts";
 import { DailySweep } from "../../app/app.ts";
+import { DAY_MS } from "../../core/util/durations.ts";
 import { AgentDriver } from "../../sessions/agent/agent-driver.ts";
 import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
 import { startTestGateway, type TestGatewayOptions } from "../../test/fixtures/test-gateway.ts";
-import { DAY_MS } from "./expiry.ts";
 
 const AUTOMATION = { name: "Run", agentType: "echo", prompt: "Go" };
 const PREVIEW = "POST retention/preview";

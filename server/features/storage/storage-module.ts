@@ -1,7 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DiskSpace } from "../../../generated/gateway/types.ts";
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
-import { diskLevel } from "../../core/util/disk-level.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import { CacheLimit } from "./cache-limit.ts";
 import { SizeThreads } from "./size-threads.ts";
@@ -10,7 +9,7 @@ import { StorageOperations } from "./storage-operations.ts";
 
 interface Needs {
   readonly sessions: Sessions;
-  readonly diskMonitor: { readonly workspaceDisk: () => DiskSpace | null };
+  readonly diskMonitor: { readonly workspaceDisk: () => DiskSpace | null; readonly isLow: () => boolean };
 }
 
 /** Shows what takes disk space, frees it on request, and limits the package caches. */
@@ -23,9 +22,8 @@ export function storageModule({ storage, gate, gateways, logger, now }: ModuleCo
   };
   const threads = new SizeThreads(storage.layout.folders);
   const meter = new StorageMeter({ storage, gateways, directory, workspaces, threads, closed: closing.signal, now, warn });
-  const disk = diskMonitor.workspaceDisk;
+  const { workspaceDisk: disk, isLow } = diskMonitor;
   const caches = new CacheLimit({ storage, directory, threads, logger, now, closed: closing.signal });
-  const isLow = (space = disk()) => space !== null && diskLevel(space.sizeBytes, space.freeBytes) !== null;
   const limitCaches = async (tenantIds: readonly string[]) => {
     const maxBytes = isLow() ? LIMITS.packageCacheBytesOnLowDisk : LIMITS.packageCacheBytes;
     // Each waits for its own turns.

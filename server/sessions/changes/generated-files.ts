@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { ChangedFile } from "../../../generated/gateway/types.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
-import { configVariables, type Git } from "../git/git.ts";
+import { configVariables, type Git, splitRecords } from "../git/git.ts";
 import { resolveRevisions } from "./store-queries.ts";
 
 const RULES = ".gitattributes";
@@ -73,7 +73,7 @@ async function attributesOf(git: Git, tree: string, paths: readonly string[]): P
 /** Git skips the mark in a working file with rules, but not in an index. */
 async function removeByteOrderMarks(indexed: Git): Promise<void> {
   const { output } = await indexed.run(["grep", "--cached", "-lz", "-F", "\ufeff"]);
-  for (const name of output.toString().split("\0").slice(0, -1)) {
+  for (const name of splitRecords(output)) {
     const input = (await indexed.text(["cat-file", "blob", `:0:${name}`])).replace(/^\ufeff/, "");
     const id = await indexed.text(["hash-object", "-w", "--no-filters", "--stdin"], { input });
     await indexed.run(["update-index", "-z", "--index-info"], { input: `100644 ${id}\t${name}\0` });

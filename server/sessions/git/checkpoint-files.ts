@@ -1,10 +1,11 @@
 import { isUtf8 } from "node:buffer";
-import { createHash, randomUUID } from "node:crypto";
-import { mkdir, rm } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { createHash } from "node:crypto";
+import { mkdir } from "node:fs/promises";
+import { join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FileMode } from "../../../generated/gateway/types.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { withTemporaryPath } from "../../core/storage/data-folder/temporary-path.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import type { CheckpointReading, CheckpointSource, TreeDifference, TreeFile } from "../../files/workspace/versions/checkpoint-source.ts";
 import { type Content, type StoredObjects, type Version, VersionBlobs } from "../../files/workspace/versions/version-blobs.ts";
@@ -163,9 +164,8 @@ export class CheckpointFiles implements CheckpointSource {
   async #checkOut(tree: string, unconverted: ReadonlyMap<string, Version>, blobs: VersionBlobs): Promise<Map<string, Version>> {
     const versions = new Map<string, Version>();
     if (unconverted.size === 0) return versions;
-    const folder = resolve(this.#layout.incoming, randomUUID());
-    const workTree = join(folder, "files");
-    try {
+    return withTemporaryPath(this.#layout, async (folder) => {
+      const workTree = join(folder, "files");
       await mkdir(workTree, { recursive: true });
       const git = Git.outside(workTree, { GIT_DIR: this.#store, GIT_WORK_TREE: workTree, GIT_INDEX_FILE: join(folder, "index") });
       await git.bytes(["read-tree", tree]);
@@ -176,9 +176,7 @@ export class CheckpointFiles implements CheckpointSource {
         if (version !== null) versions.set(path, version);
       }
       return versions;
-    } finally {
-      await rm(folder, { recursive: true, force: true });
-    }
+    });
   }
 }
 

@@ -5,7 +5,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { replaceFile } from "../../core/util/durable-files.ts";
 import { namesIn, readIfExists } from "../../core/util/files.ts";
 import { type Checkpoint, decodeCheckpoint, OBJECT_ID } from "./checkpoint.ts";
-import { expectSuccess, Git } from "./git.ts";
+import { expectSuccess, Git, splitRecords } from "./git.ts";
 
 /** File of a workspace that names the repository from which it borrows objects. See `alternatesLine`. */
 export const ALTERNATES = ".git/objects/info/alternates";
@@ -87,7 +87,7 @@ export class CheckpointStore {
         listed = Buffer.concat([listed, piece]).subarray(0, LIMITS.changedPathsBytes);
       }),
     );
-    return listed.toString().split("\0").slice(0, -1);
+    return splitRecords(listed);
   }
 
   /** Adds a pack after checking it strictly, and keeps these checkpoints durably. @throws GitError */

@@ -125,6 +125,11 @@ export class Git {
     return (await this.bytes(args, call)).toString().replace(/\n$/, "");
   }
 
+  /** Like `bytes`, as the records of a command with `-z`. */
+  async records(args: readonly string[], call: GitCall = {}): Promise<string[]> {
+    return splitRecords(await this.bytes(args, call));
+  }
+
   /** Runs a command, and passes its output to a function that reads all of it. If that fails, git is stopped. */
   async read(args: readonly string[], call: GitCall, consume: (output: Readable) => Promise<unknown>): Promise<GitExit> {
     const { input = "", signal, onLine } = call;
@@ -247,6 +252,11 @@ export function splitBytes(bytes: Buffer, separator: "\0" | "\n"): Buffer[] {
     start = end + 1;
   }
   return parts;
+}
+
+/** Splits the output of a command with `-z`. Pure. */
+export function splitRecords(output: Buffer): string[] {
+  return output.toString().split("\0").slice(0, -1);
 }
 
 /** Joins records as input for a command with `-z`. Pure. */

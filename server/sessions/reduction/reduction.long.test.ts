@@ -129,7 +129,7 @@ test("an archived session shows its changes as it is, and is restored for files,
   expect(unruledEntries(gateway.dataDir)).toEqual([]);
   expect(await client.request({ type: "read_file", sessionId: id, path: "src/a" }, "file_content")).toMatchObject({ content: "work\n" });
   await reduce();
-  expect(await shell((await api("POST", `sessions/${id}/fork`, {})).id, "cat src/a node_modules/a")).toBe("work\nlibrary");
+  expect(await shell((await api("POST", `sessions/${id}/fork`, {})).id, "cat src/a node_modules/a .env")).toBe("work\nlibrary\nmine");
   expect(await api("POST", "storage/free", { sessionId: id })).toMatchObject({ workspaces: [{ state: "reduced" }] });
   const { lastSeq: afterSeq } = await client.join(id);
   expect(await shell(id, STATE)).toBe(before);

@@ -62,8 +62,9 @@ export class SetupFiles {
    * Runs the command. After a repeated run, everything that it had written and that still existed is as before, such as an edited `.env`.
    *
    * @param isAlone whether nobody else can have written to the workspace meanwhile
+   * @param edited files that the session has changed, such as those of a fork. Any other run leaves these as they are
    */
-  async during<Result>(command: () => Promise<Result>, isAlone: () => boolean): Promise<Result> {
+  async during<Result>(command: () => Promise<Result>, isAlone: () => boolean, edited: readonly string[] = []): Promise<Result> {
     const workspace = this.#workspace;
     const [isDue, stored] = [await this.isDue(), await this.#read()];
     const none = async () => (isDue ? { ...(await this.#guess(0)), workspace: "" } : { workspace, folders: [], files: [] });
@@ -78,6 +79,7 @@ export class SetupFiles {
     }
     const kept: string[] = [];
     for (const path of isDue ? [...written.files, ...own] : []) if ((await statWorkspaceEntry(workspace, path)) !== null) kept.push(path);
+    for (const path of isDue ? [] : edited) if ((await statWorkspaceEntry(workspace, path).catch(nullIfOutside))?.isFile()) kept.push(path);
     const others = (await listWorkspace(workspace)).folders.filter((path) => !own.includes(path));
     const running = { ...written, workspace, isDue, run: { startedAt: await this.#clock(), others, kept } };
     try {
@@ -162,13 +164,14 @@ export class SetupFiles {
     const opened = others.filter((path) => !hasDependencies(path) && !written.unfinished?.includes(path));
     const found = await listWorkspace(this.#workspace, startedAt, opened);
     const folders = new Map(written.folders);
-    const created = found.folders.filter((path) => !kept.includes(path) && !others.includes(path));
+    const created = new Set(found.folders).difference(new Set([...kept, ...others]));
+    const changed = new Set(found.files);
     for (const path of created) folders.set(path, isAlone || hasDependencies(path) ? endedAt : 0);
     const unfinished = written.isDue ? [...new Set([...(written.unfinished ?? []), ...created])] : [];
     for (const [index, path] of kept.entries()) {
       if ((await statWorkspaceEntry(this.#workspace, `${KEPT}/${index}`)) === null) continue;
       // Only the user knows whether the command or their editor has written it.
-      if (found.files.includes(path)) await this.#setAside(path, path);
+      if (changed.has(path)) await this.#setAside(path, path);
       await this.#remove(path);
       if (!(await this.#move(`${KEPT}/${index}`, path).catch(nullIfUnreadable))) await this.#setAside(`${KEPT}/${index}`, path);
     }

@@ -3,7 +3,7 @@ import { replaceFile } from "../../core/util/durable-files.ts";
 import { readIfExists } from "../../core/util/files.ts";
 
 /** State of the set-up command of a session. */
-interface SetupRecord {
+export interface SetupRecord {
   readonly command: string;
   /** The run that has begun and not ended. */
   readonly processId?: string;
@@ -14,6 +14,14 @@ interface SetupRecord {
 /** Records the command that is to run before the first turn, unless the session has one. */
 export async function planSetup(layout: Layout, sessionId: string, command: string): Promise<void> {
   if ((await readSetup(layout, sessionId)) === null) await writeSetup(layout, sessionId, { command });
+}
+
+/** Plans a command again if it has failed. Returns whether it has. */
+export async function replanFailedSetup(layout: Layout, sessionId: string): Promise<boolean> {
+  const record = await readSetup(layout, sessionId);
+  if (!record?.report) return false;
+  await writeSetup(layout, sessionId, { command: record.command });
+  return true;
 }
 
 export function writeSetup(layout: Layout, sessionId: string, record: SetupRecord): Promise<void> {

@@ -185,7 +185,7 @@ function isSame(one: TreeEntry | undefined, other: TreeEntry | undefined): boole
 
 async function readTree(git: Git, tree: string): Promise<Tree> {
   const entries = new Map<string, TreeEntry>();
-  for (const line of (await git.bytes(["ls-tree", "-r", "-z", tree])).toString().split("\0")) {
+  for (const line of await git.records(["ls-tree", "-r", "-z", tree])) {
     await yieldIfBusy();
     const [, mode, id, path] = /^(\d+) \w+ (\w+)\t(.+)$/s.exec(line) ?? [];
     if (mode !== undefined && id !== undefined && path !== undefined) entries.set(path, { mode, id });

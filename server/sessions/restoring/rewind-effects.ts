@@ -104,7 +104,7 @@ export async function affectedCommits(
   if (!present?.head || present.head === head) return { commits: [], deliveredCommits: [], ...checkedOut };
   const revisions = (tips: readonly string[]) => ({ input: `${[...tips, ...(head === null ? [] : [`^${head}`])].join("\n")}\n` });
   const log = ["log", "-z", "--topo-order", "--format=%H%s", `--max-count=${LIMITS.rewindPreviewCommits}`, "--stdin"];
-  const lines = (await store.git.text(log, revisions([present.head]))).split("\0").filter((line) => line !== "");
+  const lines = await store.git.records(log, revisions([present.head]));
   const commits = lines.map((line) => ({ commit: line.slice(0, 40), subject: line.slice(40) }));
   const tips = [...delivered, ...(pushed === null ? [] : await branchTips(pushed.mirror, pushed.branch ?? present.branch))];
   const reached = tips.length === 0 ? "" : await store.git.text(["rev-list", "--ignore-missing", "--stdin"], revisions(tips));

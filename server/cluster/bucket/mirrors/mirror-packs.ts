@@ -1,12 +1,13 @@
-import { createHash, randomBytes, randomUUID } from "node:crypto";
-import { createReadStream, createWriteStream } from "node:fs";
+import { randomBytes } from "node:crypto";
+import { createWriteStream } from "node:fs";
 import { mkdir, readdir, rename, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
+import { withTemporaryPath } from "../../../core/storage/data-folder/temporary-path.ts";
 import type { ObjectStore } from "../../../core/storage/file-store/object-store.ts";
 import { namesIn, syncPath } from "../../../core/util/files.ts";
+import { ContentSummary } from "../../../files/uploads/content-summary.ts";
 import { Git } from "../../../sessions/git/git.ts";
 
 /** Folder of a tenant in the bucket. */
@@ -56,14 +57,11 @@ export async function packsIn(repository: string): Promise<string[]> {
 }
 
 /** Calls a function with a temporary folder that has the layout of a repository. */
-export async function withScratch<T>(parent: string, use: (scratch: string) => Promise<T>): Promise<T> {
-  const scratch = join(parent, randomUUID());
-  try {
+export function withScratch<T>(incoming: string, use: (scratch: string) => Promise<T>): Promise<T> {
+  return withTemporaryPath({ incoming }, async (scratch) => {
     for (const folder of [PACKS, "objects/info"]) await mkdir(join(scratch, folder), { recursive: true });
-    return await use(scratch);
-  } finally {
-    await removeTree(scratch);
-  }
+    return use(scratch);
+  });
 }
 
 /**
@@ -135,9 +133,7 @@ async function uploadPack({ objects, tenantId }: PackBucket, repository: string,
 }
 
 async function hashOf(path: string): Promise<string> {
-  const hash = createHash("sha256");
-  for await (const piece of createReadStream(path)) hash.update(piece);
-  return hash.digest("hex");
+  return (await ContentSummary.ofFile(path)).facts(undefined).hash;
 }
 
 /** The gateway fetches only packs, but an operator's `git gc` unpacks the objects that no ref reaches. */

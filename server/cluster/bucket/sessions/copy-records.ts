@@ -1,8 +1,7 @@
-import { randomUUID } from "node:crypto";
 import { mkdir, rm, stat, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
-import { removeSessionFiles, removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
+import { removeSessionFiles } from "../../../core/storage/data-folder/remove-tree.ts";
 import { replaceFile } from "../../../core/util/durable-files.ts";
 import { namesIn, nullIfAbsent, readIfExists } from "../../../core/util/files.ts";
 import { parsedRecord } from "../../../core/util/json.ts";
@@ -20,11 +19,10 @@ export interface CopyRecord {
 
 type StoredRecord = CopyRecord & { readonly boot: string };
 
-/** Keeps the records of the local copies on this disk, and scratch space. */
+/** Keeps the records of the local copies on this disk. */
 export class CopyRecords {
   readonly #layout: Layout;
   readonly #folder: string;
-  readonly #scratch = `scratch-${randomUUID()}`;
   readonly #boot = readIfExists("/proc/sys/kernel/random/boot_id").then(String, String);
 
   constructor(layout: Layout) {
@@ -72,19 +70,5 @@ export class CopyRecords {
     await writeFile(join(this.#folder, sessionId), "", { flush: true }).catch(nullIfAbsent);
     await removeSessionFiles(this.#layout, sessionId);
     for (const name of [`${sessionId}.stamps`, `${sessionId}.new`, sessionId]) await rm(join(this.#folder, name), { force: true });
-  }
-
-  /** Calls a function with an unused path on this disk, and removes what it leaves there. */
-  async withScratch<Result>(use: (path: string) => Promise<Result>): Promise<Result> {
-    await mkdir(join(this.#folder, this.#scratch), { recursive: true, mode: 0o700 });
-    const path = join(this.#folder, this.#scratch, randomUUID());
-    return use(path).finally(() => removeTree(path));
-  }
-
-  /** Removes the scratch space of earlier processes. */
-  async removeOldScratch(): Promise<void> {
-    for (const name of await namesIn(this.#folder)) {
-      if (name.startsWith("scratch-") && name !== this.#scratch) await removeTree(join(this.#folder, name));
-    }
   }
 }

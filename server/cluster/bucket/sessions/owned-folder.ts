@@ -4,6 +4,7 @@ import { mkdir, rename } from "node:fs/promises";
 import type { Logger } from "../../../core/observability/logger.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { removeSessionFiles } from "../../../core/storage/data-folder/remove-tree.ts";
+import { withTemporaryPath } from "../../../core/storage/data-folder/temporary-path.ts";
 import type { MirrorFiles } from "../../../core/storage/file-store/file-store.ts";
 import type { ObjectStore } from "../../../core/storage/file-store/object-store.ts";
 import type { FileActivity, FileLoss } from "../../../core/storage/file-store/session-files.ts";
@@ -138,10 +139,10 @@ export class OwnedFolder {
   }
 
   async #download(state: StoredState): Promise<void> {
-    const [{ layout, records }, id] = [this.#services, this.#sessionId];
+    const [{ layout }, id] = [this.#services, this.#sessionId];
     const mirror = state.mirror === null ? null : layout.mirror(this.tenantId, state.mirror);
     const manifest = await this.#reader.manifest(state.segments);
-    await records.withScratch(async (folder) => {
+    await withTemporaryPath(layout, async (folder) => {
       this.#stamps = await unpackFolder({ reader: this.#reader, manifest, folder, mirror });
       await this.#record([]);
       await mkdir(layout.sessions, { recursive: true });
@@ -156,7 +157,7 @@ export class OwnedFolder {
 
   /** Returns false if the bucket has the present state already. */
   async #upload(isThorough: boolean, rests: () => boolean, progress: () => Partial<StateRow>): Promise<boolean> {
-    const [{ layout, query, objects, mirrors, records }, id, { tenantId }] = [this.#services, this.#sessionId, this];
+    const [{ layout, query, objects, mirrors }, id, { tenantId }] = [this.#services, this.#sessionId, this];
     const scan = await FolderScan.of(layout, id);
     if (scan === null) return this.#assertIntact().then(() => false);
     const [selection, found] = await this.#list(scan, isThorough, rests());
@@ -166,7 +167,7 @@ export class OwnedFolder {
     const manifest = await this.#takeBase();
     const isShortened = manifest.segments.length < (this.#row.state?.segments.length ?? 0);
     const listing = isShortened ? await scan.list(new Map(), selection.omits) : found;
-    return records.withScratch(async (file) => {
+    return withTemporaryPath(layout, async (file) => {
       const { segment, stamps } = await packFolder({
         scan,
         selection,

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
+import { withTemporaryPath } from "../../../core/storage/data-folder/temporary-path.ts";
 import type { FileActivity, FileCause, RestoreListener, SessionFiles } from "../../../core/storage/file-store/session-files.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { CoalescedTask, SerialQueue } from "../../../core/util/queues.ts";
@@ -128,10 +129,10 @@ export class StoredSessions implements SessionFiles {
   }
 
   async read<T>(tenantId: string, sessionId: string, use: (layout: Layout) => Promise<T>, only?: readonly string[]): Promise<T> {
-    const { layout, query, objects, mirrors, records } = this.#services;
+    const { layout, query, objects, mirrors } = this.#services;
     if (this.#restored(sessionId)?.folder.tenantId === tenantId) return use(layout);
     const { revision, state } = await readRow(query, tenantId, sessionId);
-    return records.withScratch(async (root) => {
+    return withTemporaryPath(layout, async (root) => {
       const copy = new Layout({ root: layout.root, shared: { root, gatewayId: this.#services.id } });
       await mkdir(root);
       await symlink(join(layout.files, "tenants"), join(root, "tenants"));
@@ -182,7 +183,6 @@ export class StoredSessions implements SessionFiles {
       const record = row && (await records.current(id, row));
       return record != null && (record.id === row?.unstoredIn || (await records.usedAt(id)) > unusedSince);
     };
-    await records.removeOldScratch();
     const ids = (await records.sessionIds()).filter((id) => !this.#owned.has(id));
     const rows = new Map((ids.length === 0 ? [] : await query<Row>(REVISIONS, [ids])).map((row) => [row.id, row]));
     for (const id of ids) {

@@ -2,6 +2,7 @@ import { isUtf8 } from "node:buffer";
 import { randomUUID } from "node:crypto";
 import { chmod, lstat, readdir, rename, rmdir, unlink } from "node:fs/promises";
 import { sep } from "node:path";
+import { nullIfAbsent } from "../../util/files.ts";
 import { OpenFolder } from "../../util/open-folder.ts";
 import type { Layout } from "./layout.ts";
 
@@ -24,6 +25,13 @@ export async function removeTree(root: string): Promise<void> {
     await rmdir(root);
   });
   if (removal.failure !== undefined) throw removal.failure;
+}
+
+/** Like `removeTree`, but first gives the path a random suffix, so that nobody finds a part of it, also after a kill. */
+export async function removeAside(path: string): Promise<void> {
+  const moved = `${path.replace(/\.[\da-f-]{36}$/, "")}.${randomUUID()}`;
+  await rename(path, moved).catch(nullIfAbsent);
+  await removeTree(moved);
 }
 
 /** Removes the files of a session. Its own folder is last, because sweeps find the rest by it. */

@@ -5,13 +5,14 @@ import type { ReaderDefinition } from "../../../core/jobs/journal-readers.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { StoredEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
+import { DAY_MS } from "../../../core/util/durations.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
 import type { AutomationStore } from "../automation-store.ts";
 import { renewRun } from "../repeat-run.ts";
 import { reportDailyLimit } from "../run-notices.ts";
 import { addRunJob, RUN_JOB, startRun } from "../run-store.ts";
-import { costLimit, DAY_MS, dayOf, isReserved, reachedLimit } from "./daily-limits.ts";
+import { costLimit, dayOf, isReserved, reachedLimit } from "./daily-limits.ts";
 import { countRun, holdRun, type LimitStore } from "./limit-store.ts";
 
 const RELEASING_ENTRIES: ReadonlySet<string> = new Set(["automation.changed", "automation.paused", "automation.resumed"]);

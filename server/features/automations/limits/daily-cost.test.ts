@@ -4,11 +4,12 @@ import { stub } from "../../../core/request/testing/access-checks.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { openTestStorage } from "../../../core/storage/testing/test-storage.ts";
+import { DAY_MS } from "../../../core/util/durations.ts";
 import type { Definition, StoredAutomation } from "../automation.ts";
 import { insertAutomation } from "../automation-store.ts";
 import { addRun, endRun, type RunEnd, RunStore, suspendRun } from "../run-store.ts";
 import { admitRun } from "./admit-run.ts";
-import { blameDailyLimit, costLimit, DAY_MS, dayOf, isReserved, reachedLimit } from "./daily-limits.ts";
+import { blameDailyLimit, costLimit, dayOf, isReserved, reachedLimit } from "./daily-limits.ts";
 import { countCost, LimitStore } from "./limit-store.ts";
 
 const DAY = 20_000;

@@ -1,3 +1,4 @@
+import { DAY_MS } from "../../../core/util/durations.ts";
 import { fromScaled, toScaled } from "../../../core/util/money.ts";
 import type { Definition } from "../automation.ts";
 import type { RunEnd } from "../run-store.ts";
@@ -14,7 +15,6 @@ export interface DailyUse {
 
 type Limits = Pick<Definition, "maxCost" | "maxRunsPerDay" | "maxCostPerDay">;
 
-export const DAY_MS = 86_400_000;
 /** Number of decimal places of credits. */
 const PLACES = 6;
 

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
 import type { Automation, InboxPage } from "../../../../generated/gateway/types.ts";
 import { scriptedSettings } from "../../../agents/testing/scripted-agents.ts";
+import { DAY_MS } from "../../../core/util/durations.ts";
 import { AUTOMATIONS, AutomatedGateway, RUNS } from "../testing/automated-gateway.ts";
-import { DAY_MS, isReserved } from "./daily-limits.ts";
+import { isReserved } from "./daily-limits.ts";
 
 const inboxOf = async (acme: AutomatedGateway) => (await acme.call<InboxPage>("GET", "/api/v1/inbox")).body.items;
 const statesOf = (acme: AutomatedGateway, id: string) => async () => (await acme.runs(id)).map((run) => run.heldBy ?? run.status);

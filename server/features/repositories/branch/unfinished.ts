@@ -7,7 +7,7 @@ import { MAX_NAMED_PATHS } from "../../../sessions/changes/store-queries.ts";
 import { changedPaths } from "../../../sessions/changes/tree-diff.ts";
 import { type Checkpoint, EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
-import { splitRecords } from "../clones/git-data.ts";
+import { splitRecords } from "../../../sessions/git/git.ts";
 import { resolvePrompt } from "./prompts.ts";
 
 /** The last update that has left conflicts. */
@@ -74,7 +74,7 @@ async function kindOf(workspace: string, { merging, conflicts }: Checkpoint): Pr
 }
 
 async function unmergedPaths({ git }: CheckpointStore, { conflicts }: Checkpoint): Promise<string[]> {
-  const entries = conflicts === undefined ? [] : splitRecords(await git.bytes(["ls-tree", "-r", "-z", "--name-only", conflicts]));
+  const entries = conflicts === undefined ? [] : await git.records(["ls-tree", "-r", "-z", "--name-only", conflicts]);
   return [...new Set(entries.map((entry) => entry.slice("1/".length)))].sort();
 }
 

@@ -8,13 +8,12 @@ import type { TreeChange } from "../../../sessions/changes/tree-diff.ts";
 import { absentPaths, type Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import { copyObjects } from "../../../sessions/git/copy-objects.ts";
-import { configVariables, Git, NO_HOOKS } from "../../../sessions/git/git.ts";
+import { configVariables, Git, NO_HOOKS, splitRecords } from "../../../sessions/git/git.ts";
 import { openWorkTree } from "../../../sessions/git/work-tree.ts";
 import { RepositoryRewinder } from "../../../sessions/restoring/repository-rewinder.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import { clonedServers, ownRemoteName } from "../clones/clone-config.ts";
-import { splitRecords } from "../clones/git-data.ts";
 import { FolderFiles } from "../deliveries/folder-files.ts";
 import { HookOutput } from "../deliveries/hook-output.ts";
 import { hookGit } from "../deliveries/workspace-commit.ts";
@@ -137,6 +136,6 @@ export class UpdateWorkspace {
       }
       return output.rejection(`Git could not ${request.action} the ${view.kind}.`);
     });
-    return ending.finally(() => session.filesPlaced(""));
+    return ending.finally(() => session.workspace.filesPlaced(""));
   }
 }

@@ -5,7 +5,7 @@ import { IgnoreRules } from "../../../files/workspace/ignore-rules.ts";
 import { PERMISSIONS, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside, withEntry } from "../../../files/workspace/workspace-path.ts";
 import { folderGit } from "../folders/folder-git.ts";
-import { abbreviatedPaths, splitRecords } from "./git-data.ts";
+import { abbreviatedPaths } from "./git-data.ts";
 
 /**
  * Copies the ignored files of a folder that some patterns name, and hides them from git in the clone. Keeps the files that the clone has. A
@@ -54,7 +54,7 @@ export async function ignoredFiles(folder: string, patterns: readonly string[], 
   const named = await IgnoreRules.parse(patterns.join("\n"));
   const args = ["ls-files", "--others", "--ignored", "--exclude-standard", "-z"];
   const paths: string[] = [];
-  for (const path of splitRecords(await folderGit(folder).bytes(args, { signal }))) if (await named.ignores(path)) paths.push(path);
+  for (const path of await folderGit(folder).records(args, { signal })) if (await named.ignores(path)) paths.push(path);
   return paths;
 }
 

@@ -18,7 +18,7 @@ export function createClones(
   const [{ layout }, isDevelopment] = [storage, config.devMode];
   const filler = new WorkspaceFiller({ ...given, storage, sandboxes: git.sandboxes, isDevelopment });
   const queue = new CloneQueue({ filler, directory, git, layout, logger });
-  const setups = new SetupCommands({ layout, remotes: given.remotes, directory, catalogue: catalogues.operator, isDevelopment, logger });
+  const setups = new SetupCommands({ storage, remotes: given.remotes, directory, catalogue: catalogues.operator, isDevelopment, logger });
   const continueOnOwner = owners.define("session.clone", ({ record }, { tenantId }): void => clones.continueClone(tenantId, record));
   const clones = new SessionClones({
     ...given,

@@ -5,11 +5,12 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { excludeFiles } from "../../../files/workspace/git-exclusions.ts";
 import { PERMISSIONS, removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { isWithin, nullIfOutside, readInside, withEntry } from "../../../files/workspace/workspace-path.ts";
+import { splitRecords } from "../../../sessions/git/git.ts";
 import { isBelow } from "../../../sessions/git/work-tree.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import { userGit, workingPath } from "../folders/user-git.ts";
 import { CONVENTIONS } from "./clone-config.ts";
-import { abbreviatedPaths, splitRecords } from "./git-data.ts";
+import { abbreviatedPaths } from "./git-data.ts";
 
 /** A clone that gets the conventions of the user's own folder. */
 export interface ConventionsTarget {

@@ -6,11 +6,6 @@ export async function textOrNull(git: Git, args: readonly string[], signal?: Abo
   return exitCode === 0 ? output.toString().replace(/\n$/, "") : null;
 }
 
-/** Splits the output of a command with `-z`. Pure. */
-export function splitRecords(output: Buffer): string[] {
-  return output.toString().split("\0").slice(0, -1);
-}
-
 /** Names the first of some paths in a message. Pure. */
 export function abbreviatedPaths(paths: readonly string[]): string {
   const shown = paths.slice(0, 3).join(", ");

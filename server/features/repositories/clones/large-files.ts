@@ -5,7 +5,7 @@ import { LARGE_FILES_MARK } from "../../../sessions/git/work-tree.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import { type CloneTarget, dissociate, gitIn, isProxied } from "./clone.ts";
 import { addSections } from "./clone-config.ts";
-import { abbreviatedPaths, splitRecords, textOrNull } from "./git-data.ts";
+import { abbreviatedPaths, textOrNull } from "./git-data.ts";
 
 const FILTER = { clean: "git-lfs clean -- %f", smudge: "git-lfs smudge -- %f", process: "git-lfs filter-process", required: "true" };
 
@@ -17,7 +17,7 @@ const FILTER = { clean: "git-lfs clean -- %f", smudge: "git-lfs smudge -- %f", p
 export async function addLargeFiles(place: CloneTarget): Promise<string[]> {
   const { root, folder, url, remote, signal } = place;
   const git = gitIn(place);
-  const tracked = splitRecords(await git.bytes(["ls-files", "-z", "--", ":(attr:filter=lfs)"], { signal }));
+  const tracked = await git.records(["ls-files", "-z", "--", ":(attr:filter=lfs)"], { signal });
   if (tracked.length === 0) return [];
   if ((await textOrNull(git, ["lfs", "version"], signal)) === null) {
     return [`Git LFS is not installed on the gateway's machine, so these files are pointers: ${abbreviatedPaths(tracked)}.`];

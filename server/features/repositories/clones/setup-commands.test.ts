@@ -1,4 +1,4 @@
-import { mkdir } from "node:fs/promises";
+import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { expect, test, vi } from "vitest";
 import { type AgentLaunchSettings, NO_LAUNCH_SETTINGS } from "../../../agents/runtime/agent-runtime.ts";
 import { testLog } from "../../../core/observability/testing/test-log.ts";
@@ -19,16 +19,20 @@ async function startSetup(command: string, { isDevelopment = true, runsCommands 
   await mkdir(workspace, { recursive: true });
   await planSetup(layout, "a", command);
   const events: Record<string, unknown>[] = [];
-  const directory = { find: async () => ({ append: (added: typeof events) => events.push(...added) }) } as never;
-  const remotes = { ofSession: async () => ({ setupCommand: "mkdir node_modules" }) } as never;
-  const setups = new SetupCommands({ layout, remotes, directory, catalogue: catalogueOf(runsCommands), isDevelopment, logger: testLog() });
+  const directory = {
+    find: async () => ({ log: { lastSeq: 1, whenPersisted() {} }, append: (added: typeof events) => events.push(...added) }),
+  } as never;
+  const repository = { setupCommand: "" };
+  const remotes = { ofSession: async () => repository } as never;
+  const storage = { layout, applyWal() {}, query: async () => [{ path: ".env" }] } as never;
+  const setups = new SetupCommands({ storage, remotes, directory, catalogue: catalogueOf(runsCommands), isDevelopment, logger: testLog() });
   const filesPlaced = vi.fn(async (_folder: string) => undefined);
   const run = (starting: Partial<StartingSession> = {}, launchSettings: Partial<AgentLaunchSettings> = {}) =>
     setups.run(
       { tenantId: "acme", session: recordOf("a"), workspace, filesPlaced, signal: new AbortController().signal, ...starting },
       { ...NO_LAUNCH_SETTINGS, ...launchSettings },
     );
-  return { setups, layout, events, filesPlaced, run };
+  return { setups, repository, layout, events, filesPlaced, run };
 }
 
 test("a command has the agent's variables but not the gateway's, and succeeds only once", async () => {
@@ -58,12 +62,27 @@ test("every start of the agent is told the end of the output of a failure", asyn
 
 test("after a repeated run has failed, the next start of the agent runs the repository's present command", async () => {
   const command = "test ! -e ../ran && touch ../ran && mkdir node_modules";
-  const { layout, events, run } = await startSetup(command);
+  const { layout, events, repository, run } = await startSetup(command);
+  repository.setupCommand = "mkdir node_modules";
   await run();
   await new SetupFiles(layout, "a").reduce(() => false, new AbortController().signal);
   const failed = expect.stringContaining(FAILED);
   expect([await run(), await run({ isTerminal: true }), await run(), await run()]).toEqual([failed, failed, "", ""]);
   expect(events.flatMap((event) => event["command"] ?? [])).toEqual([command, command, "mkdir node_modules"]);
+});
+
+test("a session gets a command that was added or corrected later, and keeps the files that it has edited", async () => {
+  const { layout, events, repository, run } = await startSetup("true");
+  const file = `${layout.workspace("a")}/.env`;
+  await Promise.all([rm(layout.setupRecord("a")), writeFile(file, "edited")]);
+  const commands = ["echo first > .env; false", "echo second > .env"];
+  for (const command of [...commands, "unused"]) {
+    repository.setupCommand = "not for these";
+    await Promise.all([run({ isTerminal: true }), run({ isPrepared: true })]);
+    repository.setupCommand = command;
+    await Promise.all([run(), run()]);
+  }
+  expect([events.flatMap((event) => event["command"] ?? []), await readFile(file, "utf8")]).toEqual([commands, "edited"]);
 });
 
 test("neither the events nor the report of a command contain a secret", async () => {

@@ -5,18 +5,17 @@ import type { AgentCatalogue } from "../../../agents/catalogue.ts";
 import { AgentError, type AgentLaunchSettings } from "../../../agents/runtime/agent-runtime.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
-import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
+import { reportedFiles } from "../../../files/workspace/versions/newest-versions.ts";
 import type { StartingSession } from "../../../sessions/agent/launch-settings.ts";
 import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
 import { SetupFiles } from "../../../sessions/reduction/setup-files.ts";
-import { readSetup, writeSetup } from "../../../sessions/reduction/setup-record.ts";
+import { readSetup, type SetupRecord, writeSetup } from "../../../sessions/reduction/setup-record.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import { type CommandPlace, runCommand } from "./run-command.ts";
 import { SetupOutput } from "./setup-output.ts";
 
-export interface SetupCommandsOptions extends Pick<ModuleContext, "logger"> {
-  readonly layout: Layout;
+export interface SetupCommandsOptions extends Pick<ModuleContext, "storage" | "logger"> {
   readonly directory: Pick<SessionDirectory, "find">;
   readonly catalogue: Pick<AgentCatalogue, "driven" | "runsCommands">;
   readonly remotes: Pick<Remotes, "ofSession">;
@@ -74,12 +73,17 @@ export class SetupCommands {
   }
 
   async #runOnce(starting: SetupStart, launchSettings: AgentLaunchSettings): Promise<string> {
-    const { layout, directory, remotes } = this.#options;
+    const { storage, directory, remotes } = this.#options;
+    const { layout } = storage;
     const { tenantId, session, signal, filesPlaced } = starting;
-    const record = await readSetup(layout, session.id);
-    if (record === null) return "";
+    const record: Partial<SetupRecord> = (await readSetup(layout, session.id)) ?? {};
+    // Its own command suits the files of a session best. If it has none, or that has failed, the repository may have a new one.
+    const isReplaceable = (record.command === undefined || record.report) && !starting.isTerminal && !starting.isPrepared;
+    const remote = isReplaceable ? await remotes.ofSession(tenantId, session).catch(() => null) : null;
+    const command = remote?.setupCommand || record.command;
+    if (command === undefined) return "";
     const files = new SetupFiles(layout, session.id);
-    const isRepeated = (record.report ?? record.processId) !== undefined && (await files.isDue());
+    const isRepeated = (record.report ?? record.processId) !== undefined && (command !== record.command || (await files.isDue()));
     if (!isRepeated && (record.report !== undefined || starting.isTerminal)) return record.report ?? "";
     // The agent may be working with what it has repaired.
     if (record.report && starting.isTerminal) return record.report;
@@ -89,16 +93,16 @@ export class SetupCommands {
     if (record.processId !== undefined) {
       runtime.append([{ type: "process.exited", processId: record.processId, exitCode: null, message: "The gateway was restarted." }]);
     }
-    // Its own command suits the files of a session best. If that has failed, the repository may have a corrected one.
-    const remote = record.report ? await remotes.ofSession(tenantId, session).catch(() => null) : null;
-    const [command, processId, secrets] = [remote?.setupCommand || record.command, randomUUID(), new SecretValues(launchSettings.secrets)];
+    const [processId, secrets] = [randomUUID(), new SecretValues(launchSettings.secrets)];
+    await runtime.log.whenPersisted();
+    const edited = runtime.log.lastSeq === 0 ? [] : await reportedFiles(storage, session.id);
     await writeSetup(layout, session.id, { command, processId });
     runtime.append([{ type: "process.started", processId, purpose: "setup", command: secrets.remove(command) }]);
     const output = new SetupOutput();
     const send = (isLast: boolean) => runtime.append(output.take(isLast).map((data) => ({ type: "process.output", processId, data })));
     const sending = setInterval(() => send(false), OUTPUT_MS);
     const execute = () => this.#execute(command, starting, launchSettings, output);
-    const exit = await files.during(execute, () => !runtime.hadProcesses).finally(() => clearInterval(sending));
+    const exit = await files.during(execute, () => !runtime.hadProcesses, edited).finally(() => clearInterval(sending));
     send(true);
     if (signal.aborted) {
       await writeSetup(layout, session.id, { command });

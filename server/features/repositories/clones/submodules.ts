@@ -2,13 +2,13 @@ import { realpath } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { isWithin, withFolder } from "../../../files/workspace/workspace-path.ts";
-import { GitError, gitFailure } from "../../../sessions/git/git.ts";
+import { GitError, gitFailure, splitRecords } from "../../../sessions/git/git.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import type { Author } from "../folders/user-git.ts";
 import { urlAtServer } from "../remotes/git-address.ts";
 import { type CloneTarget, copyFromFolder, gitIn, isProxied } from "./clone.ts";
 import { addSections } from "./clone-config.ts";
-import { splitRecords, textOrNull } from "./git-data.ts";
+import { textOrNull } from "./git-data.ts";
 import { addLargeFiles } from "./large-files.ts";
 
 interface Submodule {
@@ -49,7 +49,7 @@ export async function addSubmodules(place: CloneTarget, author: Author, prefix =
 
 async function submodulesOf(place: CloneTarget): Promise<Submodule[]> {
   const [git, { signal }] = [gitIn(place), place];
-  const links = splitRecords(await git.bytes(["ls-files", "--stage", "-z"], { signal })).filter((line) => line.startsWith("160000 "));
+  const links = (await git.records(["ls-files", "--stage", "-z"], { signal })).filter((line) => line.startsWith("160000 "));
   // Resolves relative URLs. It fails for a submodule without a URL, which only matters for that one.
   for (const line of links) await git.run(["--literal-pathspecs", "submodule", "--quiet", "init", "--", pathOf(line)], { signal });
   const settings = async (args: string[]) => {

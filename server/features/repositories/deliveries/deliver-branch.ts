@@ -39,7 +39,7 @@ export async function deliverBranch(staging: Staging, branch: string, commit: st
 }
 
 async function isCheckedOut({ git, commonDir }: Staging, ref: string): Promise<boolean> {
-  if ((await git.text(["worktree", "list", "--porcelain", "-z"])).split("\0").includes(`branch ${ref}`)) return true;
+  if ((await git.records(["worktree", "list", "--porcelain", "-z"])).includes(`branch ${ref}`)) return true;
   const linked = (await namesIn(join(commonDir, "worktrees"))).map((name) => join(commonDir, "worktrees", name));
   const files = [commonDir, ...linked].flatMap((gitDir) => REBASE_FILES.map((name) => join(gitDir, name)));
   return (await Promise.all(files.map((file) => readFile(file, "utf8").catch(nullIfMissing)))).includes(`${ref}\n`);

@@ -1,5 +1,6 @@
 import type { TreeChange, TreeFile } from "../../../sessions/changes/tree-diff.ts";
 import type { Git } from "../../../sessions/git/git.ts";
+import { splitRecords } from "../../../sessions/git/git.ts";
 import { filesConflict, type Staging } from "./staging.ts";
 
 /** Attributes that are commonly set without a value. Any other may be a macro of the user that sets `filter`. */
@@ -10,7 +11,7 @@ const PATTERN = /^\s*("(\\.|[^"\\])*"|\S+)/;
 export async function filtersOf(git: Git): Promise<Map<string, string>> {
   const { output } = await git.run(["config", "-z", "--get-regexp", "^filter\\..*\\.(clean|smudge|process)$"]);
   const filters = new Map<string, string>();
-  for (const entry of output.toString().split("\0").slice(0, -1)) {
+  for (const entry of splitRecords(output)) {
     const [key = "", ...command] = entry.split("\n");
     const name = key.slice("filter.".length, key.lastIndexOf("."));
     filters.set(name, [filters.get(name), ...command].join(" "));

@@ -31,7 +31,9 @@ test("a discard and its undo keep later edits, and destroy nothing that no check
   const [hunk] = (await call<FileDiff>("GET", `/changes/diff?from=${from}&to=${to}&path=a`)).hunks.map(({ lines: _, ...range }) => range);
   const discard = (fields: object) => call<DiscardReceipt>("POST", "/discards", { from, to, ...fields });
   expect(await discard({ path: "secret" })).toMatchObject({ code: "INVALID_STATE" });
-  await work("sed -i s/^15$/later/ a");
+  await work("touch .git/index.lock");
+  expect(await discard({ path: "a", hunk })).toMatchObject({ detail: expect.stringContaining("delete .git/index.lock") });
+  await work("rm .git/index.lock; sed -i s/^15$/later/ a");
   const { discardId } = await discard({ path: "a", hunk });
   expect(await work("grep '[a-z]' a; cat secret; git show :a | grep '[a-z]'")).toBe("later\nlast\nnew\nlast");
   await work("sed -i s/^2$/mine/ a");

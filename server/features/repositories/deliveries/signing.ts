@@ -88,7 +88,7 @@ export class Signer {
 export async function listCommits(git: Git, revisions: readonly string[], excluded: readonly string[]): Promise<ListedCommit[]> {
   const input = excluded.map((id) => `^${id}\n`).join("");
   const args = ["rev-list", "--header", "--reverse", "--topo-order", "--ignore-missing", "--stdin", ...revisions, "--"];
-  const records = (await git.text(args, { input })).split("\0").filter((record) => record !== "");
+  const records = await git.records(args, { input });
   return records.map((record) => {
     const [header = ""] = record.split("\n\n", 1);
     const committer = peopleOf(header)["GIT_COMMITTER_EMAIL"] ?? "";

@@ -98,7 +98,13 @@ export class WorkspaceEdit {
       throw new GatewayError("INVALID_STATE", summary);
     }
     // First, because another git may have locked the index.
-    if (staged.length > 0) await setIndexEntries(own, staged);
+    if (staged.length > 0) {
+      await setIndexEntries(own, staged).catch(async (error: unknown) => {
+        if ((await statWorkspaceEntry(workspace, ".git/index.lock")) === null) throw error;
+        const advice = "Try again when it has ended. If none is running, delete .git/index.lock.";
+        throw new GatewayError("INVALID_STATE", `Another git command is using the repository, so nothing was changed. ${advice}`);
+      });
+    }
     const permissions = await privateAmong(
       workspace,
       files.map(({ path }) => path),

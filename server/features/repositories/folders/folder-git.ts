@@ -1,7 +1,7 @@
 import { homedir } from "node:os";
 import { join } from "node:path";
 import type { Command } from "../../../agents/process/process-group.ts";
-import { decodePath, Git, NO_HOOKS, OUTSIDE, splitBytes } from "../../../sessions/git/git.ts";
+import { decodePath, Git, NO_HOOKS, OUTSIDE, splitBytes, splitRecords } from "../../../sessions/git/git.ts";
 
 type Setting = readonly [key: string, value: string];
 
@@ -53,7 +53,7 @@ export async function listUncommitted(folder: string, signal: AbortSignal): Prom
 async function settingsOf(folder: string): Promise<Setting[]> {
   const git = Git.outside(folder, { GIT_CONFIG_GLOBAL: join(homedir(), ".gitconfig") });
   const { output } = await git.run(["config", "-z", "--get-regexp", "^(filter\\..*|core\\.(excludesfile|autocrlf))$"]);
-  const found = output.toString().split("\0").slice(0, -1);
+  const found = splitRecords(output);
   return [
     ...PASSIVE,
     ...found.map((entry): Setting => {

@@ -8,6 +8,7 @@ import { readGrantedHosts } from "../../../agents/sandbox/network/granted-hosts.
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { CredentialScopeGuard } from "../../../sessions/credential-scope.ts";
 import { grantFiles, withGrants } from "../../../sessions/grant-files.ts";
+import { readSetup, writeSetup } from "../../../sessions/reduction/setup-record.ts";
 import { AccessTenant, type ApiRequest } from "../../../test/fixtures/access-tenant.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
@@ -29,7 +30,10 @@ test("members permit and revoke hosts within their rights and the operator's bou
   const hostsOf = async (sessionId: string) => (await tenant.ok("ada", `GET ${at(sessionId)}`)).grants.map(({ host }: HostGrant) => host);
   const outcome = async (request: ApiRequest) => (await tenant.call("ada", ...request)).body.code;
 
+  await expect.poll(async () => (await tenant.ok("ada", `GET sessions/${id}`)).source.state).toBe("ready");
+  await writeSetup(layout, id, { command: "make", report: "It has failed." });
   const own = await tenant.expectNeeds(["host:grant", "session:write"], permit(id, "A.Example.com.:443"), at(id));
+  expect(await readSetup(layout, id)).toEqual({ command: "make" });
   await tenant.expectNeeds(["integration:manage"], permit(id, "b.example.com:22", "repository"), at(id));
   expect(await hostsOf(id)).toEqual(["a.example.com:443", "b.example.com:22"]);
   expect(await hostsOf(await create({ source: { repositoryId } }))).toEqual(["b.example.com:22"]);

@@ -1,9 +1,7 @@
-import { randomUUID } from "node:crypto";
-import { rename } from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { ModuleContext } from "../../../core/modules/module.ts";
-import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
-import { namesIn, nullIfAbsent } from "../../../core/util/files.ts";
+import { removeAside } from "../../../core/storage/data-folder/remove-tree.ts";
+import { namesIn } from "../../../core/util/files.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { sessionBase } from "../../../sessions/git/session-base.ts";
 import { remotesOfSessions } from "../../../sessions/session-store.ts";
@@ -63,10 +61,8 @@ export class MirrorRemoval {
       if (used.has(name)) continue;
       await queue.run(mirrorKey({ tenantId, mirror: name }), async () => {
         if ((await this.#usedNames(tenantId)).has(name)) return;
-        // A gateway that is killed must not leave a part of a mirror under its name.
-        const moved = join(folder, `${name}.${randomUUID()}`);
-        await rename(join(folder, entry), moved).catch(nullIfAbsent);
-        await Promise.all([storage.files.mirrors.remove(tenantId, name), removeTree(moved)]);
+        await removeAside(join(folder, entry));
+        await storage.files.mirrors.remove(tenantId, name);
       });
     }
   }

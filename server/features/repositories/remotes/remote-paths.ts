@@ -1,5 +1,5 @@
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { Git, GitError } from "../../../sessions/git/git.ts";
+import { Git, GitError, splitRecords } from "../../../sessions/git/git.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import type { Remote } from "./remote.ts";
 
@@ -53,5 +53,5 @@ export async function listRecords(git: Git, args: readonly string[]): Promise<st
   const output = await git.bytes(args, { signal }).catch((error: unknown) => {
     throw signal.aborted ? new GitError("Listing the files of the repository has taken too long.") : error;
   });
-  return output.toString().split("\0").slice(0, -1);
+  return splitRecords(output);
 }

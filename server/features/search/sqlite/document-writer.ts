@@ -1,11 +1,10 @@
 import type { OpenDatabase } from "../../../core/storage/sqlite/database-pool.ts";
+import { DAY_MS } from "../../../core/util/durations.ts";
 import { COLUMNS, type Document, type StoredDocument, tagsOf, termsOfDocument } from "../index/document.ts";
 import type { DocumentWriter } from "../index/engine.ts";
 import { restoreVectors } from "./kept-vectors.ts";
 import { storedValuesOf } from "./stored-document.ts";
 import { mergeFullTable, prepareWordTable, wordTableOf } from "./word-tables.ts";
-
-export const DAY_MS = 24 * 60 * 60 * 1000;
 
 const INSERT = `
   INSERT INTO stored_documents (source, ${COLUMNS.join(", ")})

@@ -1,4 +1,5 @@
 import type { OpenDatabase } from "../../../core/storage/sqlite/database-pool.ts";
+import { DAY_MS } from "../../../core/util/durations.ts";
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import type { Meaning } from "../index/calls.ts";
 import { type DocumentFilter, filterExpression, type StoredDocument } from "../index/document.ts";
@@ -12,7 +13,6 @@ import {
   SESSION_PATH_LENGTH,
 } from "../index/engine.ts";
 import { type Expression, exactly, type Phrase } from "../text/query.ts";
-import { DAY_MS } from "./document-writer.ts";
 import { decodeRow } from "./stored-document.ts";
 import { findNearest } from "./vectors.ts";
 import { wordTableOf, wordTablesOf } from "./word-tables.ts";

@@ -33,6 +33,12 @@ const NEWEST_VERSIONS = `
   SELECT path, iteration, files.size, files.hash, json ->> '$.mode' AS mode, deleted FROM files
   LEFT JOIN file_iterations USING (path, iteration) LEFT JOIN events USING (seq)`;
 
+/** Lists the files whose changes the stored events of a session have reported. */
+export async function reportedFiles(storage: Pick<Storage, "applyWal" | "query">, sessionId: string): Promise<string[]> {
+  await storage.applyWal({ sessionId });
+  return (await storage.query<FileRow>({ kind: "session", sessionId }, NEWEST_VERSIONS, [])).map(({ path }) => path);
+}
+
 /** The newest version of each file of a session: that of its last event, or a later one in the baseline. */
 export class NewestVersions {
   readonly #places: VersionPlaces;

@@ -11,7 +11,7 @@ import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside, openInside } from "../../../files/workspace/workspace-path.ts";
 import type { Checkpoint } from "../../git/checkpoint.ts";
 import type { CheckpointStore } from "../../git/checkpoint-store.ts";
-import { expectSuccess, Git, GitError } from "../../git/git.ts";
+import { expectSuccess, Git, GitError, splitRecords } from "../../git/git.ts";
 import { globalIgnoreRules } from "../../git/global-ignore-rules.ts";
 import { copyIndex } from "../../git/index-copy.ts";
 import { readHead } from "../../git/read-head.ts";
@@ -62,7 +62,7 @@ export async function forkRepository(options: RepositoryFork, newest: NewestChec
   const restoredFrom = await restoreInFork(options, newest.id);
   if (restoredFrom === null) return null;
   const { store, checkpoint } = restoredFrom;
-  const restored = new Set((await store.git.text(["ls-tree", "-r", "-z", "--name-only", checkpoint.tree])).split("\0"));
+  const restored = new Set(await store.git.records(["ls-tree", "-r", "-z", "--name-only", checkpoint.tree]));
   const isSkipped = (path: string) => newest.skipped.some((skipped) => path === skipped || path.startsWith(`${skipped}/`));
   const { wanted = [], others = [] } = Object.groupBy(files.paths, (path) =>
     newest.changed.has(path) || isSkipped(path) ? "wanted" : "others",
@@ -75,7 +75,7 @@ export async function forkRepository(options: RepositoryFork, newest: NewestChec
   const input = absent.map((path) => `./${path}\0`).join("");
   const { output, ...exit } = await inFork(options, (git) => git.run(["check-ignore", "--no-index", "--stdin", "-z"], { input }));
   if (exit.exitCode !== 1) expectSuccess(exit);
-  for (const path of output.toString().split("\0").slice(0, -1)) wanted.push(path.slice(2));
+  for (const path of splitRecords(output)) wanted.push(path.slice(2));
   return wanted;
 }
 

@@ -59,7 +59,7 @@ async function hasChangesOf(store: CheckpointStore, head: string, commit: string
 /** Lists the commits that only the first side has, oldest first. */
 async function sideOf(git: Git, side: string, other: string): Promise<SideCommit[]> {
   const options = ["-z", "--left-only", "--cherry-mark", "--reverse", "--topo-order", "--format=%m%n%H%n%P%n%ae %at %s"];
-  const records = (await git.text(["log", ...options, `${side}...${other}`, "--"])).split("\0").filter((record) => record !== "");
+  const records = await git.records(["log", ...options, `${side}...${other}`, "--"]);
   return records.map((record) => {
     const [mark, id = "", parents = "", identity = ""] = record.split("\n");
     return { id, isMerge: parents.includes(" "), hasSamePatch: mark === "=", identity };

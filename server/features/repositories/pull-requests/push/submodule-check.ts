@@ -64,7 +64,7 @@ async function movedSubmodules(location: string, { store: { git }, commit, branc
   const tips = await resolveRevisions(git, [...branches.values()], signal);
   const input = [commit, ...tips.flatMap((tip) => (tip ? [`^${tip}`] : [])), ""].join("\n");
   const moved: Submodule[] = [];
-  for (const entry of (await git.text(["ls-tree", "-r", "-d", "-z", commit], { signal })).split("\0")) {
+  for (const entry of await git.records(["ls-tree", "-r", "-d", "-z", commit], { signal })) {
     const [, mode, id = "", path = ""] = /^(\d+) \w+ (\w+)\t(.*)$/s.exec(entry) ?? [];
     const url = mode === SUBMODULE ? urlAtServer(location, urls.get(path) ?? "") : null;
     if (url === null) continue;
