@@ -12,6 +12,7 @@ import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionGit } from "../../sessions/session-git.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import { workspaceOf } from "../../sessions/session-record.ts";
+import { textOrNull } from "../repositories/git-commands.ts";
 import { sessionEntries } from "./archive/archive-format.ts";
 import type { ExtractedVersions, PackedCheckpoints } from "./archive/session-export.ts";
 import type { ExportedState, TransferRun } from "./transfer-services.ts";
@@ -137,14 +138,13 @@ export async function extractVersions(
 /** Returns the commit with which the changes of a session are compared; null if there is none. */
 async function baseCommit(store: CheckpointStore, record: SessionRecord, current: string | null, run: TransferRun) {
   const base = sessionBase(run.storage.layout, run.tenantId, record);
-  const commitOf = async (git: Git, args: readonly string[]) => (await git.run(args)).output.toString().trim() || null;
-  const resolve = (git: Git, ref: string) => commitOf(git, ["rev-parse", "--verify", "--quiet", `${ref}^{commit}`]);
+  const resolve = (git: Git, ref: string) => textOrNull(git, ["rev-parse", "--verify", "--quiet", `${ref}^{commit}`]);
   const { head, merging = [] } = (current === null ? null : await store.read(current)) ?? {};
   if (base !== null && head && existsSync(base.mirror)) {
     const mirror = Git.outside(base.mirror);
     const branch = mirroredRef(base.remote, `refs/heads/${base.ref}`);
     const tip = (await resolve(mirror, branch)) ?? (await resolve(mirror, `refs/tags/${base.ref}`));
-    const common = tip === null ? null : await commitOf(store.git, ["merge-base", tip, head, ...merging]);
+    const common = tip === null ? null : await textOrNull(store.git, ["merge-base", tip, head, ...merging]);
     if (common !== null) return common;
   }
   return resolve(store.git, "refs/base");

@@ -8,6 +8,7 @@ import { maySee } from "../../core/request/session-access.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { readSession } from "../../sessions/session-store.ts";
+import { orElse } from "../repositories/failures.ts";
 import { listEntry, sessionEntries } from "./archive/archive-format.ts";
 import type { ArchiveImport, ImportRequest, SessionBatch } from "./archive/archive-import.ts";
 import { type ArchiveThreadOptions, both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
@@ -169,13 +170,7 @@ function rejectionReason(error: unknown): string {
 
 /** Whether a user may choose the mode of their own sessions. */
 async function mayChooseModes({ approvers, tenantId }: TransferRun, userId: string): Promise<boolean> {
-  try {
-    await approvers.admit({ tenantId, userId, creator: userId, action: "choose the mode" });
-    return true;
-  } catch (error) {
-    if (error instanceof GatewayError) return false;
-    throw error;
-  }
+  return approvers.admit({ tenantId, userId, creator: userId, action: "choose the mode" }).then(() => true, orElse(false));
 }
 
 type ImportThread = ThreadCall<ArchiveImport>;

@@ -1,11 +1,11 @@
 import type { SessionSource } from "../../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { knownAgentOf } from "../../agents/known-agents.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
 import { takesPersonalCredentials } from "../../sessions/credential-scope.ts";
 import { sessionBranch } from "../../sessions/git/session-branch.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import { isGitReference } from "../repositories/clones/source-finder.ts";
+import { orElse } from "../repositories/failures.ts";
 import type { RepositoryFields } from "../repositories/remotes/repository-store.ts";
 import { recordIn } from "./archive/conversations/conversation.ts";
 import type { Checkout, LogOrigin, ReadSession } from "./archive/session-source.ts";
@@ -86,10 +86,7 @@ export class LoggedSessions {
     const known = this.#sources.get(key);
     if (known !== undefined) return known;
     signal.throwIfAborted();
-    const source = await clones.findSource(tenantId, { repositoryId, ...(ref !== undefined && { ref }) }, "").catch((error: unknown) => {
-      if (error instanceof GatewayError) return null;
-      throw error;
-    });
+    const source = await clones.findSource(tenantId, { repositoryId, ...(ref !== undefined && { ref }) }, "").catch(orElse(null));
     this.#sources.set(key, source);
     return source;
   }

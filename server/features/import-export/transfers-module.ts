@@ -29,26 +29,21 @@ interface Needs {
 }
 
 export function transfersModule({ storage, gateways, now }: ModuleContext, needs: Needs) {
-  const { directory, broadcaster, catalogues, git, owners, storeFiles, approvers } = needs.parts;
+  const { git, owners } = needs.parts;
   const { members, roles } = needs.people;
   const { configStore, defaultVisibility } = needs.settings;
   const { registry, repositories: clones } = needs.repositories;
   const services: TransferServices = {
+    ...needs.parts,
     storage,
     gateways,
     sessionStore: needs.sharedStore ?? (async () => new (await import("./session-store.ts")).LocalSessionStore(storage)),
     uploads: needs.files.uploads,
-    catalogues,
-    directory,
-    git,
     takeCheckpoint: owners.define<object, ExportedState>("exports.checkpoint", (session, { tenantId }, signal) =>
       session.isHeld && storage.layout.hasFileCopies ? { current: null, otherRefs: [] } : takeExportedState(git, tenantId, session, signal),
     ),
-    storeFiles,
-    broadcaster,
     configStore,
     defaultVisibility,
-    approvers,
     members,
     roles,
     rooms: new RoomTransfer(gateways, needs.rooms.rooms),

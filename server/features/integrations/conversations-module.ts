@@ -18,25 +18,12 @@ interface Needs {
 
 /** Adds the services in which people talk to agents. */
 export function conversationsModule({ storage, platform, config, logger, now }: ModuleContext, needs: Needs): Module {
-  const { owners, broadcaster, catalogues, sessions, background, accessChanges } = needs.sessions;
+  const { catalogues, accessChanges } = needs.sessions;
   const { members } = needs.people;
   const { configStore } = needs.settings;
   const { service: integrations } = needs.integrations;
   const { publicUrl, integrationNetworks } = config;
-  const parts = {
-    configStore,
-    storage,
-    members,
-    owners,
-    broadcaster,
-    sessions,
-    background,
-    catalogues,
-    integrations,
-    publicUrl,
-    logger,
-    now,
-  };
+  const parts = { ...needs.sessions, configStore, storage, members, integrations, publicUrl, logger, now };
   const check = new SettingsCheck({ catalogues, members, platform, storage });
   integrations.add(new SlackIntegration(parts, check, integrationNetworks));
   integrations.add(new LinearIntegration(parts, check, integrationNetworks));

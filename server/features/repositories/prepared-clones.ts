@@ -8,7 +8,6 @@ import { namesIn } from "../../core/util/files.ts";
 import { parsedRecord } from "../../core/util/json.ts";
 import { readInside } from "../../files/workspace/workspace-path.ts";
 import type { LaunchSettingsSource } from "../../sessions/agent/launch-settings.ts";
-import { GitError } from "../../sessions/git/git.ts";
 import { stampOf } from "../../sessions/git/work-tree.ts";
 import { readSetup } from "../../sessions/reduction/setup-record.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
@@ -17,11 +16,12 @@ import type { PreparedRepositories } from "../../sessions/session-repositories.t
 import { findAgentFiles } from "./clones/agent-files.ts";
 import type { CloneQueue } from "./clones/clone-queue.ts";
 import { ignoredFiles } from "./clones/copy-files.ts";
-import { textOrNull } from "./clones/git-data.ts";
 import type { SessionClones } from "./clones/session-clones.ts";
 import { fullNames, listRefs } from "./clones/source-finder.ts";
+import { nullIfGitFails } from "./failures.ts";
 import { folderGit } from "./folders/folder-git.ts";
 import { folderSettings } from "./folders/user-git.ts";
+import { textOrNull } from "./git-commands.ts";
 import type { GitAccess } from "./remotes/git-access.ts";
 import type { Remote } from "./remotes/remote.ts";
 import type { Remotes } from "./remotes/remotes.ts";
@@ -70,10 +70,7 @@ export class PreparedClones implements PreparedRepositories {
     if (remote === null) return "";
     // A ref that the server does not list, such as a detached `HEAD`, would seem never to change.
     if (remote.kind !== "folder") return (await listRefs(this.#options, remote, fullNames((source ?? repository)?.ref ?? ""))) || null;
-    return this.#stateOfFolder(remote, source?.includeUncommitted === true).catch((error: unknown) => {
-      if (error instanceof GitError) return null;
-      throw error;
-    });
+    return this.#stateOfFolder(remote, source?.includeUncommitted === true).catch(nullIfGitFails);
   }
 
   async keepUncommitted(session: SessionRuntime): Promise<void> {
@@ -96,7 +93,7 @@ export class PreparedClones implements PreparedRepositories {
   async #stateOfFolder({ location: folder, copyFiles }: Remote, includeUncommitted: boolean): Promise<string> {
     const git = folderGit(folder);
     const signal = AbortSignal.timeout(LIMITS.checkpointTimeout);
-    const list = async (args: string[]) => await git.records(args, { signal });
+    const list = (args: string[]) => git.records(args, { signal });
     const ofGit = async () => {
       const common = resolve(folder, await git.text(["rev-parse", "--git-common-dir"], { signal }));
       const inside = async (name: string) => (await namesIn(join(common, name))).map((entry) => join(common, name, entry));

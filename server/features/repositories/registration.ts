@@ -6,9 +6,11 @@ import { truncate } from "../../core/security/error-message.ts";
 import { permittedHost } from "../../core/security/restricted-fetch.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { checkRepositoryFolder } from "./folders/folder-check.ts";
-import { serverLocation, withoutEnding } from "./remotes/git-address.ts";
+import { isSameRepository, serverLocation, withoutEnding } from "./remotes/git-address.ts";
 import type { RepositorySettings, RepositoryStore } from "./remotes/repository-store.ts";
 import { textViolationOf } from "./setup/setup-file.ts";
+
+type Place = Pick<NewRepository, "kind" | "location">;
 
 /** The registered repositories, for other modules. */
 export interface RepositoryRegistry {
@@ -28,7 +30,7 @@ export class Registration {
   }
 
   /** Returns a location as it is stored. @throws GatewayError INVALID_MESSAGE; for a folder also FORBIDDEN, NOT_FOUND */
-  async locationOf(tenantId: string, { kind, location }: Pick<NewRepository, "kind" | "location">): Promise<string> {
+  async locationOf(tenantId: string, { kind, location }: Place): Promise<string> {
     if (kind === "folder") {
       const rule = "must be the absolute path of a git repository";
       if (!isAbsolute(location)) throw invalidField("/location", rule, `The location of a folder ${rule}.`);
@@ -43,10 +45,18 @@ export class Registration {
   }
 }
 
-/** Returns the last part of a location. Pure. */
-export function defaultName(location: string): string {
-  const last = withoutEnding(location).split("/").findLast(Boolean) ?? location;
-  return truncate(last, SCALARS.RepositoryTitle.maxLength);
+/** Returns the settings of a new repository. By default, its name is the last part of its location. Pure. */
+export function newSettings(
+  given: Pick<NewRepository, "name"> & Partial<CloneSettings>,
+  location: string,
+): Omit<RepositorySettings, "location"> {
+  const name = given.name ?? truncate(withoutEnding(location).split("/").findLast(Boolean) ?? location, SCALARS.RepositoryTitle.maxLength);
+  return { name, credential: null, ownLogin: null, autoReview: null, reviewedSetups: null, ...storedCloneSettings(given) };
+}
+
+/** Whether a registered repository is at a location. Pure. */
+export function isAt(registered: Place, { kind, location }: Place): boolean {
+  return kind === "folder" ? registered.location === location : isSameRepository(registered, location);
 }
 
 /** Rejects settings that a kind of repository cannot use. @throws GatewayError INVALID_MESSAGE */

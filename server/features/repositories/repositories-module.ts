@@ -1,13 +1,17 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import { isResponsible } from "../../core/util/gateways.ts";
 import { SideQuestions } from "../../sessions/api/background/side-questions.ts";
 import { createChanges } from "../../sessions/changes/create-changes.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { SessionRepositories } from "../../sessions/session-repositories.ts";
+import { tenantsUsingRepository } from "../../sessions/session-store.ts";
 import type { Credentials } from "../credentials/credentials.ts";
 import type { Integrations } from "../integrations/integrations-module.ts";
 import { BranchOperations } from "./branch/branch-operations.ts";
-import { createClones } from "./clones/create-clones.ts";
-import type { WorkspaceFiller } from "./clones/workspace-filler.ts";
+import { CloneQueue } from "./clones/clone-queue.ts";
+import { SessionClones } from "./clones/session-clones.ts";
+import { SetupCommands } from "./clones/setup-commands.ts";
+import { WorkspaceFiller } from "./clones/workspace-filler.ts";
 import { baseRemotes } from "./deliveries/base-remotes.ts";
 import { CommitsOperations } from "./deliveries/commits-operations.ts";
 import { GitConventions } from "./deliveries/git-conventions.ts";
@@ -19,11 +23,20 @@ import { HostGrantStore } from "./host-grants/host-grant-store.ts";
 import { HostGrantsOperations, SessionHostGrantsOperations } from "./host-grants/host-grants-operations.ts";
 import { deleteRulesOf, PermissionRules } from "./permission-rules/permission-rules.ts";
 import { PreparedClones, provisionalBranch } from "./prepared-clones.ts";
-import { pullRequestParts } from "./pull-requests/pull-requests-parts.ts";
+import { CheckoutsOperations } from "./pull-requests/checkouts-operations.ts";
+import { DeliveryWaysOperations } from "./pull-requests/delivery-ways.ts";
+import { FeedbackReader } from "./pull-requests/feedback/feedback-reader.ts";
+import { CodeHosts } from "./pull-requests/hosts/code-hosts.ts";
+import { searchJob, type WatchOptions, watchJob } from "./pull-requests/pull-request-watch.ts";
+import { PullRequests } from "./pull-requests/pull-requests.ts";
+import { PullRequestsOperations } from "./pull-requests/pull-requests-operations.ts";
 import { unpushedCommits } from "./pull-requests/push/folder-remote.ts";
+import { Pusher } from "./pull-requests/push/pusher.ts";
 import type { ProposalParts } from "./pull-requests/unattended-proposals.ts";
 import { Registration, type RepositoryRegistry } from "./registration.ts";
 import type { GitAccessOptions } from "./remotes/git-access.ts";
+import { readOnlyGit } from "./remotes/proxy/push-guard.ts";
+import type { Searched } from "./remotes/pull-request-search.ts";
 import { createRemoteParts } from "./remotes/remote-parts.ts";
 import { RepositoriesOperations } from "./repositories-operations.ts";
 import { SetupOperations } from "./setup/setup-operations.ts";
@@ -38,77 +51,83 @@ interface Needs {
 /** Serves the repositories of tenants, the clones of sessions, and the way back of their work. */
 export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const { parts, integrations } = needs;
-  const credentials = needs.credentials.store;
-  const { config, now } = context;
+  const { directory, owners, git, launchSettings } = parts;
+  const { storage, gateways, config, logger } = context;
+  const { devMode, integrationNetworks: networks } = config;
+  const [{ github }, credentials] = [integrations, needs.credentials.store];
   const pushes: Pick<GitAccessOptions, "push" | "onMoved"> = {
-    push: async (request) =>
-      pullRequests.service.pushForProgram(await parts.directory.find(request.remote.tenantId, request.sessionId), request),
-    onMoved: async (tenantId, sessionId, move) =>
-      pullRequests.service.followPush(tenantId, await parts.directory.find(tenantId, sessionId), move),
+    push: async (request) => pullRequests.pushForProgram(await directory.find(request.remote.tenantId, request.sessionId), request),
+    onMoved: async (tenantId, sessionId, move) => pullRequests.followPush(tenantId, await directory.find(tenantId, sessionId), move),
   };
-  const { store, folders, remotes, branches, names, gitAccess, mirrors, removal } = createRemoteParts(
-    context,
-    parts,
-    integrations,
-    credentials,
-    pushes,
-  );
-  const changes = createChanges(context, parts.git, baseRemotes(remotes, mirrors, config.devMode ? unpushedCommits : null));
-  const conventions = new GitConventions({ ...context, ...parts, remotes, isDevelopment: config.devMode });
-  const pullRequests = pullRequestParts(context, parts, { github: integrations.github, remotes, gitAccess, branches, names, conventions });
+  const remoteParts = createRemoteParts(context, parts, integrations, credentials, pushes);
+  const { store, folders, remotes, names, gitAccess, mirrors, removal } = remoteParts;
+  const basics = { ...context, ...parts, ...git, ...remoteParts, layout: storage.layout, devMode, github, credentials };
+  const changes = createChanges(context, git, baseRemotes(remotes, mirrors, devMode ? unpushedCommits : null));
+  const conventions = new GitConventions(basics);
+  const registration = new Registration(folders, networks);
+  const hostGrants = new HostGrantStore(context);
+  const hosts = new CodeHosts({ ...basics, networks });
+  const services = { ...basics, diffs: changes.diffs, conventions, registration, hostGrants, hosts };
   const commits = new CommitsOperations(context, parts, remotes, conventions, names);
   const questions = new SideQuestions({ ...context, ...parts });
-  const registration = new Registration(folders, config.integrationNetworks);
   const permissionRules = new PermissionRules(context);
-  const hostGrants = new HostGrantStore(context);
-  const grantParts = { ...context, ...parts, hostGrants, repositories: store };
 
-  const clones = createClones(context, parts, {
-    store,
-    remotes,
-    mirrors,
-    gitAccess,
-    github: integrations.github,
-    pullRequests: pullRequests.service,
+  const pullRequests = new PullRequests({ ...services, pusher: new Pusher(services), reader: new FeedbackReader(git.checkpoints) });
+  const watching: WatchOptions = {
+    ...basics,
+    read: (...args) => pullRequests.read(...args),
+    isFound: async (...args) => (await pullRequests.find(...args)) !== null,
+    refresh: owners.define<Searched, unknown>("session.pull_request", (session, { tenantId, branch }) =>
+      pullRequests.refresh(tenantId, session, branch),
+    ),
+  };
+
+  const filler = new WorkspaceFiller({ ...basics, pullRequests });
+  const queue = new CloneQueue({ ...basics, filler });
+  const setups = new SetupCommands({ ...basics, catalogue: parts.catalogues.operator });
+  const continueOnOwner = owners.define("session.clone", ({ record }, { tenantId }): void => clones.continueClone(tenantId, record));
+  const clones = new SessionClones({ ...basics, queue, setups, ...(gateways.isCluster && { continueOnOwner }) });
+  // Another gateway would begin a second clone or push in the same folder.
+  directory.keepWhile((sessionId) => queue.has(sessionId) || setups.running.includes(sessionId) || pullRequests.isBusy(sessionId));
+  gateways.onGone(() => {
+    const resumeAll = async () => {
+      for (const tenantId of await tenantsUsingRepository(storage)) {
+        if (directory.isActive(tenantId) && isResponsible(gateways, tenantId)) await clones.resume(tenantId);
+      }
+    };
+    resumeAll().catch((error: unknown) => logger.warn({ error }, "continuing with repositories failed"));
   });
-  parts.launchSettings.add(conventions.provide);
-  parts.launchSettings.add(provisionalBranch);
+  launchSettings.add((starting) => clones.provide(starting));
+  if (devMode) launchSettings.add(clones.provideFolder);
+  for (const source of [readOnlyGit, conventions.provide, provisionalBranch]) launchSettings.add(source);
+  launchSettings.addLast(clones.complete);
 
   return {
     folders,
     permissionRules,
-    repositories: clones.service,
-    preparedClones: new PreparedClones({ ...context, remotes, gitAccess, clones: clones.service, queue: clones.queue }),
-    filler: clones.filler,
+    repositories: clones,
+    preparedClones: new PreparedClones({ ...basics, clones, queue }),
+    filler,
     registry: { store, registration },
-    proposalParts: { owners: parts.owners, diffs: changes.diffs, commits, pullRequests: pullRequests.service },
+    proposalParts: { owners, diffs: changes.diffs, commits, pullRequests },
     operations: {
-      repositories: new RepositoriesOperations({
-        store,
-        registration,
-        remotes,
-        mirrors,
-        removal,
-        hostGrants,
-        credentials,
-        catalogues: parts.catalogues,
-        now,
-        devMode: config.devMode,
-      }),
-      repositorySetups: new SetupOperations({ config, store, remotes, mirrors }),
+      repositories: new RepositoriesOperations(services),
+      repositorySetups: new SetupOperations(services),
       folders: new FoldersOperations(folders),
       permissionRules,
-      hostGrants: new HostGrantsOperations(grantParts),
-      sessionHostGrants: new SessionHostGrantsOperations(grantParts),
+      hostGrants: new HostGrantsOperations(services),
+      sessionHostGrants: new SessionHostGrantsOperations(services),
       sessionChanges: changes.operations,
       sessionCommits: commits,
-      sessionDiscards: new DiscardsOperations(context.storage, parts.git),
-      sessionDrafts: new DraftsOperations({ ...context, diffs: changes.diffs, questions, hooks: needs.hooks }),
-      sessionBranch: new BranchOperations({ ...context, ...parts, remotes, mirrors, branches, conventions, diffs: changes.diffs }),
+      sessionDiscards: new DiscardsOperations(storage, git),
+      sessionDrafts: new DraftsOperations({ ...services, questions, hooks: needs.hooks }),
+      sessionBranch: new BranchOperations(services),
       sessionBranchNames: names,
-      ...pullRequests.operations,
+      sessionPullRequests: new PullRequestsOperations(pullRequests, storage),
+      checkouts: new CheckoutsOperations(pullRequests, storage),
+      sessionDeliveryWays: new DeliveryWaysOperations(services),
     },
-    jobs: pullRequests.jobs,
+    jobs: [watchJob(watching), searchJob(watching)],
     auditNames: [{ prefix: "repositories/", table: "repositories", id: "id", name: "name" }],
     onMemberRemoval: async (_tenantId, userId) => [deleteRulesOf(userId)],
     sweep: (tenantIds) => removal.sweepStore(tenantIds),
@@ -116,14 +135,14 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     start: () => hostGrants.setBound(config.sandbox.grantableHosts ?? []),
     async stop() {
       questions.stop();
-      await clones.stop();
+      await clones.close();
       await gitAccess.close();
       await Promise.all([changes.stop(), mirrors.close()]);
     },
-    tenantsToStart: clones.tenantsToStart,
-    startTenant: clones.startTenant,
+    tenantsToStart: () => tenantsUsingRepository(storage),
+    startTenant: (tenantId) => clones.resume(tenantId),
     async closeTenant(tenantId) {
-      await clones.closeTenant(tenantId);
+      await Promise.all((await directory.ofTenant(tenantId)).map(({ record }) => clones.end(record.id)));
       await mirrors.stop((remote) => remote.tenantId === tenantId);
     },
   } satisfies Module & {

@@ -23,11 +23,11 @@ import { listUncommitted } from "./folders/folder-git.ts";
 import { folderServers } from "./folders/folder-servers.ts";
 import type { HostGrantStore } from "./host-grants/host-grant-store.ts";
 import { ownLoginFor } from "./pull-requests/hosts/own-login.ts";
-import { checkSettings, defaultName, presentCloneSettings, type Registration, storedCloneSettings } from "./registration.ts";
-import { isSameRepository } from "./remotes/git-address.ts";
+import { checkSettings, isAt, newSettings, presentCloneSettings, type Registration, storedCloneSettings } from "./registration.ts";
 import { branchesOf } from "./remotes/mirror-git.ts";
 import type { MirrorRemoval } from "./remotes/mirror-removal.ts";
 import type { MirrorStatus, Mirrors } from "./remotes/mirrors.ts";
+import { WAIT_MS } from "./remotes/mirrors.ts";
 import type { OwnLogin, Remote } from "./remotes/remote.ts";
 import { committedPaths, workingPaths } from "./remotes/remote-paths.ts";
 import type { Remotes } from "./remotes/remotes.ts";
@@ -44,11 +44,6 @@ export interface RepositoriesOptions extends Pick<ModuleContext, "now"> {
   readonly catalogues: Catalogues;
   readonly devMode: boolean;
 }
-
-/** Time for which a request waits for a folder or server before it answers with what is known, in ms. */
-const WAIT_MS = 5000;
-/** Age up to which the branches of a server count as current, in ms. */
-const FRESH_MS = 1000;
 
 /** REST endpoints of repositories. */
 export class RepositoriesOperations implements rest.RepositoriesOperations<Call> {
@@ -71,14 +66,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
     const { kind, credential = null } = body;
     const location = await registration.locationOf(tenantId, body);
     await this.#check(kind, body, call);
-    const settings = {
-      name: body.name ?? defaultName(location),
-      credential,
-      ownLogin: null,
-      autoReview: null,
-      ...storedCloneSettings(body),
-      reviewedSetups: null,
-    };
+    const settings = { ...newSettings(body, location), credential };
     const repository = { id: randomUUID(), kind, location, ...settings, createdBy, createdAt: now(), version: 1 };
     const status = { state: "mirroring", progress: 0 } as const;
     const answer = created(`repositories/${repository.id}`, etagVersion(repository, status), toView(repository, status));
@@ -145,8 +133,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
   async branches({ repositoryId, includeRemote, ...page }: rest.RepositoriesBranchesInput, { membership: { tenantId } }: Call) {
     const { remotes, mirrors } = this.#options;
     const remote = await remotes.ofRepository(tenantId, repositoryId);
-    // While the server cannot be reached, the mirror has the branches, and the repository's `message` the reason.
-    await waitAtMost(mirrors.refresh(remote, { maxAgeMs: remote.kind === "folder" ? 0 : FRESH_MS }).catch(ignore), WAIT_MS);
+    await mirrors.refreshBriefly(remote);
     await mirrors.expectPresent(remote);
     const branches = new Map<string, string>();
     for (const server of [...(includeRemote ? await reportingGitErrors(() => folderServers(remote)) : []), undefined]) {
@@ -216,17 +203,13 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
 
   /** Returns the state of a folder as it is now, rather than at the last refresh. */
   async #statusOfFolder(remote: Remote): Promise<MirrorStatus & Pick<Repository, "uncommittedFiles" | "uncommittedPaths">> {
-    const { remotes, mirrors } = this.#options;
-    try {
-      await remotes.checked(remote);
-    } catch (error) {
-      if (error instanceof GatewayError || error instanceof GitError) return { state: "failed", message: error.message };
-      throw error;
-    }
+    const { mirrors } = this.#options;
+    const failure = await this.#failureOf(remote);
+    if (failure !== null) return failure;
     const isMirrored = (await mirrors.defaultBranch(remote)) !== null;
     const [paths] = await Promise.all([
       listUncommitted(remote.location, AbortSignal.timeout(WAIT_MS)).catch(() => null),
-      isMirrored && waitAtMost(mirrors.refresh(remote).catch(ignore), WAIT_MS),
+      isMirrored && mirrors.refreshBriefly(remote),
     ]);
     const uncommitted = paths && { uncommittedFiles: paths.length, uncommittedPaths: paths.slice(0, MAX_NAMED_PATHS) };
     return { ...(await this.#statusOf(remote)), ...uncommitted };
@@ -234,13 +217,20 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
 
   /** Also continues a mirror that a restart has interrupted, or waits for the gateway that creates it. */
   async #statusOf(remote: Remote): Promise<MirrorStatus> {
-    const { remotes, mirrors } = this.#options;
+    const { mirrors } = this.#options;
     const status = await mirrors.status(remote);
     const isGone = remote.kind === "folder" && (await lstat(remote.location).catch(() => null)) === null;
     if (status.state !== "mirroring" && !isGone) return status;
+    const failure = await this.#failureOf(remote);
+    if (failure === null) mirrors.ready(remote).catch(ignore);
+    return failure ?? status;
+  }
+
+  /** Returns null unless the folder of a repository can no longer be used. */
+  async #failureOf(remote: Remote): Promise<MirrorStatus | null> {
     try {
-      mirrors.ready(await remotes.checked(remote)).catch(ignore);
-      return status;
+      await this.#options.remotes.checked(remote);
+      return null;
     } catch (error) {
       if (error instanceof GatewayError || error instanceof GitError) return { state: "failed", message: error.message };
       throw error;
@@ -257,8 +247,7 @@ function ignore(): void {}
 
 /** @throws GatewayError CONFLICT if another repository has the same location */
 function expectUnregistered({ id, kind, location }: RepositoryFields, registered: readonly RepositoryFields[]): void {
-  const isSame = (other: RepositoryFields) => (kind === "folder" ? other.location === location : isSameRepository(other, location));
-  const same = registered.find((other) => other.id !== id && isSame(other));
+  const same = registered.find((other) => other.id !== id && isAt(other, { kind, location }));
   if (same !== undefined) throw new GatewayError("CONFLICT", `This location is registered already, as the repository ${same.id}.`);
 }
 

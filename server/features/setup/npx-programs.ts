@@ -1,4 +1,4 @@
-import { createHash, randomUUID } from "node:crypto";
+import { hash, randomUUID } from "node:crypto";
 import { constants, existsSync } from "node:fs";
 import { cp, mkdir, stat, utimes } from "node:fs/promises";
 import { homedir } from "node:os";
@@ -6,6 +6,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../packages/async/timeout.ts";
+import { shellWord } from "../../../packages/project-setup/ecosystems.ts";
 import { shellQuoted } from "../../../packages/text-files/shell-words.ts";
 import { managedProgramOf } from "../../agents/agent-programs.ts";
 import { readHomeFile, writeHomeFile } from "../../agents/home/home-files.ts";
@@ -184,7 +185,7 @@ export class NpxPrograms {
       isolation: isolation && { ...isolation, inPlace: undefined, read: [...isolation.read, ...(home?.readable ?? [])] },
     };
     const npm = entry.command.includes("/") ? resolve(entry.command, "../npm") : "npm";
-    const words = [call.name, call.spec, npm, ...call.options].map(shellQuoted);
+    const words = [call.name, call.spec, npm, ...call.options].map(shellWord);
     let last = "";
     const add = (text: string) => {
       last = (last + text).slice(-1000);
@@ -218,5 +219,5 @@ async function readInstalled(record: string): Promise<Installed | undefined> {
 
 /** Returns a short hash. npx names its folders by the same one. Pure. */
 function digest(text: string): string {
-  return createHash("sha512").update(text).digest("hex").slice(0, 16);
+  return hash("sha512", text).slice(0, 16);
 }

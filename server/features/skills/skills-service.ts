@@ -2,6 +2,7 @@ import type { Skill } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { checkPreconditions, found, isWriteConflict, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
 import type { Queue } from "../../core/util/queues.ts";
+import { isoTime } from "../../core/util/text.ts";
 import { isMissing } from "../../files/workspace/direct-call.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import type { TenantConfiguration } from "../settings/tenant-configuration.ts";
@@ -30,11 +31,9 @@ export interface SkillChange {
 export class SkillsService {
   readonly #options: SkillsServiceOptions;
   readonly #archives: SkillArchives;
-  readonly #changes: Queue;
 
   constructor(options: SkillsServiceOptions) {
     this.#options = options;
-    this.#changes = options.changes;
     const usedHashes = async (tenantId: string) => new Set((await (await this.#skills(tenantId)).all()).map(({ hash }) => hash));
     this.#archives = new SkillArchives({ ...options, usedHashes });
   }
@@ -68,10 +67,10 @@ export class SkillsService {
    * @throws GatewayError CONFLICT if a skill has the same name
    */
   create({ tenantId, actor }: SkillChange, createdBy: string, id: string, files: SkillFiles): Promise<StoredSkill> {
-    return this.#changes.run(tenantId, () =>
+    return this.#options.changes.run(tenantId, () =>
       this.#archives.add(tenantId, files, null, async (hash) => {
         const skills = await this.#skills(tenantId);
-        const at = this.#instant();
+        const at = isoTime(this.#options.now());
         const skill = { id, ...files.header, size: sizeOf(files), hash, enabled: false, createdAt: at, createdBy, updatedAt: at };
         try {
           return { skill, version: await skills.create(skill, actor) };
@@ -91,7 +90,7 @@ export class SkillsService {
    */
   replace(change: SkillChange, id: string, files: SkillFiles, preconditions: Preconditions): Promise<StoredSkill> {
     const { tenantId } = change;
-    return this.#changes.run(tenantId, async () => {
+    return this.#options.changes.run(tenantId, async () => {
       const { skill } = await this.find(tenantId, id);
       return this.#archives.add(tenantId, files, skill.hash, (hash) =>
         this.#update(change, id, { ...files.header, size: sizeOf(files), hash }, preconditions),
@@ -101,7 +100,7 @@ export class SkillsService {
 
   /** Deletes a skill. @throws GatewayError NOT_FOUND */
   delete({ tenantId, actor }: SkillChange, id: string, preconditions: Preconditions): Promise<void> {
-    return this.#changes.run(tenantId, async () => {
+    return this.#options.changes.run(tenantId, async () => {
       const skills = await this.#skills(tenantId);
       const { skill } = await this.find(tenantId, id);
       await this.#archives.changing(tenantId, [skill.hash], () =>
@@ -147,7 +146,7 @@ export class SkillsService {
   /** Removes files of skills that killed gateways have left. Logs failures. */
   async sweepAll(tenantIds: readonly string[]): Promise<void> {
     for (const tenantId of tenantIds) {
-      await this.#changes.run(tenantId, () => this.#archives.sweep(tenantId)).catch(this.#warning(tenantId));
+      await this.#options.changes.run(tenantId, () => this.#archives.sweep(tenantId)).catch(this.#warning(tenantId));
     }
   }
 
@@ -172,7 +171,11 @@ export class SkillsService {
       checkPreconditions(preconditions, current.version, "skill");
       const { warnings: _, ...withoutWarnings } = current.skill;
       // Warnings belong to the files.
-      const skill = { ...(changes.hash === undefined ? current.skill : withoutWarnings), ...changes, updatedAt: this.#instant() };
+      const skill = {
+        ...(changes.hash === undefined ? current.skill : withoutWarnings),
+        ...changes,
+        updatedAt: isoTime(this.#options.now()),
+      };
       return { skill, version: await skills.replace(current, skill, actor) };
     });
   }
@@ -183,10 +186,6 @@ export class SkillsService {
 
   async #skills(tenantId: string): Promise<SkillStore> {
     return new SkillStore(await this.#tenant(tenantId), tenantId);
-  }
-
-  #instant(): string {
-    return new Date(this.#options.now()).toISOString();
   }
 }
 

@@ -5,7 +5,7 @@ import { type IndexEntry, overlayTree } from "../../../sessions/changes/trees.ts
 import { absentPaths, type Checkpoint, encodeCheckpoint, encodeCommit } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import type { Git } from "../../../sessions/git/git.ts";
-import { abbreviatedPaths } from "../../repositories/clones/git-data.ts";
+import { abbreviatedPaths } from "../../repositories/git-commands.ts";
 import { readTexts } from "../checkpoint-diff.ts";
 import { testPathMatcher } from "../verdicts/test-paths.ts";
 import { isRunnerFile, mayAffectRunner, settingsMerge } from "./runner-settings.ts";

@@ -1,8 +1,7 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
 import { isoTime } from "../../../core/util/text.ts";
-import { checkSettings, defaultName, presentCloneSettings, storedCloneSettings } from "../../repositories/registration.ts";
-import { isSameRepository } from "../../repositories/remotes/git-address.ts";
+import { checkSettings, isAt, newSettings, presentCloneSettings } from "../../repositories/registration.ts";
 import type { RepositoryFields } from "../../repositories/remotes/repository-store.ts";
 import { listEntry } from "../archive/archive-format.ts";
 import { TransferError } from "../transfer-error.ts";
@@ -42,20 +41,13 @@ export const repositories: ArchivePart<"repositories"> = {
       const id = canonicalId(item.id);
       if (present.some((other) => other.id === id)) return null;
       const location = await registration.locationOf(tenantId, item);
-      const same = present.find((other) => (kind === "folder" ? other.location === location : isSameRepository(other, location)));
+      const same = present.find((other) => isAt(other, { kind, location }));
       if (same !== undefined) {
         repositoryIds.set(id, same.id);
         return null;
       }
       if (present.length >= LIMITS.repositories) throw new TransferError(`The tenant has ${LIMITS.repositories} repositories already.`);
-      const settings = {
-        name: item.name ?? defaultName(location),
-        credential: null,
-        ownLogin: null,
-        autoReview: item.autoReview ?? null,
-        ...storedCloneSettings(item),
-        reviewedSetups: null,
-      };
+      const settings = { ...newSettings(item, location), autoReview: item.autoReview ?? null };
       checkSettings(kind, settings);
       const author = { createdBy: authorOf(item.createdBy), createdAt: timeIn(item.createdAt, context) };
       const repository = { id, kind, location, ...settings, ...author, version: 1 };

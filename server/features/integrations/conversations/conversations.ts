@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { InlineAttachment } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
@@ -196,7 +196,7 @@ export class Conversations {
   async #runTurn({ sessionId }: Conversation, member: Member, message: IncomingMessage, history: ThreadHistory): Promise<void> {
     const { name, tenantId, background } = this.#options;
     requirePermission(member, "session:write");
-    const clientTurnId = `${name}-${createHash("sha256").update(message.id).digest("base64url")}`;
+    const clientTurnId = `${name}-${hash("sha256", message.id, "base64url")}`;
     const { attachments, note } = await this.#attachments([...(message.files ?? []), ...(history.files ?? [])]);
     const { maxLength } = SCALARS.Prompt;
     const context = excerpt(`${history.before === "" ? "" : "\n\n"}${history.before}${note}`, maxLength / 4);

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { markdownWithoutMentions } from "../../../core/markdown/without-mentions.ts";
 import { fenced } from "../../../core/util/escaping.ts";
 import { type Channel, type Person, type PostContext, RejectedError, type ThreadHistory } from "../conversations/channel.ts";
@@ -100,7 +100,7 @@ export class LinearChannel implements Channel<string> {
 
 /** Returns a UUID of version 4 that depends on a key only. */
 function derivedUuid(key: string): string {
-  const hex = createHash("sha256").update(key).digest("hex");
+  const hex = hash("sha256", key);
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-a${hex.slice(17, 20)}-${hex.slice(20, 32)}`;
 }
 

@@ -9,7 +9,7 @@ import { Git, GitError } from "../../../sessions/git/git.ts";
 import { existingMirror, mirroredRef } from "../../../sessions/git/session-base.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { type FolderServer, folderServers } from "../folders/folder-servers.ts";
-import { folderSettings, type Setting, settingValue } from "../folders/user-git.ts";
+import { folderSettings, isEnabled } from "../folders/user-git.ts";
 import { folderRemoteUrl, upstreamOf } from "../pull-requests/push/folder-remote.ts";
 import { headOf } from "../remotes/mirror-git.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
@@ -98,7 +98,7 @@ export class BranchTips {
     const mirror = await existingMirror(storage.layout, tenantId, record);
     return {
       ...(mirror !== null && (await readTips(mirror, record, servers, await this.#ownNames(record, branch)))),
-      method: configuredMethod(settings),
+      method: isEnabled(settings, "pull.rebase") ? "rebase" : "merge",
       ownFolder,
       isFetching: results.includes(undefined),
       failure: results.find((result) => typeof result === "string"),
@@ -148,10 +148,6 @@ export class BranchTips {
 /** Returns the name of a branch as git shows it. Pure. */
 export function fullName({ name, remote }: Tip): string {
   return remote === undefined ? name : `${remote}/${name}`;
-}
-
-function configuredMethod(settings: readonly Setting[]): UpdateMethod {
-  return /^(false|no|off|0|)$/i.test(settingValue(settings, "pull.rebase") ?? "") ? "merge" : "rebase";
 }
 
 async function serversOf(remote: Remote | null, record: SessionRecord): Promise<Servers> {

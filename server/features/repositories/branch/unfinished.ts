@@ -40,7 +40,12 @@ export interface Unfinished {
 }
 
 /** Entries of `.git` that show an operation which no checkpoint holds. */
-const OPERATIONS = { "rebase-merge": "rebase", "rebase-apply": "rebase", CHERRY_PICK_HEAD: "cherry-pick", REVERT_HEAD: "revert" } as const;
+export const OPERATIONS = {
+  "rebase-merge": "rebase",
+  "rebase-apply": "rebase",
+  CHERRY_PICK_HEAD: "cherry-pick",
+  REVERT_HEAD: "revert",
+} as const;
 /** File of a store with its `StoppedUpdate`. */
 const RECORD = "update.json";
 const MARKER = "^(<{7}|>{7}) ";

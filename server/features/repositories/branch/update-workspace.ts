@@ -7,8 +7,7 @@ import { noRepository } from "../../../sessions/changes/diffs.ts";
 import type { TreeChange } from "../../../sessions/changes/tree-diff.ts";
 import { absentPaths, type Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
-import { copyObjects } from "../../../sessions/git/copy-objects.ts";
-import { configVariables, Git, NO_HOOKS, splitRecords } from "../../../sessions/git/git.ts";
+import { NO_HOOKS } from "../../../sessions/git/git.ts";
 import { openWorkTree } from "../../../sessions/git/work-tree.ts";
 import { RepositoryRewinder } from "../../../sessions/restoring/repository-rewinder.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
@@ -18,6 +17,7 @@ import { FolderFiles } from "../deliveries/folder-files.ts";
 import { HookOutput } from "../deliveries/hook-output.ts";
 import { hookGit } from "../deliveries/workspace-commit.ts";
 import { type Author, authorVariables } from "../folders/user-git.ts";
+import { copyAs, passiveGit } from "../git-commands.ts";
 import type { Tip } from "./branch-tips.ts";
 import { findUnfinished, type Unfinished } from "./unfinished.ts";
 import type { Committed } from "./update-plan.ts";
@@ -59,9 +59,9 @@ export class UpdateWorkspace {
     const listed = await this.#options.git.sandboxes.reuse(membership.tenantId, session.record, async (place) => {
       const git = (await openWorkTree(place)).with({ GIT_INDEX_FILE: join(place.workspace, ".git/index") });
       const signal = AbortSignal.timeout(LIMITS.checkpointTimeout);
-      return git.bytes(["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory"], { signal });
+      return git.records(["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory"], { signal });
     });
-    return [...splitRecords(listed).map((path) => path.replace(/\/$/, "")), ...absentPaths(skipped)];
+    return [...listed.map((path) => path.replace(/\/$/, "")), ...absentPaths(skipped)];
   }
 
   /** Returns the files that some changes would overwrite without replacing them, such as ignored ones. */
@@ -74,15 +74,10 @@ export class UpdateWorkspace {
     const { session, membership } = this.#call;
     const servers = await clonedServers(this.#path);
     const source = remote === undefined ? ownRemoteName(servers) : servers.find((server) => server.name === remote)?.name;
-    await this.#options.git.sandboxes.reuse(membership.tenantId, session.record, async ({ sandbox, workspace }) => {
-      const git = new Git(sandbox, workspace, {
-        GIT_DIR: join(workspace, ".git"),
-        GIT_ALLOW_PROTOCOL: "none",
-        ...configVariables(NO_HOOKS),
-      });
+    await this.#options.git.sandboxes.reuse(membership.tenantId, session.record, async (place) => {
+      const git = passiveGit(place);
       const signal = AbortSignal.timeout(LIMITS.checkpointTimeout);
-      const receive = (input: AsyncIterable<Uint8Array>) => git.bytes(["index-pack", "--stdin"], { input, signal });
-      await copyObjects({ from: store.git, to: git, revisions: [commit, `^${head}`], receive, signal });
+      await copyAs("pack", { from: store.git, to: git, revisions: [commit, `^${head}`], signal });
       if (source !== undefined) await git.run(["update-ref", "--no-deref", `refs/remotes/${source}/${name}`, commit], { signal });
     });
   }

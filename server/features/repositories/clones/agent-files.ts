@@ -6,7 +6,7 @@ import { PERMISSIONS, statWorkspaceEntry, writeWorkspaceFile } from "../../../fi
 import { nullIfOutside } from "../../../files/workspace/workspace-path.ts";
 import { splitRecords } from "../../../sessions/git/git.ts";
 import { folderGit } from "../folders/folder-git.ts";
-import { abbreviatedPaths } from "./git-data.ts";
+import { abbreviatedPaths } from "../git-commands.ts";
 
 /** Folders of a project in which agents find their set-up. */
 const FOLDERS = [".claude", ".codex", ".agents", ".gemini", ".opencode"];

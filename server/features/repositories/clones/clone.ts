@@ -4,12 +4,11 @@ import type { Sandbox } from "../../../agents/process/sandbox.ts";
 import { whenNotHeld } from "../../../core/util/work-guard.ts";
 import { moveToWorkspace, removeTreeInside } from "../../../files/workspace/workspace.ts";
 import { ALTERNATES } from "../../../sessions/git/checkpoint-store.ts";
-import { copyObjects } from "../../../sessions/git/copy-objects.ts";
 import { Git, GitError, NO_HOOKS, OUTSIDE } from "../../../sessions/git/git.ts";
 import { joined } from "../../../sessions/git/work-tree.ts";
 import { folderGit } from "../folders/folder-git.ts";
+import { copyAs, textOrNull } from "../git-commands.ts";
 import { borrowObjects, borrows, type CloneRemotes, refsOf, writeRefs } from "./clone-config.ts";
-import { textOrNull } from "./git-data.ts";
 import type { readUncommitted } from "./uncommitted.ts";
 
 /** In the form of `GIT_CONFIG_PARAMETERS`, because the variables of the proxy use `GIT_CONFIG_COUNT`. */
@@ -128,9 +127,7 @@ export function gitIn({ sandbox, root, environment }: CloneTarget): Git {
 
 /** Copies objects from a user's folder, to which the sandbox has no access. @param revisions arguments of `git rev-list` */
 export async function copyFromFolder(folder: string, place: CloneTarget, revisions: readonly string[]): Promise<void> {
-  const [to, { signal }] = [gitIn(place), place];
-  const receive = (pack: AsyncIterable<Uint8Array>) => to.bytes(["index-pack", "--stdin"], { input: pack, signal });
-  await copyObjects({ from: folderGit(folder), to, revisions, receive, signal });
+  await copyAs("pack", { from: folderGit(folder), to: gitIn(place), revisions, signal: place.signal });
 }
 
 /** Whether git reaches a URL through the proxy. The gateway follows no other URL that a repository names. */

@@ -241,20 +241,17 @@ testWith("git-lfs")("files of LFS whose content is missing are named, and only t
   expect(await git(root, "config", "lfs.skipDownloadErrors")).toBe("true");
 });
 
-test.each([true, false])(
-  "a clone and a fork get the folder's local settings, but no keys, if development mode is %s",
-  async (isDevelopment) => {
-    const folder = await createRepository({ ".gitignore": ".claude\n" });
-    await sh(folder, "mkdir .claude .gemini; touch .claude/settings.local.json CLAUDE.local.md .gemini/.env");
-    const { fill, workspace } = await startFiller(folder, { isDevelopment });
-    for (const _ of ["clone", "fork"]) {
-      await fill("a");
-      const status = await git(workspace("a"), "status", "--porcelain", "--ignored", "--untracked-files=all");
-      expect(status).toBe(isDevelopment ? "!! .claude/settings.local.json\n!! CLAUDE.local.md" : "");
-      await git(workspace("a"), "clean", "-fdx");
-    }
-  },
-);
+test.each([true, false])("a clone and a fork get the folder's local settings, but no keys, if development mode is %s", async (devMode) => {
+  const folder = await createRepository({ ".gitignore": ".claude\n" });
+  await sh(folder, "mkdir .claude .gemini; touch .claude/settings.local.json CLAUDE.local.md .gemini/.env");
+  const { fill, workspace } = await startFiller(folder, { devMode });
+  for (const _ of ["clone", "fork"]) {
+    await fill("a");
+    const status = await git(workspace("a"), "status", "--porcelain", "--ignored", "--untracked-files=all");
+    expect(status).toBe(devMode ? "!! .claude/settings.local.json\n!! CLAUDE.local.md" : "");
+    await git(workspace("a"), "clean", "-fdx");
+  }
+});
 
 test("a session uses only reviewed settings and says so, and scripts of other tools get their variables", async () => {
   const { gateway, open, shell } = await startClones();

@@ -5,7 +5,7 @@ import { IgnoreRules } from "../../../files/workspace/ignore-rules.ts";
 import { PERMISSIONS, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside, withEntry } from "../../../files/workspace/workspace-path.ts";
 import { folderGit } from "../folders/folder-git.ts";
-import { abbreviatedPaths } from "./git-data.ts";
+import { abbreviatedPaths } from "../git-commands.ts";
 
 /**
  * Copies the ignored files of a folder that some patterns name, and hides them from git in the clone. Keeps the files that the clone has. A

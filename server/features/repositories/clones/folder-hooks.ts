@@ -9,8 +9,8 @@ import { splitRecords } from "../../../sessions/git/git.ts";
 import { isBelow } from "../../../sessions/git/work-tree.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import { userGit, workingPath } from "../folders/user-git.ts";
+import { abbreviatedPaths } from "../git-commands.ts";
 import { CONVENTIONS } from "./clone-config.ts";
-import { abbreviatedPaths } from "./git-data.ts";
 
 /** A clone that gets the conventions of the user's own folder. */
 export interface ConventionsTarget {

@@ -3,9 +3,9 @@ import { copyToWorkspace, statWorkspaceEntry, writeWorkspaceFile } from "../../.
 import { gitFailure } from "../../../sessions/git/git.ts";
 import { LARGE_FILES_MARK } from "../../../sessions/git/work-tree.ts";
 import { folderGit } from "../folders/folder-git.ts";
+import { abbreviatedPaths, textOrNull } from "../git-commands.ts";
 import { type CloneTarget, dissociate, gitIn, isProxied } from "./clone.ts";
 import { addSections } from "./clone-config.ts";
-import { abbreviatedPaths, textOrNull } from "./git-data.ts";
 
 const FILTER = { clean: "git-lfs clean -- %f", smudge: "git-lfs smudge -- %f", process: "git-lfs filter-process", required: "true" };
 

@@ -8,8 +8,8 @@ import { AgentError, type AgentEvent, type AgentLaunchSettings } from "../../../
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { LaunchSettingsSource, StartingSession } from "../../../sessions/agent/launch-settings.ts";
+import { reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import type { SessionKey } from "../../../sessions/directory/owner-calls.ts";
-import { GitError } from "../../../sessions/git/git.ts";
 import { existingMirror } from "../../../sessions/git/session-base.ts";
 import type { BranchNaming } from "../../../sessions/git/session-branch.ts";
 import { SetupFiles } from "../../../sessions/reduction/setup-files.ts";
@@ -19,6 +19,7 @@ import type { SessionRepositories } from "../../../sessions/session-repositories
 import { sessionsUsingRepository } from "../../../sessions/session-store.ts";
 import { findRepository } from "../../integrations/github/find-repository.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
+import { orElse } from "../failures.ts";
 import type { GitAccess } from "../remotes/git-access.ts";
 import { headOf } from "../remotes/mirror-git.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
@@ -42,7 +43,7 @@ export interface SessionClonesOptions extends Pick<ModuleContext, "storage" | "l
   readonly setups: SetupCommands;
   readonly github: Pick<GithubIntegration, "ask">;
   /** Whether the folders of repositories belong to the person who creates sessions. */
-  readonly isDevelopment: boolean;
+  readonly devMode: boolean;
   /** Calls `continueClone` on the gateway that owns a session. Absent if the gateway is alone. */
   readonly continueOnOwner?: (session: SessionKey) => Promise<unknown>;
 }
@@ -68,7 +69,7 @@ export class SessionClones implements SessionRepositories {
   }
 
   findSource(tenantId: string, reference: SourceReference, branch: string): Promise<SessionSource> {
-    return findSource(this.#options, tenantId, reference, branch).catch(asInvalidState);
+    return reportingGitErrors(() => findSource(this.#options, tenantId, reference, branch));
   }
 
   async branchNaming(tenantId: string, repositoryId: string, userId: string): Promise<BranchNaming | null> {
@@ -91,9 +92,9 @@ export class SessionClones implements SessionRepositories {
     const { remotes, storage } = this.#options;
     const { location } = await remotes.ofRepository(tenantId, repositoryId);
     const late = AbortSignal.timeout(LIMITS.checkpointTimeout);
-    await storeUncommitted(location, storage.layout.uncommitted(sessionId), late).catch((error: unknown) =>
-      asInvalidState(late.aborted ? new GitError("Reading the uncommitted files took too long.") : error),
-    );
+    await reportingGitErrors(() => storeUncommitted(location, storage.layout.uncommitted(sessionId), late)).catch((error: unknown) => {
+      throw late.aborted ? new GatewayError("INVALID_STATE", "Reading the uncommitted files took too long.") : error;
+    });
   }
 
   begin(tenantId: string, sessionId: string): void {
@@ -151,9 +152,7 @@ export class SessionClones implements SessionRepositories {
   /** Names the folder that the session's clone is from, while its repository is registered. */
   readonly provideFolder: LaunchSettingsSource = async ({ tenantId, session }) => {
     if (session.source === null || isUntrusted(session)) return {};
-    const remote = await this.#options.remotes
-      .ofSession(tenantId, session)
-      .catch((error: unknown) => (error instanceof GatewayError ? null : Promise.reject(error)));
+    const remote = await this.#options.remotes.ofSession(tenantId, session).catch(orElse(null));
     return remote?.kind === "folder" ? { sourceFolder: remote.location } : {};
   };
 
@@ -187,10 +186,10 @@ export class SessionClones implements SessionRepositories {
 
   /** Returns the variables for the scripts of Conductor and Paseo; null if the repository has none. */
   async #scriptVariables({ tenantId, session, workspace }: StartingSession, { isolation }: AgentLaunchSettings) {
-    const { remotes, mirrors, isDevelopment } = this.#options;
+    const { remotes, mirrors, devMode } = this.#options;
     if (!(await hasToolScripts(workspace))) return null;
     const remote = await remotes.ofSession(tenantId, session).catch(() => null);
-    const folder = isDevelopment && isolation === undefined && remote?.kind === "folder" ? remote.location : null;
+    const folder = devMode && isolation === undefined && remote?.kind === "folder" ? remote.location : null;
     const defaultBranch = remote && ((await headOf(remote.mirror, "origin")) ?? (await mirrors.defaultBranch(remote)));
     return scriptVariables(session, workspace, { folder, defaultBranch, port: String(this.#ports.of(session.id)) });
   }
@@ -216,21 +215,12 @@ export class SessionClones implements SessionRepositories {
   ): Promise<RemoteAccess | null> {
     const { remotes, gitAccess, storage } = this.#options;
     if (isUntrusted(session)) return null;
-    try {
-      const remote = await remotes.ofSession(tenantId, session);
-      const cloned = remote?.isOwn ? await clonedServers(storage.layout.workspace(session.id)) : [];
-      return remote && (await gitAccess.forSession(remote, session, cloned));
-    } catch (error) {
-      if (error instanceof GatewayError) return null;
-      throw error;
-    }
+    const remote = await remotes.ofSession(tenantId, session).catch(orElse(null));
+    const cloned = remote?.isOwn ? await clonedServers(storage.layout.workspace(session.id)) : [];
+    return remote && gitAccess.forSession(remote, session, cloned);
   }
 }
 
 function unavailable(message: string): AgentError {
   return new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
-}
-
-function asInvalidState(error: unknown): never {
-  throw error instanceof GitError ? new GatewayError("INVALID_STATE", error.message) : error;
 }

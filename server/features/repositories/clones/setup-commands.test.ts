@@ -13,7 +13,7 @@ import { recordOf, useLimits } from "./testing/clone-records.ts";
 const FAILED = "The set-up command of this repository failed, so dependencies may be missing:";
 const catalogueOf = (runsCommands: boolean) => ({ driven: () => ({}), runsCommands: () => runsCommands }) as never;
 
-async function startSetup(command: string, { isDevelopment = true, runsCommands = false } = {}) {
+async function startSetup(command: string, { devMode = true, runsCommands = false } = {}) {
   const layout = new Layout(await temporaryFolder());
   const workspace = layout.workspace("a");
   await mkdir(workspace, { recursive: true });
@@ -25,7 +25,7 @@ async function startSetup(command: string, { isDevelopment = true, runsCommands 
   const repository = { setupCommand: "" };
   const remotes = { ofSession: async () => repository } as never;
   const storage = { layout, applyWal() {}, query: async () => [{ path: ".env" }] } as never;
-  const setups = new SetupCommands({ storage, remotes, directory, catalogue: catalogueOf(runsCommands), isDevelopment, logger: testLog() });
+  const setups = new SetupCommands({ storage, remotes, directory, catalogue: catalogueOf(runsCommands), devMode, logger: testLog() });
   const filesPlaced = vi.fn(async (_folder: string) => undefined);
   const run = (starting: Partial<StartingSession> = {}, launchSettings: Partial<AgentLaunchSettings> = {}) =>
     setups.run(
@@ -94,8 +94,7 @@ test("neither the events nor the report of a command contain a secret", async ()
 
 test("without a sandbox, a command runs only in development mode or for an agent that runs commands", async () => {
   const rejected = `${FAILED} true\nThe set-up command needs a sandbox, or an agent that runs commands on the gateway's machine.`;
-  const run = async (runsCommands: boolean, starting = {}) =>
-    (await startSetup("true", { isDevelopment: false, runsCommands })).run(starting);
+  const run = async (runsCommands: boolean, starting = {}) => (await startSetup("true", { devMode: false, runsCommands })).run(starting);
   expect([await run(false), await run(true), await run(true, { tenantCatalogue: catalogueOf(false) })]).toEqual([rejected, "", rejected]);
 });
 

@@ -19,7 +19,7 @@ export interface SetupCommandsOptions extends Pick<ModuleContext, "storage" | "l
   readonly directory: Pick<SessionDirectory, "find">;
   readonly catalogue: Pick<AgentCatalogue, "driven" | "runsCommands">;
   readonly remotes: Pick<Remotes, "ofSession">;
-  readonly isDevelopment: boolean;
+  readonly devMode: boolean;
 }
 
 type SetupStart = StartingSession & Pick<CommandPlace, "offerHost">;
@@ -124,10 +124,10 @@ export class SetupCommands {
     given: AgentLaunchSettings,
     output: SetupOutput,
   ): Promise<Exit> {
-    const { isDevelopment, logger } = this.#options;
+    const { devMode, logger } = this.#options;
     const catalogue = tenantCatalogue ?? this.#options.catalogue;
     const { entry } = catalogue.driven(session.agentType);
-    if (given.isolation === undefined && !isDevelopment && !catalogue.runsCommands(session.agentType)) {
+    if (given.isolation === undefined && !devMode && !catalogue.runsCommands(session.agentType)) {
       return { exitCode: null, message: "The set-up command needs a sandbox, or an agent that runs commands on the gateway's machine." };
     }
     const place = { entry, workspace, launchSettings: given, offerHost, logger: logger.child({ sessionId: session.id }) };

@@ -1,4 +1,5 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { splitText } from "../../../core/util/text.ts";
 import { TerminalBuffer } from "../../../sessions/agent/output/text-buffers.ts";
 
 /** Length of the end of the output that is kept in any case, in UTF-16 units. The cause of a failure is usually there. */
@@ -43,11 +44,9 @@ export class SetupOutput {
   take(isLast: boolean): string[] {
     this.#keep(this.#recent.take(isLast));
     const notice = this.#omitted === 0 ? "" : `\n[${this.#omitted} characters of output omitted]\n`;
-    let text = this.#pending + (isLast ? notice + this.#excess : "");
+    const text = this.#pending + (isLast ? notice + this.#excess : "");
     this.#pending = "";
-    const pieces: string[] = [];
-    for (; text !== ""; text = text.slice(pieces.at(-1)?.length)) pieces.push(text.slice(0, boundary(text, EVENT_LENGTH)));
-    return pieces;
+    return text === "" ? [] : splitText(text, EVENT_LENGTH);
   }
 }
 

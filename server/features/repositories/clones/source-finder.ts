@@ -3,17 +3,18 @@ import { join } from "node:path";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { SessionSource, SourceReference } from "../../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
-import { Git, GitError } from "../../../sessions/git/git.ts";
+import { Git } from "../../../sessions/git/git.ts";
 import { mirroredRef } from "../../../sessions/git/session-base.ts";
+import { nullIfGitFails } from "../failures.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import { folderServers, listServer, projectServer } from "../folders/folder-servers.ts";
+import { textOrNull } from "../git-commands.ts";
 import type { GitAccess } from "../remotes/git-access.ts";
 import { addressOf } from "../remotes/git-address.ts";
 import { pullRequestRefs } from "../remotes/mirror-git.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
 import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
-import { textOrNull } from "./git-data.ts";
 
 export interface SourceFinderOptions {
   readonly remotes: Pick<Remotes, "ofRepository">;
@@ -119,7 +120,7 @@ async function findRemoteBranch(remote: Remote, wanted: string): Promise<{ remot
   }
   const [server] = candidates;
   if (server === undefined) return null;
-  const listed = await listServer(remote.location, server.name, server.fetchUrl, ["--heads"]).catch(named ? undefined : nullIfUnreachable);
+  const listed = await listServer(remote.location, server.name, server.fetchUrl, ["--heads"]).catch(named ? undefined : nullIfGitFails);
   return hasAny(listed ?? "", [`refs/heads/${ref}`]) ? { remote: server.name, ref } : null;
 }
 
@@ -140,7 +141,7 @@ async function findPullRequest(options: SourceFinderOptions, remote: Remote, giv
   const [heads, bases] = [pullRequestRefs(pullRequest).map((refs) => `${refs}head`), base === undefined ? [] : [`refs/heads/${base}`]];
   const listed = await (server === undefined
     ? listRefs(options, remote, [...heads, ...bases])
-    : listServer(remote.location, server.name, server.fetchUrl, []).catch(nullIfUnreachable));
+    : listServer(remote.location, server.name, server.fetchUrl, []).catch(nullIfGitFails));
   const missing = (field: string, subject: string) =>
     new GatewayError("NOT_FOUND", `${server?.name ?? remote.name} has no ${subject}.`, {
       details: [{ path: `/source/${field}`, message: "must exist at the server" }],
@@ -167,12 +168,7 @@ export function listRefs(
     .forGateway(remote, ({ url, environment }) =>
       textOrNull(Git.outside("/", environment), ["ls-remote", "--symref", "--", url, ...names], signal),
     )
-    .catch((error: unknown) => (signal.aborted ? null : nullIfUnreachable(error)));
-}
-
-function nullIfUnreachable(error: unknown): null {
-  if (error instanceof GitError) return null;
-  throw error;
+    .catch((error: unknown) => (signal.aborted ? null : nullIfGitFails(error)));
 }
 
 function hasAny(listing: string, names: readonly string[]): boolean {

@@ -3,6 +3,7 @@ import { untilAborted, waitAtMost } from "../../../../packages/async/timeout.ts"
 import { resolveRevisions } from "../../../sessions/changes/store-queries.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
 import { mirroredRef } from "../../../sessions/git/session-base.ts";
+import { gitReason } from "../failures.ts";
 import { type FolderServer, folderServers } from "../folders/folder-servers.ts";
 import { branchesOf, headOf, pullRequestRefs } from "../remotes/mirror-git.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
@@ -41,13 +42,7 @@ export async function fetchStartPoint(
   const { ref, pullRequest } = wanted;
   const servers = await folderServers(remote);
   const fetch = (server: FolderServer | undefined) =>
-    untilAborted(options.mirrors.fetch(remote, { server, pullRequest }), signal).then(
-      () => null,
-      (error: unknown) => {
-        if (error instanceof GitError) return error.message;
-        throw error;
-      },
-    );
+    untilAborted(options.mirrors.fetch(remote, { server, pullRequest }), signal).then(() => null, gitReason);
   if (wanted.remote === undefined && pullRequest === undefined) {
     const tracked = servers.find(({ trackedBy }) => trackedBy.includes(ref)) ?? servers[0];
     return { ref, notes: tracked === undefined ? [] : await localNotes(remote, tracked, ref, await waitAtMost(fetch(tracked), WAIT_MS)) };

@@ -2,13 +2,13 @@ import { realpath } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { isWithin, withFolder } from "../../../files/workspace/workspace-path.ts";
-import { GitError, gitFailure, splitRecords } from "../../../sessions/git/git.ts";
+import { GitError, gitFailure } from "../../../sessions/git/git.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import type { Author } from "../folders/user-git.ts";
+import { configEntries, textOrNull } from "../git-commands.ts";
 import { urlAtServer } from "../remotes/git-address.ts";
 import { type CloneTarget, copyFromFolder, gitIn, isProxied } from "./clone.ts";
 import { addSections } from "./clone-config.ts";
-import { textOrNull } from "./git-data.ts";
 import { addLargeFiles } from "./large-files.ts";
 
 interface Submodule {
@@ -52,12 +52,8 @@ async function submodulesOf(place: CloneTarget): Promise<Submodule[]> {
   const links = (await git.records(["ls-files", "--stage", "-z"], { signal })).filter((line) => line.startsWith("160000 "));
   // Resolves relative URLs. It fails for a submodule without a URL, which only matters for that one.
   for (const line of links) await git.run(["--literal-pathspecs", "submodule", "--quiet", "init", "--", pathOf(line)], { signal });
-  const settings = async (args: string[]) => {
-    const { output } = await git.run(["config", "-z", ...args], { signal });
-    return splitRecords(output).map((line) => [line.slice(0, line.indexOf("\n")), line.slice(line.indexOf("\n") + 1)] as const);
-  };
-  const paths = await settings(["--file=.gitmodules", "--get-regexp", String.raw`^submodule\..*\.path$`]);
-  const urls = new Map(await settings(["--local", "--get-regexp", String.raw`^submodule\..*\.url$`]));
+  const paths = await configEntries(git, ["--file=.gitmodules", "--get-regexp", String.raw`^submodule\..*\.path$`], signal);
+  const urls = new Map(await configEntries(git, ["--local", "--get-regexp", String.raw`^submodule\..*\.url$`], signal));
   return links.map((line) => {
     const [key = ""] = paths.find(([, path]) => path === pathOf(line)) ?? [];
     return { path: pathOf(line), commit: line.split(" ")[1] ?? "", url: urls.get(key.replace(/path$/, "url")) ?? null };

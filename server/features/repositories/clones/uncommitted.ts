@@ -11,7 +11,7 @@ import type { PathPermissions } from "../../../files/workspace/versions/write-ve
 import { expectSuccess, type Git, GitError } from "../../../sessions/git/git.ts";
 import { fields, joined, readableStats, toText } from "../../../sessions/git/work-tree.ts";
 import { folderGit } from "../folders/folder-git.ts";
-import { abbreviatedPaths, textOrNull } from "./git-data.ts";
+import { abbreviatedPaths, textOrNull } from "../git-commands.ts";
 
 /** State of a user's folder at the creation of a session. Its new objects are in a pack beside it. */
 export interface Uncommitted {

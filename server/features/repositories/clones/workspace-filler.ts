@@ -44,7 +44,7 @@ export interface WorkspaceFillerOptions extends Pick<ModuleContext, "storage">, 
   readonly gitAccess: Pick<GitAccess, "forSession" | "forGateway">;
   readonly sandboxes: Pick<GitSandboxes, "use" | "reuse">;
   /** Whether the gateway's user is the one who creates sessions. */
-  readonly isDevelopment: boolean;
+  readonly devMode: boolean;
 }
 
 export interface FilledWorkspace extends Pick<StartPoint, "ref" | "head" | "pullRequestUrl"> {
@@ -137,7 +137,7 @@ export class WorkspaceFiller {
             );
           else if (mirror !== null && (await borrows(root))) await writeRefs(root, mirror, await refsOf(mirror, limited), ref, settings);
           await writeConfig(root, settings);
-          if (folder !== null && !isRestored && this.#options.isDevelopment) await copyIgnoreRules(folder, root);
+          if (folder !== null && !isRestored && this.#options.devMode) await copyIgnoreRules(folder, root);
           if (!isRestored) await prependExclusions(root, [Buffer.from(LOCAL_SETTINGS.map((path) => `**/${path}\n`).join(""))]);
           notes.push(...hidden.removeFrom([...(await addLargeFiles(place)), ...(await addSubmodules(place, author))]));
           const setup = remote && (await prepareSetup(root, folder, saved, commit));
@@ -145,8 +145,8 @@ export class WorkspaceFiller {
           notes.unshift(...(setup?.notes ?? []));
           if (folder === null || isUntrusted(session)) return;
           notes.push(...(await copyFiles(folder, remote?.copyFiles ?? [], root, limited, setup?.standIn)));
-          if (this.#options.isDevelopment) notes.push(...(await copyAgentFiles(folder, root, limited)));
-          if (this.#options.isDevelopment) notes.push(...(await copyConventions(folder, { root, workspace, isIsolated, signal: limited })));
+          if (this.#options.devMode) notes.push(...(await copyAgentFiles(folder, root, limited)));
+          if (this.#options.devMode) notes.push(...(await copyConventions(folder, { root, workspace, isIsolated, signal: limited })));
           else {
             await copyHooksPath(folder, root);
             if (!isRestored && !remote?.setupCommand) notes.push(...(await missingHooks(folder, root)));
@@ -171,12 +171,12 @@ export class WorkspaceFiller {
 
 /** Returns the author of the commits in a member's clone. */
 export async function authorOf(
-  { storage, isDevelopment }: Pick<WorkspaceFillerOptions, "storage" | "isDevelopment">,
+  { storage, devMode }: Pick<WorkspaceFillerOptions, "storage" | "devMode">,
   tenantId: string,
   userId: string,
   remote: Pick<Remote, "kind" | "location"> | null,
 ): Promise<Author> {
-  const own = isDevelopment && remote?.kind === "folder" ? await folderAuthor(remote.location) : null;
+  const own = devMode && remote?.kind === "folder" ? await folderAuthor(remote.location) : null;
   if (own !== null) return own;
   const address = (await readMember(storage, tenantId, userId))?.email || userId;
   return { name: address, email: address };

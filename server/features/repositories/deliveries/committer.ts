@@ -1,5 +1,3 @@
-import { rm } from "node:fs/promises";
-import { join } from "node:path";
 import type { CommitReceipt, NewCommit } from "../../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
@@ -9,13 +7,13 @@ import { expectCloned, noRepository } from "../../../sessions/changes/diffs.ts";
 import { findPersonalFiles, type PersonalFiles } from "../../../sessions/changes/personal-files.ts";
 import { commitSubject, commitsBetween, MAX_NAMED_PATHS, treeOf } from "../../../sessions/changes/store-queries.ts";
 import { changedPaths } from "../../../sessions/changes/tree-diff.ts";
-import { overlayTree } from "../../../sessions/changes/trees.ts";
 import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
-import { abbreviatedPaths } from "../clones/git-data.ts";
+import { overlay } from "../branch/update-plan.ts";
 import type { Author } from "../folders/user-git.ts";
+import { abbreviatedPaths } from "../git-commands.ts";
 import type { SessionConventions } from "./git-conventions.ts";
 import { commitInWorkspace, type PlannedCommit } from "./workspace-commit.ts";
 
@@ -87,10 +85,11 @@ export class Committer {
 
 /** Returns the trees of the commit and of the index after it. */
 async function planTrees(
-  { git, path: storePath }: CheckpointStore,
+  store: CheckpointStore,
   checkpoint: Checkpoint,
   { paths, omitted, personal }: Selection,
 ): Promise<Pick<PlannedCommit, "headTree" | "tree" | "index" | "isPartial" | "omitsWork">> {
+  const { git } = store;
   const headTree = await treeOf(git, checkpoint.head);
   const all = { headTree, tree: checkpoint.tree, index: checkpoint.tree, isPartial: false, omitsWork: false };
   if (paths === undefined && omitted.size === 0) return all;
@@ -108,13 +107,6 @@ async function planTrees(
     throw new GatewayError("INVALID_STATE", safeMessage(summary));
   }
   const omitsWork = [...changes.keys()].some((path) => !personal.has(path));
-  const file = join(storePath, "commit-index");
-  // A gateway that was killed may have left the lock.
-  await rm(`${file}.lock`, { force: true });
-  try {
-    const tree = await overlayTree(git, file, headTree, chosen);
-    return { headTree, tree, index: await overlayTree(git, file, checkpoint.index, chosen), isPartial: true, omitsWork };
-  } finally {
-    await rm(file, { force: true });
-  }
+  const [tree, index] = await Promise.all([overlay(store, headTree, chosen), overlay(store, checkpoint.index, chosen)]);
+  return { headTree, tree, index, isPartial: true, omitsWork };
 }

@@ -5,8 +5,8 @@ import { changedPaths, SUBMODULE, type TreeChange, type TreeFile } from "../../.
 import { mergeTree, overlayTree, setIndexEntries } from "../../../sessions/changes/trees.ts";
 import { EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
 import { configVariables, expectSuccess, type Git, joinRecords } from "../../../sessions/git/git.ts";
-import { NO_PROGRAMS } from "../folders/user-git.ts";
-import { FolderFiles } from "./folder-files.ts";
+import { NO_PROGRAMS } from "../git-commands.ts";
+import { FolderFiles, isRegular } from "./folder-files.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
 import { expectNoNewFilters } from "./new-filters.ts";
 import { filesConflict, type Staging } from "./staging.ts";
@@ -135,10 +135,6 @@ async function mergeContent(
 
 function isSame(one: TreeFile | null, other: TreeFile | null): boolean {
   return one?.id === other?.id && one?.mode === other?.mode;
-}
-
-function isRegular(file: TreeFile | null): file is TreeFile {
-  return file?.mode.startsWith("100") === true;
 }
 
 /** States of a session, as commits or checkpoints. */

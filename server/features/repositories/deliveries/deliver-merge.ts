@@ -6,7 +6,8 @@ import { changedPaths, type TreeChange } from "../../../sessions/changes/tree-di
 import { mergeTree } from "../../../sessions/changes/trees.ts";
 import { EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
 import { configVariables, decodePath, splitBytes } from "../../../sessions/git/git.ts";
-import { NO_PROGRAMS } from "../folders/user-git.ts";
+import { OPERATIONS } from "../branch/unfinished.ts";
+import { NO_PROGRAMS } from "../git-commands.ts";
 import { FolderFiles } from "./folder-files.ts";
 import type { SessionConventions } from "./git-conventions.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
@@ -20,15 +21,6 @@ interface Merged {
   readonly commit: string;
   readonly isChanged: boolean;
 }
-
-/** Entries of `.git` that show an unfinished operation. */
-const OPERATIONS = {
-  MERGE_HEAD: "merge",
-  CHERRY_PICK_HEAD: "cherry-pick",
-  REVERT_HEAD: "revert",
-  "rebase-merge": "rebase",
-  "rebase-apply": "rebase",
-};
 
 /**
  * Merges a commit into the branch that is checked out in the folder. The merge is computed apart, so that the folder only fast-forwards.
@@ -67,7 +59,7 @@ export async function deliverMerge(
 }
 
 async function currentBranch({ git, gitDir }: Staging): Promise<string> {
-  for (const [entry, operation] of Object.entries(OPERATIONS)) {
+  for (const [entry, operation] of Object.entries({ MERGE_HEAD: "merge", ...OPERATIONS })) {
     if (!existsSync(join(gitDir, entry))) continue;
     throw new GatewayError("INVALID_STATE", `A ${operation} is in progress in the folder. Complete or abort it first.`);
   }

@@ -2,7 +2,7 @@ import { constants } from "node:fs";
 import { access, lstat, readdir } from "node:fs/promises";
 import { foldCase, Spellings } from "../../../files/workspace/spellings.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
-import { SUBMODULE, type TreeChange } from "../../../sessions/changes/tree-diff.ts";
+import { SUBMODULE, type TreeChange, type TreeFile } from "../../../sessions/changes/tree-diff.ts";
 import { decodePath } from "../../../sessions/git/git.ts";
 import { toBytes, toText } from "../../../sessions/git/work-tree.ts";
 
@@ -115,4 +115,8 @@ export class FolderFiles {
 /** Returns the folders of a path, outermost first, and the path. Pure. */
 export function withParents(path: string): string[] {
   return path.split("/").map((_, depth, names) => names.slice(0, depth + 1).join("/"));
+}
+
+export function isRegular(file: TreeFile | null): file is TreeFile {
+  return file?.mode.startsWith("100") === true;
 }

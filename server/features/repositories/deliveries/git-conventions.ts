@@ -11,8 +11,7 @@ import { isWithin, readInside } from "../../../files/workspace/workspace-path.ts
 import type { LaunchSettingsSource } from "../../../sessions/agent/launch-settings.ts";
 import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
-import { copyObjects } from "../../../sessions/git/copy-objects.ts";
-import { configVariables, Git, GitError, OUTSIDE } from "../../../sessions/git/git.ts";
+import { Git, GitError, OUTSIDE } from "../../../sessions/git/git.ts";
 import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
 import { existingMirror, NAMESPACES } from "../../../sessions/git/session-base.ts";
 import { wasIsolated } from "../../../sessions/homes/prepare-home.ts";
@@ -21,9 +20,10 @@ import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { lendHooks } from "../clones/folder-hooks.ts";
 import { copyConventions } from "../clones/folder-rules.ts";
-import { abbreviatedPaths, textOrNull } from "../clones/git-data.ts";
 import { folderGit } from "../folders/folder-git.ts";
-import { asUser, folderAuthor, folderSettings, NO_PROGRAMS, runScript, signsCommits, userGit } from "../folders/user-git.ts";
+import { asUser, folderAuthor, folderSettings, isEnabled, runScript, userGit } from "../folders/user-git.ts";
+import { abbreviatedPaths, copyAs, passiveGit, textOrNull } from "../git-commands.ts";
+import { NO_COMMIT } from "../remotes/proxy/ref-updates.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import { HookOutput, runHook } from "./hook-output.ts";
 import { listCommits, Signer, signCommits, signedCopies, unsignedError } from "./signing.ts";
@@ -34,7 +34,7 @@ export interface GitConventionsOptions
     Pick<SessionParts, "git" | "catalogues" | "sandboxPolicy"> {
   readonly remotes: Pick<Remotes, "ofSession">;
   /** Whether the gateway's user is the one who creates sessions. */
-  readonly isDevelopment: boolean;
+  readonly devMode: boolean;
 }
 
 /** One request of a session on the user's own folder. */
@@ -57,7 +57,6 @@ const SIGNED_LATER =
   "when the user pushes or merges them, which changes their hashes. You cannot push unsigned commits.";
 /** Instruction for an agent whose git lacks the user's global settings. */
 const NO_GLOBAL_HOOKS = "The user's global git hooks are outside of your sandbox, and do not run. Tell the user so when you commit.";
-const NO_COMMIT = "0".repeat(40);
 
 /** Applies the hooks, signing and settings of the user's own git to the sessions on their folders. Does nothing on a team's server. */
 export class GitConventions {
@@ -74,7 +73,7 @@ export class GitConventions {
     await this.#update(folder, session, isolation !== undefined);
     if (isolation === undefined) return {};
     const settings = await folderSettings(folder).catch(() => []);
-    if (session.inPlaceFolder === null) return signsCommits(settings) ? { instructions: SIGNED_LATER } : {};
+    if (session.inPlaceFolder === null) return isEnabled(settings, "commit.gpgsign") ? { instructions: SIGNED_LATER } : {};
     const hooks = settings.findLast(({ key }) => key === "core.hookspath");
     return hooks === undefined || isWithin(folder, resolve(folder, hooks.file)) ? {} : { instructions: NO_GLOBAL_HOOKS };
   };
@@ -92,7 +91,7 @@ export class GitConventions {
     const isIsolated = sandboxPolicy.isolationOf(record.agentType) !== undefined;
     await this.#update(folder, record, isIsolated);
     const settings = await folderSettings(folder);
-    const signer = !skipSigning && signsCommits(settings) ? new Signer(folder, settings) : null;
+    const signer = !skipSigning && isEnabled(settings, "commit.gpgsign") ? new Signer(folder, settings) : null;
     const runsHooks = !skipHooks && (isIsolated || (await catalogues.of(tenantId, record.agentType)).runsCommands(record.agentType));
     const store = await git.checkpoints.storeOf(tenantId, record);
     const hasLostSandbox = !isIsolated && (await wasIsolated(storage.layout, record.id));
@@ -101,8 +100,8 @@ export class GitConventions {
 
   /** A session can work although its folder is gone. */
   async #folderOf(tenantId: string, record: SessionRecord): Promise<string | null> {
-    const { remotes, isDevelopment } = this.#options;
-    if (!isDevelopment) return null;
+    const { remotes, devMode } = this.#options;
+    if (!devMode) return null;
     if (record.source?.kind !== "folder") return projectFolder(record) ?? null;
     return (await remotes.ofSession(tenantId, record).catch(() => null))?.location ?? null;
   }
@@ -263,8 +262,7 @@ export class SessionConventions {
     if (copy === undefined) return commit;
     await this.#inWorkspace(async (git) => {
       const signal = AbortSignal.timeout(LIMITS.checkpointTimeout);
-      const receive = (input: AsyncIterable<Uint8Array>) => git.bytes(["unpack-objects", "-q"], { input, signal });
-      await copyObjects({ from: this.#situation.store.git, to: git, revisions: [copy, `^${commit}`], receive, signal });
+      await copyAs("loose", { from: this.#situation.store.git, to: git, revisions: [copy, `^${commit}`], signal });
       await git.run(["update-ref", "-m", "sign", "HEAD", copy, commit], { signal });
     });
     return copy;
@@ -274,10 +272,7 @@ export class SessionConventions {
   async #inWorkspace(work: (git: Git, place: GitPlace) => Promise<void>): Promise<void> {
     const { sandboxes, checkpoints } = this.#options.git;
     const { tenantId, session } = this.#situation;
-    const variables = { ...configVariables(NO_PROGRAMS), GIT_ALLOW_PROTOCOL: "none" };
-    await sandboxes.use(tenantId, session.record, {}, (place) =>
-      work(new Git(place.sandbox, place.workspace, { ...variables, GIT_DIR: join(place.workspace, ".git") }), place),
-    );
+    await sandboxes.use(tenantId, session.record, {}, (place) => work(passiveGit(place), place));
     await checkpoints.take(tenantId, session);
   }
 

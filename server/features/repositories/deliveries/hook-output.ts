@@ -2,13 +2,12 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { currentProgress, reportStep } from "../../../core/request/progress.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
+import { withoutEscapes } from "../../../core/util/text.ts";
 import type { Git, GitCall } from "../../../sessions/git/git.ts";
 import { runScript } from "../folders/user-git.ts";
 
 /** Number of last lines of the hooks' output that an error contains. */
 const SHOWN_LINES = 50;
-// biome-ignore lint/suspicious/noControlCharactersInRegex: colours of a terminal
-const COLOURS = /\x1b\[[0-9;?]*[A-Za-z]/g;
 /** Runs the hook `$1` if there is one. `git hook run` passes standard input only from version 2.40 on. */
 const RUN_HOOK = 'hook=$(git rev-parse --path-format=absolute --git-path hooks)/$1; shift; test -x "$hook" || return 0; "$hook" "$@" >&2';
 
@@ -26,13 +25,13 @@ export class HookOutput {
   /** For `GitCall.onLine`. */
   readonly add = (line: string): boolean => {
     if (this.#lines.push(line) > SHOWN_LINES) this.#lines.shift();
-    this.#progress?.print(line.replace(COLOURS, ""));
+    this.#progress?.print(withoutEscapes(line));
     return true;
   };
 
   /** Returns an error whose details have the output, and the field that skips the hooks. */
   rejection(summary: string): GatewayError {
-    const lines = [...this.#lines, ...this.#reports].slice(-SHOWN_LINES).map((line) => line.replace(COLOURS, "").trim());
+    const lines = [...this.#lines, ...this.#reports].slice(-SHOWN_LINES).map((line) => withoutEscapes(line).trim());
     const details = lines.filter((line) => line !== "").map((line) => ({ path: "", message: safeMessage(line) }));
     const skip = { path: "/skipHooks", message: "must be true to continue without hooks" };
     return new GatewayError("INVALID_STATE", summary, { details: [...details, skip] });

@@ -1,6 +1,7 @@
 import type { TreeChange, TreeFile } from "../../../sessions/changes/tree-diff.ts";
 import type { Git } from "../../../sessions/git/git.ts";
-import { splitRecords } from "../../../sessions/git/git.ts";
+import { configEntries } from "../git-commands.ts";
+import { isRegular } from "./folder-files.ts";
 import { filesConflict, type Staging } from "./staging.ts";
 
 /** Attributes that are commonly set without a value. Any other may be a macro of the user that sets `filter`. */
@@ -9,12 +10,10 @@ const PATTERN = /^\s*("(\\.|[^"\\])*"|\S+)/;
 
 /** Returns the commands of the filters that the user's git has, by the filter's name. */
 export async function filtersOf(git: Git): Promise<Map<string, string>> {
-  const { output } = await git.run(["config", "-z", "--get-regexp", "^filter\\..*\\.(clean|smudge|process)$"]);
   const filters = new Map<string, string>();
-  for (const entry of splitRecords(output)) {
-    const [key = "", ...command] = entry.split("\n");
+  for (const [key, command] of await configEntries(git, ["--get-regexp", "^filter\\..*\\.(clean|smudge|process)$"])) {
     const name = key.slice("filter.".length, key.lastIndexOf("."));
-    filters.set(name, [filters.get(name), ...command].join(" "));
+    filters.set(name, [filters.get(name), command].join(" "));
   }
   return filters;
 }
@@ -30,7 +29,7 @@ export async function expectNoNewFilters({ git, bare }: Staging, changes: readon
   const settings = changes.filter(({ path, after }) => after !== null && /(^|\/)\.gitattributes$|^\.lfsconfig$/i.test(path));
   const filters = await filtersOf(git);
   const hasLfs = filters.delete("lfs");
-  const read = async (file: TreeFile | null) => (file?.mode.startsWith("100") ? bare.text(["cat-file", "blob", file.id]) : "");
+  const read = async (file: TreeFile | null) => (isRegular(file) ? bare.text(["cat-file", "blob", file.id]) : "");
   const words = [...filters.values()].flatMap((commands) => commands.split(/[\s"'=;|&()<>]+/));
   const found = changes.map(({ path }) => path).filter((path) => words.some((word) => `/${word}`.endsWith(`/${path}`)));
   for (const { path, before, after } of settings) {

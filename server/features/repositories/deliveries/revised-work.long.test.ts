@@ -13,7 +13,6 @@ test("a commit takes only changed paths, has the subject that a hook gives it, a
   const { to: tree } = await changes("scope=uncommitted");
   const commit = (paths: string[]) => call<CommitReceipt>("POST", "/commits", { message: "Work", tree, paths });
   expect(await commit(["a", "README.md"])).toMatchObject({ code: "INVALID_MESSAGE", details: [{ path: "/body/paths/1" }] });
-  await work(`touch '${join(session.workspace, "../checkpoints/commit-index.lock")}'`);
   const receipt = await commit(["a", "./a"]);
   expect(await work("git status -s")).toBe("?? b");
   const created = { type: "commit.created", commit: receipt.commit, subject: "Reworded", userId: session.createdBy };

@@ -1,11 +1,11 @@
-import { copyFile, mkdir, writeFile } from "node:fs/promises";
+import { copyFile, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 import { streamOutput } from "../../../sessions/changes/tree-diff.ts";
-import { Git } from "../../../sessions/git/git.ts";
+import type { Git } from "../../../sessions/git/git.ts";
 import { type Author, authorVariables, userGit } from "../folders/user-git.ts";
+import { withEmptyRepository } from "../git-commands.ts";
 
 /** A user's folder, and a temporary repository in which a delivery is prepared without changing the folder. */
 export interface Staging {
@@ -41,19 +41,14 @@ export async function withStaging<Result>(options: StagingOptions, work: (stagin
   const git = userGit(folder).with(author);
   const pathOf = async (option: string) => resolve(folder, await git.text(["rev-parse", option]));
   const [gitDir, commonDir] = await Promise.all([pathOf("--git-dir"), pathOf("--git-common-dir")]);
-  await removeTree(scratch);
-  await mkdir(scratch);
-  try {
-    const bare = Git.outside(scratch, { ...author, GIT_DIR: scratch });
-    await bare.bytes(["init", "--quiet", "--bare", "--template="]);
+  return withEmptyRepository(scratch, async (empty) => {
+    const bare = empty.with(author);
     const objects = join(scratch, "objects");
     const borrowed = [commonDir, store].map((repository) => `${JSON.stringify(resolve(repository, "objects"))}\n`);
     await writeFile(join(objects, "info", "alternates"), borrowed.join(""));
     await copyFile(join(commonDir, "shallow"), join(scratch, "shallow")).catch(nullIfMissing);
-    return await work({ folder, gitDir, commonDir, workspace, scratch, git, staged: git.with({ GIT_OBJECT_DIRECTORY: objects }), bare });
-  } finally {
-    await removeTree(scratch);
-  }
+    return work({ folder, gitDir, commonDir, workspace, scratch, git, staged: git.with({ GIT_OBJECT_DIRECTORY: objects }), bare });
+  });
 }
 
 /** Returns the objects of a commit that no ref of the folder has. */

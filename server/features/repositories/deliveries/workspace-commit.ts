@@ -3,10 +3,10 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { resolveRevisions } from "../../../sessions/changes/store-queries.ts";
-import { copyObjects } from "../../../sessions/git/copy-objects.ts";
 import { configVariables, Git } from "../../../sessions/git/git.ts";
 import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
-import { type Author, asUser, authorVariables, NO_PROGRAMS } from "../folders/user-git.ts";
+import { type Author, asUser, authorVariables } from "../folders/user-git.ts";
+import { copyAs, NO_PROGRAMS } from "../git-commands.ts";
 import { HookOutput } from "./hook-output.ts";
 
 /** A commit whose trees are in the session's store. */
@@ -53,8 +53,7 @@ export async function commitInWorkspace(place: GitPlace, plan: PlannedCommit, ho
   const output = new HookOutput(reports);
   try {
     const merged = await checkState(plain, workspace, plan, signal);
-    const receive = (input: AsyncIterable<Uint8Array>) => plain.bytes(["unpack-objects", "-q"], { input, signal });
-    await copyObjects({ from: store, to: plain, revisions: [tree, index, `^${headTree}`], receive, signal });
+    await copyAs("loose", { from: store, to: plain, revisions: [tree, index, `^${headTree}`], signal });
     if (!plan.runsHooks) {
       // Without the times of files in the index, git compares no working file, and so starts no filter.
       const parents = [head, merged].flatMap((parent) => (parent === null ? [] : ["-p", parent]));

@@ -18,6 +18,7 @@ import { eventsOfDiscard } from "../../../sessions/history/discards.ts";
 import { upToDateQuery } from "../../../sessions/history/history.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionGit } from "../../../sessions/session-git.ts";
+import { isRegular } from "../deliveries/folder-files.ts";
 import { revertHunk } from "./revert-hunk.ts";
 import { storeContent, WorkspaceEdit } from "./workspace-edit.ts";
 
@@ -210,10 +211,6 @@ async function fileIn(git: Git, tree: string, { path, bytes }: TreeChange): Prom
   const entry = fields(listed).find((one) => one.slice(one.indexOf("\t") + 1) === name);
   const [mode, , id] = entry?.split(/[ \t]/) ?? [];
   return mode === undefined || id === undefined ? null : { mode, id };
-}
-
-function isRegular(file: TreeFile | null): file is TreeFile {
-  return file?.mode.startsWith("100") === true;
 }
 
 function rangeOf({ oldStart, oldLines, newStart, newLines }: HunkRange): HunkRange {

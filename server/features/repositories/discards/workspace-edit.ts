@@ -7,11 +7,11 @@ import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../
 import { nullIfOutside, readInside } from "../../../files/workspace/workspace-path.ts";
 import type { TreeChange, TreeFile } from "../../../sessions/changes/tree-diff.ts";
 import { setIndexEntries } from "../../../sessions/changes/trees.ts";
-import { copyObjects } from "../../../sessions/git/copy-objects.ts";
 import { type Git, joinRecords } from "../../../sessions/git/git.ts";
 import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
 import { fields, LARGE_FILES_MARK, OWN_GIT, openWorkTree } from "../../../sessions/git/work-tree.ts";
 import { FolderFiles } from "../deliveries/folder-files.ts";
+import { copyAs } from "../git-commands.ts";
 
 /** Changes some working files of a workspace, with git in its sandbox. It runs no program of the workspace. */
 export class WorkspaceEdit {
@@ -87,8 +87,7 @@ export class WorkspaceEdit {
     const revisions = [...files.flatMap(({ before, after }) => [before, after]), ...staged.map(({ after }) => after)].flatMap(
       (file) => file?.id ?? [],
     );
-    const receive = (input: AsyncIterable<Uint8Array>) => own.bytes(["unpack-objects", "-q"], { input, signal });
-    await copyObjects({ from: this.#store, to: own, revisions, receive, signal });
+    await copyAs("loose", { from: this.#store, to: own, revisions, signal });
     const tree = await (await this.#indexOf(files)).text(["write-tree"], { signal });
     const git = await this.#indexOf(files.map(({ bytes, before }) => ({ bytes, after: before })));
     const lineEndings = await this.#matchingLineEndings(git);

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type * as rest from "../../../../generated/gateway/operations.ts";
@@ -144,10 +144,12 @@ function namedFiles(uncommitted: readonly ChangedFile[], paths: readonly string[
 }
 
 function stateOf({ from, checkpoint }: Diff, { pending, conversation }: Work): Omit<KeptDraft, "answer"> {
-  const hash = (value: unknown) => createHash("sha256").update(JSON.stringify(value)).digest("hex");
   // The answer of a running turn grows without changing the work.
   const prompt = conversation.findLast(({ role }) => role === "user");
-  return { work: hash([from, checkpoint.tree, prompt]), commit: pending.length === 0 ? null : hash(pending) };
+  return {
+    work: hash("sha256", JSON.stringify([from, checkpoint.tree, prompt])),
+    commit: pending.length === 0 ? null : hash("sha256", JSON.stringify(pending)),
+  };
 }
 
 /** Once all is committed, any answer for the same work fits. */

@@ -1,7 +1,8 @@
 import { homedir } from "node:os";
 import { join } from "node:path";
 import type { Command } from "../../../agents/process/process-group.ts";
-import { decodePath, Git, NO_HOOKS, OUTSIDE, splitBytes, splitRecords } from "../../../sessions/git/git.ts";
+import { decodePath, Git, NO_HOOKS, OUTSIDE, splitBytes } from "../../../sessions/git/git.ts";
+import { configEntries } from "../git-commands.ts";
 
 type Setting = readonly [key: string, value: string];
 
@@ -52,13 +53,6 @@ export async function listUncommitted(folder: string, signal: AbortSignal): Prom
 
 async function settingsOf(folder: string): Promise<Setting[]> {
   const git = Git.outside(folder, { GIT_CONFIG_GLOBAL: join(homedir(), ".gitconfig") });
-  const { output } = await git.run(["config", "-z", "--get-regexp", "^(filter\\..*|core\\.(excludesfile|autocrlf))$"]);
-  const found = splitRecords(output);
-  return [
-    ...PASSIVE,
-    ...found.map((entry): Setting => {
-      const [key = "", value = "true"] = entry.split("\n");
-      return [key, key.startsWith("filter.") ? "" : value];
-    }),
-  ];
+  const found = await configEntries(git, ["--get-regexp", "^(filter\\..*|core\\.(excludesfile|autocrlf))$"]);
+  return [...PASSIVE, ...found.map(([key, value]): Setting => [key, key.startsWith("filter.") ? "" : value])];
 }

@@ -3,7 +3,8 @@ import { userEnvironment } from "../../../agents/process/process-environment.ts"
 import type { Command } from "../../../agents/process/process-group.ts";
 import type { Sandbox } from "../../../agents/process/sandbox.ts";
 import { VARIABLES } from "../../../core/config/variable-definitions.ts";
-import { configVariables, Git, type GitCall, NO_HOOKS, OUTSIDE } from "../../../sessions/git/git.ts";
+import { configVariables, Git, type GitCall, OUTSIDE } from "../../../sessions/git/git.ts";
+import { NO_PROGRAMS, textOrNull } from "../git-commands.ts";
 
 /** Name and address for a commit. */
 export interface Author {
@@ -21,15 +22,6 @@ export interface Setting {
 
 /** Variables by which `Git` hides the settings of the machine and its user. */
 const USER_SETTINGS = ["GIT_CONFIG_GLOBAL", "GIT_CONFIG_SYSTEM", "GIT_CONFIG_NOSYSTEM", "GIT_ATTR_NOSYSTEM", "XDG_CONFIG_HOME"];
-
-/** Settings under which git starts no program but the user's own filters, and does nothing but what it was asked for. */
-export const NO_PROGRAMS = [
-  ...NO_HOOKS,
-  ["core.safecrlf", "false"],
-  ["submodule.recurse", "false"],
-  ["maintenance.auto", "false"],
-  ["gc.auto", "0"],
-] as const;
 
 /**
  * Returns git on a user's folder with the user's own settings, so that line endings and filters give the files that their git would.
@@ -87,13 +79,12 @@ export function settingValue(settings: readonly Setting[], key: string): string 
 /** Returns a setting of a folder that names a path, as git expands it; null if it is not set. @param settings see `folderSettings` */
 export async function settingPath(folder: string, settings: readonly Setting[], key: string): Promise<string | null> {
   if (settingValue(settings, key.toLowerCase()) === undefined) return null;
-  const { exitCode, output } = await userGit(folder, []).run(["config", "--type=path", "--get", key]);
-  return exitCode === 0 ? output.toString().replace(/\n$/, "") : null;
+  return textOrNull(userGit(folder, []), ["config", "--type=path", "--get", key]);
 }
 
-/** Whether git signs each commit. Pure. */
-export function signsCommits(settings: readonly Setting[]): boolean {
-  return !/^(false|no|off|0|)$/i.test(settingValue(settings, "commit.gpgsign") ?? "");
+/** Whether a setting has another value than false. Pure. */
+export function isEnabled(settings: readonly Setting[], key: string): boolean {
+  return !/^(false|no|off|0|)$/i.test(settingValue(settings, key) ?? "");
 }
 
 /** Returns the identity that the user's git has in a folder; null if it is incomplete. */

@@ -22,7 +22,7 @@ import type { HostGrantStore } from "./host-grant-store.ts";
 
 interface HostGrantsOptions extends Pick<ModuleContext, "config" | "storage" | "now">, Pick<SessionParts, "sandboxPolicy"> {
   readonly hostGrants: HostGrantStore;
-  readonly repositories: Pick<RepositoryStore, "read">;
+  readonly store: Pick<RepositoryStore, "read">;
 }
 
 const names = new HostLookup();
@@ -90,10 +90,10 @@ export class SessionHostGrantsOperations implements rest.SessionHostGrantsOperat
 
   /** Returns the fields of a grant for the session's repository. @throws GatewayError FORBIDDEN, INVALID_STATE */
   async #requireRepository({ membership, session: { record } }: SessionCall): Promise<Pick<StoredGrant, "repository" | "repositoryName">> {
-    const { storage, repositories } = this.#options;
+    const { storage, store } = this.#options;
     requirePermission(membership, "integration:manage");
     const { repository } = grantFiles(storage.layout, membership.tenantId, record);
-    const repositoryName = record.source ? (await repositories.read(membership.tenantId, record.source.repositoryId))?.name : repository;
+    const repositoryName = record.source ? (await store.read(membership.tenantId, record.source.repositoryId))?.name : repository;
     if (!repository || !repositoryName) throw new GatewayError("INVALID_STATE", "The session has no repository.");
     return { repository, repositoryName };
   }

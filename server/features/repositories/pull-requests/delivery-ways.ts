@@ -1,8 +1,7 @@
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { DeliveryWays } from "../../../../generated/gateway/types.ts";
-import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { GitError } from "../../../sessions/git/git.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
+import { nullIfUnusable } from "../failures.ts";
 import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import type { CodeHosts } from "./hosts/code-hosts.ts";
@@ -52,9 +51,4 @@ export class DeliveryWaysOperations implements rest.SessionDeliveryWaysOperation
     const { hosts } = this.#options;
     return ownLogin?.remote !== address && ((await hosts.ofRemote(tenantId, url)) ?? (await hosts.ofRemote(tenantId, address))) === null;
   }
-}
-
-function nullIfUnusable(error: unknown): null {
-  if (error instanceof GatewayError || error instanceof GitError) return null;
-  throw error;
 }

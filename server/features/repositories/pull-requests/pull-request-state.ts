@@ -3,8 +3,9 @@ import { GatewayError, invalidField } from "../../../core/request/gateway-error.
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { OBJECT_ID } from "../../../sessions/git/checkpoint.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
+import { orElse } from "../failures.ts";
 import { summarize, type Thread, visibleThreads } from "./feedback/feedback.ts";
-import { blockedBy, type CodeHost, type HostedCheck, type HostedPullRequest, orElse } from "./hosts/code-host.ts";
+import { blockedBy, type CodeHost, type HostedCheck, type HostedPullRequest } from "./hosts/code-host.ts";
 
 /** The parts of a pull request that take further requests. Each is undefined if it cannot be read. */
 export interface Details {

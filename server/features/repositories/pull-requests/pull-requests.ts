@@ -25,6 +25,7 @@ import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionGit } from "../../../sessions/session-git.ts";
 import { isReviewer } from "../../../sessions/session-kinds.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
+import { orElse } from "../failures.ts";
 import { type FolderServer, folderServers } from "../folders/folder-servers.ts";
 import type { ProgramPush } from "../remotes/proxy/folder-relay.ts";
 import { BRANCHES } from "../remotes/proxy/ref-updates.ts";
@@ -35,7 +36,7 @@ import { ownBranchOf, type SessionBranches } from "../remotes/session-branches.t
 import { digest, selected } from "./feedback/feedback.ts";
 import { feedbackPrompt } from "./feedback/feedback-prompt.ts";
 import type { FeedbackReader } from "./feedback/feedback-reader.ts";
-import { blockedBy, type CodeHost, type HostedPullRequest, orElse, type PullRequestFields } from "./hosts/code-host.ts";
+import { blockedBy, type CodeHost, type HostedPullRequest, type PullRequestFields } from "./hosts/code-host.ts";
 import type { CodeHosts } from "./hosts/code-hosts.ts";
 import { agreementNeeded, webAddress } from "./hosts/own-login.ts";
 import {
@@ -132,13 +133,8 @@ export class PullRequests {
 
   /** Returns the base of any pull request of a repository; null if its host cannot be asked. @param server the remote of a folder that has it */
   async baseOf(remote: Remote, server: FolderServer | undefined, number: number): Promise<string | null> {
-    try {
-      const host = await (server === undefined ? this.#options.hosts.of(remote) : this.#hostAt(remote, server.fetchUrl));
-      return (await host.read(number)).base;
-    } catch (error) {
-      if (error instanceof GatewayError) return null;
-      throw error;
-    }
+    const host = server === undefined ? this.#options.hosts.of(remote) : this.#hostAt(remote, server.fetchUrl);
+    return host.then(async (found) => (await found.read(number)).base).catch(orElse(null));
   }
 
   /** Returns the web address of a repository; null if it has none. @param server the remote of a folder */

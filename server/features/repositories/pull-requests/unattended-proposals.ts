@@ -12,8 +12,8 @@ import type { OwnerCalls, SessionKey, SessionOperation } from "../../../sessions
 import { sessionMadePrivate } from "../../../sessions/errors.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
-import { abbreviatedPaths } from "../clones/git-data.ts";
 import type { CommitsOperations } from "../deliveries/commits-operations.ts";
+import { abbreviatedPaths } from "../git-commands.ts";
 import type { PullRequests } from "./pull-requests.ts";
 import { recordProposal } from "./pull-requests-operations.ts";
 

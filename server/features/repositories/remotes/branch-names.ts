@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
@@ -6,18 +5,19 @@ import { GatewayError, invalidField } from "../../../core/request/gateway-error.
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { eventEntry } from "../../../core/storage/journal-entry.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
-import { readInside } from "../../../files/workspace/workspace-path.ts";
 import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import type { CheckpointedSession } from "../../../sessions/git/checkpoints.ts";
-import { configVariables, expectSuccess, Git, GitError } from "../../../sessions/git/git.ts";
+import { expectSuccess } from "../../../sessions/git/git.ts";
 import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
 import { readHead } from "../../../sessions/git/read-head.ts";
 import { clashes, freeName, isBranchNameFor } from "../../../sessions/git/session-branch.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionGit } from "../../../sessions/session-git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
+import { readConfig } from "../clones/clone-config.ts";
+import { nullIfUnusable, orElse } from "../failures.ts";
 import { folderServers } from "../folders/folder-servers.ts";
-import { NO_PROGRAMS } from "../folders/user-git.ts";
+import { passiveGit } from "../git-commands.ts";
 import type { GitAccess } from "./git-access.ts";
 import type { Remotes } from "./remotes.ts";
 import { type BranchPlace, ownBranchOf, type PlaceRefs, type SessionBranches, takenNames } from "./session-branches.ts";
@@ -68,11 +68,8 @@ export class BranchNames implements rest.SessionBranchNamesOperations<SessionCal
   follow(tenantId: string, session: CheckpointedSession): Promise<string> {
     const { record } = session;
     return this.#queue.run(record.id, async () => {
-      const branch = await this.#givenName(record).catch((error: unknown) => {
-        // A link leads out of `.git`.
-        if (error instanceof GatewayError) return null;
-        throw error;
-      });
+      // It fails if a link leads out of `.git`.
+      const branch = await this.#givenName(record).catch(orElse(null));
       if (branch !== null && record.source !== null && session.deletion === null) {
         await this.#options.git.setFields(tenantId, record.id, { source: { ...record.source, branch, isRenamed: true } });
       }
@@ -122,7 +119,7 @@ export class BranchNames implements rest.SessionBranchNamesOperations<SessionCal
     const name = (await readHead(workspace))?.branch ?? null;
     if (name === null || [source.branch, source.ref, source.head].includes(name) || !isBranchNameFor(id, name)) return null;
     // `git switch` to a branch of others sets this, and so does the push of a new one.
-    const sections = (await readInside(workspace, ".git/config", LIMITS.fileBytes))?.toString().split(/^(?=\[)/m) ?? [];
+    const sections = (await readConfig(workspace)).split(/^(?=\[)/m);
     const isTracking = sections.some((text) => text.startsWith(`[branch "${name}"]`) && text.includes(`= refs/heads/${name}\n`));
     return isTracking && !(await this.#options.branches.hasCreated(id, name)) ? null : name;
   }
@@ -133,10 +130,7 @@ export class BranchNames implements rest.SessionBranchNamesOperations<SessionCal
     const remote = await remotes.ofSession(tenantId, record);
     if (remote === null) return;
     const place = { remote, url: (await folderServers(remote))[0]?.pushUrl };
-    const refs = await gitAccess.refsAt(place, CHECK_MS).catch((error: unknown) => {
-      if (error instanceof GitError || error instanceof GatewayError) return null;
-      throw error;
-    });
+    const refs = await gitAccess.refsAt(place, CHECK_MS).catch(nullIfUnusable);
     const isFree = refs === null ? !clashes(name, takenNames(record, NO_REFS)) : await branches.mayWrite(record, place, refs, name);
     if (!isFree) throw takenError(record, refs ?? NO_REFS, name);
   }
@@ -162,16 +156,12 @@ function takenError(record: SessionRecord, refs: PlaceRefs, name: string): Gatew
 }
 
 /** Renames a branch, also if it is not checked out. Does nothing if it was deleted. Runs no program of the workspace. @throws GitError */
-export async function renameInClone({ sandbox, workspace }: GitPlace, former: string, name: string): Promise<void> {
-  const git = new Git(sandbox, workspace, {
-    GIT_DIR: join(workspace, ".git"),
-    GIT_ALLOW_PROTOCOL: "none",
-    ...configVariables(NO_PROGRAMS),
-  });
+export async function renameInClone(place: GitPlace, former: string, name: string): Promise<void> {
+  const git = passiveGit(place);
   const call = { signal: AbortSignal.timeout(LIMITS.checkpointTimeout) };
   const ref = `refs/heads/${former}`;
   // A branch without commits exists only as HEAD.
-  const isCheckedOut = (await readHead(workspace))?.branch === former;
+  const isCheckedOut = (await readHead(place.workspace))?.branch === former;
   if (!isCheckedOut && (await git.run(["show-ref", "--verify", "--quiet", ref], call)).exitCode !== 0) return;
   expectSuccess(await git.run(["branch", "--move", "--", former, name], call), "The branch cannot be renamed.");
   // `git push` rejects a branch that tracks another name.

@@ -7,6 +7,7 @@ import { namesIn, readIfExists } from "../../../core/util/files.ts";
 import { expectSuccess, Git, GitError } from "../../../sessions/git/git.ts";
 import { mirroredRef } from "../../../sessions/git/session-base.ts";
 import { type DownloadLimits, limitedDownload, percentOf } from "./download.ts";
+import { BRANCHES } from "./proxy/ref-updates.ts";
 import type { Remote, RemoteAccess } from "./remote.ts";
 
 /* Git's work on a mirror. Call the functions that write only while nobody else writes the mirror. */
@@ -31,7 +32,6 @@ interface ListedServer {
   readonly listing: string;
 }
 
-const BRANCHES = "refs/heads/";
 const TRACKING = "refs/remotes/";
 /** Folders of the refs that a clone gets. */
 export const CLONED_REFS = [BRANCHES, "refs/tags/"];

@@ -51,8 +51,10 @@ interface Entry {
 
 /** Maximum number of mirrors of a tenant that are created at a time. */
 const CREATIONS_AT_ONCE = 4;
-/** Time for which a request waits for a stored mirror, in ms. */
-const RESTORE_MS = 5000;
+/** Time for which a request waits for a mirror before it answers with what is known, in ms. */
+export const WAIT_MS = 5000;
+/** Age up to which the mirror of a server counts as current, in ms. */
+const FRESH_MS = 1000;
 
 /** Creates and updates the mirrors of remotes. A mirror never loses an object, because sessions borrow them. */
 export class Mirrors {
@@ -114,7 +116,13 @@ export class Mirrors {
   async catchUp({ tenantId, mirror }: Remote): Promise<void> {
     const { files, logger } = this.#options;
     const warn = (error: unknown) => logger.warn({ tenantId, error }, "restoring a mirror failed");
-    await waitAtMost(files.restore(tenantId, basename(mirror)).catch(warn), RESTORE_MS);
+    await waitAtMost(files.restore(tenantId, basename(mirror)).catch(warn), WAIT_MS);
+  }
+
+  /** Refreshes a mirror for a request, which waits only briefly. A failure becomes the `message` of `status`. Never rejects. */
+  async refreshBriefly(remote: Remote): Promise<void> {
+    const refreshing = this.refresh(remote, { maxAgeMs: remote.kind === "folder" ? 0 : FRESH_MS });
+    await waitAtMost(refreshing, WAIT_MS).catch(() => undefined);
   }
 
   /** @throws GatewayError INVALID_STATE unless this gateway has the mirror */
@@ -122,11 +130,6 @@ export class Mirrors {
     if ((await headOf(remote.mirror)) !== null) return;
     const { message = "Try again later." } = await this.status(remote);
     throw new GatewayError("INVALID_STATE", `The repository is not mirrored yet. ${message}`);
-  }
-
-  /** Returns git for reading a mirror that exists. */
-  git({ mirror }: Remote): Git {
-    return Git.outside(mirror);
   }
 
   /** Returns the state of a mirror. `message` of one that is ready says why it could not be refreshed. */

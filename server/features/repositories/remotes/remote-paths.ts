@@ -1,6 +1,7 @@
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { Git, GitError, splitRecords } from "../../../sessions/git/git.ts";
+import { Git, GitError } from "../../../sessions/git/git.ts";
 import { folderGit } from "../folders/folder-git.ts";
+import { textOrNull } from "../git-commands.ts";
 import type { Remote } from "./remote.ts";
 
 /** Time after which a listing is given up, in ms. */
@@ -25,8 +26,8 @@ export async function committedTree(
   for (const fullName of ref === undefined
     ? ["HEAD"]
     : ["heads", "tags", ...(isOwn ? ["remotes"] : [])].map((refs) => `refs/${refs}/${ref}`)) {
-    const { exitCode, output } = await git.run(["show-ref", "--verify", "--hash", fullName]);
-    if (exitCode === 0) return { git, commit: output.toString().trim() };
+    const commit = await textOrNull(git, ["show-ref", "--verify", "--hash", fullName]);
+    if (commit !== null) return { git, commit };
   }
   if (ref === undefined) return null;
   throw new GatewayError("NOT_FOUND", `${name} has no branch or tag ${ref}.`);
@@ -50,8 +51,7 @@ export async function workingPaths({ location }: Remote): Promise<string[]> {
 /** Returns the records of a command with `-z`. @throws GitError */
 export async function listRecords(git: Git, args: readonly string[]): Promise<string[]> {
   const signal = AbortSignal.timeout(TIMEOUT_MS);
-  const output = await git.bytes(args, { signal }).catch((error: unknown) => {
+  return git.records(args, { signal }).catch((error: unknown) => {
     throw signal.aborted ? new GitError("Listing the files of the repository has taken too long.") : error;
   });
-  return splitRecords(output);
 }

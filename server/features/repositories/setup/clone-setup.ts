@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { join, resolve } from "node:path";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside } from "../../../files/workspace/workspace-path.ts";
@@ -67,7 +67,7 @@ export class ScriptPorts {
 
   /** Returns the first port of a session. It is derived from the ID, so that it outlasts a restart, unless another session has that one. */
   of(sessionId: string): number {
-    const preferred = createHash("sha256").update(sessionId).digest().readUInt32BE() % PORTS.ranges;
+    const preferred = hash("sha256", sessionId, "buffer").readUInt32BE() % PORTS.ranges;
     const ranges = Array.from({ length: PORTS.ranges }, (_, step) => (preferred + step) % PORTS.ranges);
     const find = (owner?: string) => ranges.find((each) => this.#owners.get(each) === owner);
     const range = find(sessionId) ?? find() ?? preferred;

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { RepositoryFile as validateFile } from "../../../../generated/gateway/config-validators.js";
 import type { ErrorDetail, RepositoryFile, RepositoryPatch, RepositorySetup, SetupChoice } from "../../../../generated/gateway/types.ts";
@@ -154,9 +154,7 @@ export function setupOf(fields: Partial<Record<(typeof FIELDS)[number], unknown>
 
 /** Returns the hash by which a review is remembered. Comments and formatting do not change it. Pure. */
 export function hashOf(file: Pick<FileSetup, "settings" | "problem"> | null): string {
-  return createHash("sha256")
-    .update(JSON.stringify(file && (file.problem ?? file.settings)))
-    .digest("hex");
+  return hash("sha256", JSON.stringify(file && (file.problem ?? file.settings)));
 }
 
 /** Returns the settings that accepting a file leads to. `diminuendo.json` replaces all of them, another file only those that it has. Pure. */

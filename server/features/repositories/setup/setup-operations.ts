@@ -1,6 +1,5 @@
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { RepositoryFile } from "../../../../generated/gateway/types.ts";
-import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Call } from "../../../core/request/call.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
@@ -17,13 +16,8 @@ import { proposeSetup } from "./setup-proposal.ts";
 export interface SetupOperationsOptions extends Pick<ModuleContext, "config"> {
   readonly store: Pick<RepositoryStore, "read" | "update">;
   readonly remotes: Pick<Remotes, "of" | "checked">;
-  readonly mirrors: Pick<Mirrors, "refresh" | "expectPresent" | "catchUp">;
+  readonly mirrors: Pick<Mirrors, "refreshBriefly" | "expectPresent" | "catchUp">;
 }
-
-/** Time for which a request waits for a server before it reads the mirror as it is, in ms. */
-const WAIT_MS = 5000;
-/** Age up to which a mirror counts as current, in ms. */
-const FRESH_MS = 1000;
 
 /**
  * REST endpoints for the set-up of repositories. Only saved settings ever run, and only a client saves them, by sending the values that it
@@ -70,8 +64,7 @@ export class SetupOperations implements rest.RepositorySetupsOperations<Call> {
       const repository = found(await store.read(tenantId, id), "repository");
       const remote = await remotes.checked(remotes.of(tenantId, repository));
       if (remote.kind !== "folder") {
-        const refreshed = mirrors.refresh(remote, { maxAgeMs: FRESH_MS }).catch(() => undefined);
-        await waitAtMost(refreshed, WAIT_MS);
+        await mirrors.refreshBriefly(remote);
         await mirrors.expectPresent(remote);
       } else await mirrors.catchUp(remote);
       return { repository, remote, findings: await examine(remote, ref) };

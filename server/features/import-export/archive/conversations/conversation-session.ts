@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname, extname, join } from "node:path";
 import { SCALARS } from "../../../../../generated/gateway/scalars.ts";
@@ -63,9 +63,7 @@ export async function conversationSession(
 /** Identifies a conversation without an ID. Sessions of earlier imports depend on this form. */
 function conversationHash(conversation: Conversation): string {
   const messages = conversation.messages.map(({ side, parts, time }) => ({ side, text: joinedText(parts), time }));
-  return createHash("sha256")
-    .update(JSON.stringify({ ...conversation, messages }))
-    .digest("hex");
+  return hash("sha256", JSON.stringify({ ...conversation, messages }));
 }
 
 function sessionName({ title, messages }: Conversation): string {

@@ -11,8 +11,8 @@ import { WorkspaceFiller } from "../workspace-filler.ts";
 import { atGithub, recordOf, remoteOf } from "./clone-records.ts";
 
 /** Clones a folder for sessions without a gateway. The mirror is a copy that is never refreshed, and its default branch is `trunk`. */
-export async function startFiller(folder: string, given: { isMounted?: boolean; isDevelopment?: boolean; remote?: Partial<Remote> } = {}) {
-  const { isMounted = true, isDevelopment = false, remote = {} } = given;
+export async function startFiller(folder: string, given: { isMounted?: boolean; devMode?: boolean; remote?: Partial<Remote> } = {}) {
+  const { isMounted = true, devMode = false, remote = {} } = given;
   const layout = new Layout(join(folder, "../data"));
   const mirrorOf = (record: SessionRecord) => sessionBase(layout, "acme", record)?.mirror ?? "";
   await mkdir(layout.mirrors("acme"), { recursive: true });
@@ -34,7 +34,7 @@ export async function startFiller(folder: string, given: { isMounted?: boolean; 
     },
     gitAccess: { forSession: async () => ({ url: folder }) },
     sandboxes: { use, reuse: (tenantId: string, record: SessionRecord, work: never) => use(tenantId, record, {}, work) },
-    isDevelopment,
+    devMode,
   } as never);
   const progress: number[] = [];
   const fill = (id: string, fields: Partial<SessionRecord> = {}) =>

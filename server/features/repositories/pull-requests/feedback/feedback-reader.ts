@@ -3,9 +3,9 @@ import { BoundedMap } from "../../../../core/util/bounded-map.ts";
 import { omitUndefined } from "../../../../core/util/objects.ts";
 import { OBJECT_ID } from "../../../../sessions/git/checkpoint.ts";
 import type { Checkpoints } from "../../../../sessions/git/checkpoints.ts";
-import { GitError } from "../../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../../sessions/session-record.ts";
-import { type CodeHost, type HostedCheck, orElse } from "../hosts/code-host.ts";
+import { nullIfUnusable, orElse } from "../../failures.ts";
+import type { CodeHost, HostedCheck } from "../hosts/code-host.ts";
 import { readableEnd } from "../hosts/job-log.ts";
 import { checkId, relocate, type Thread, toThreadView, visibleThreads } from "./feedback.ts";
 
@@ -83,7 +83,7 @@ export class FeedbackReader {
       const { git } = await this.#checkpoints.storeOf(tenantId, record);
       return name.includes("\0") ? null : (await git.text(["cat-file", "blob", name])).split(/\r?\n|\r$/);
     } catch (error) {
-      return error instanceof GitError ? null : orElse(null)(error);
+      return nullIfUnusable(error);
     }
   }
 }

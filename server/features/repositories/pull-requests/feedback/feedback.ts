@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import type {
   FeedbackSummary,
   PullRequestCheck,
@@ -27,7 +27,7 @@ export interface Thread extends HostedThread {
 
 /** Returns a short hash, in the form of a `FeedbackId`. */
 export function digest(...parts: unknown[]): string {
-  return createHash("sha256").update(JSON.stringify(parts)).digest("hex").slice(0, 12);
+  return hash("sha256", JSON.stringify(parts)).slice(0, 12);
 }
 
 /** Returns the threads that have text, without what the host's pages hide from their readers. */

@@ -1,5 +1,4 @@
 import type {
-  ErrorCode,
   MergeBlocker,
   MergeMethod,
   MergeStatus,
@@ -7,7 +6,6 @@ import type {
   PullRequestThread,
   SessionPullRequest,
 } from "../../../../../generated/gateway/types.ts";
-import { GatewayError } from "../../../../core/request/gateway-error.ts";
 
 export const GITLAB_DRAFT: DraftMarker = { prefix: "Draft: ", pattern: /^(?:(?:\[draft\]|\(draft\)|draft:)\s*)+/i };
 /** The defaults of `WORK_IN_PROGRESS_PREFIXES`. */
@@ -104,14 +102,6 @@ const BLOCKERS: Readonly<Record<MergeBlocker, string>> = {
 /** Returns the fields of a `MergeStatus` for a blocker, or for none. */
 export function blockedBy(blocker: MergeBlocker | undefined, message?: string): Pick<MergeStatus, "blocker" | "message"> {
   return blocker === undefined ? {} : { blocker, message: message ?? BLOCKERS[blocker] };
-}
-
-/** Returns a handler of rejections that gives a value for errors with these codes, by default for every `GatewayError`. */
-export function orElse<Value>(value: Value, ...codes: ErrorCode[]): (error: unknown) => Value {
-  return (error) => {
-    if (error instanceof GatewayError && (codes.length === 0 || codes.includes(error.code))) return value;
-    throw error;
-  };
 }
 
 /** Returns the text of the commented line, with which the hunk of a comment ends. */

@@ -1,10 +1,11 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../../core/security/error-message.ts";
 import { restrictedFetch } from "../../../../core/security/restricted-fetch.ts";
 import { BoundedMap } from "../../../../core/util/bounded-map.ts";
 import { GithubClient } from "../../../integrations/github/github-client.ts";
 import type { GithubIntegration } from "../../../integrations/github/github-integration.ts";
+import { orElse } from "../../failures.ts";
 import { gitHostOf, repositoryAt } from "../../remotes/git-address.ts";
 import type { Remote } from "../../remotes/remote.ts";
 import type { CodeHost } from "./code-host.ts";
@@ -140,13 +141,8 @@ export class CodeHosts {
 
   /** Returns the tenant's GitHub, with a placeholder for the repository; null if it is not connected. */
   async #integration(tenantId: string): Promise<Access | null> {
-    try {
-      const location = `${gitHostOf(await this.#options.github.apiUrl(tenantId))}/OWNER/NAME`;
-      return { tenantId, kind: "github", location, secret: null };
-    } catch (error) {
-      if (error instanceof GatewayError && error.code === "INTEGRATION_NOT_CONNECTED") return null;
-      throw error;
-    }
+    const apiUrl = await this.#options.github.apiUrl(tenantId).catch(orElse(null, "INTEGRATION_NOT_CONNECTED"));
+    return apiUrl === null ? null : { tenantId, kind: "github", location: `${gitHostOf(apiUrl)}/OWNER/NAME`, secret: null };
   }
 
   async #open(access: Access): Promise<CodeHost> {
@@ -184,7 +180,7 @@ export class CodeHosts {
 }
 
 function cacheKey(...parts: unknown[]): string {
-  return createHash("sha256").update(JSON.stringify(parts)).digest("hex");
+  return hash("sha256", JSON.stringify(parts));
 }
 
 /** Whether a server has the API of GitLab. Sends no token. */

@@ -9,6 +9,7 @@ import { GatewayError, invalidField } from "../../../../core/request/gateway-err
 import { safeMessage } from "../../../../core/security/error-message.ts";
 import { type GithubRequest, limited } from "../../../integrations/github/github-client.ts";
 import { toPullRequest } from "../../../integrations/github/github-views.ts";
+import { orElse } from "../../failures.ts";
 import {
   blockedBy,
   type CodeHost,
@@ -17,7 +18,6 @@ import {
   type HostedThread,
   MAX_PAGES,
   type MergeRequest,
-  orElse,
   type PullRequestFields,
   toCheck,
 } from "./code-host.ts";

@@ -2,6 +2,7 @@ import { z } from "zod";
 import type { MergeBlocker, MergeMethod, MergeStatus, PullRequestCheck } from "../../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../../core/security/error-message.ts";
+import { orElse } from "../../failures.ts";
 import {
   blockedBy,
   type CodeHost,
@@ -11,7 +12,6 @@ import {
   type HostedThread,
   joinTitle,
   type MergeRequest,
-  orElse,
   type PullRequestFields,
   splitTitle,
   toCheck,

@@ -2,6 +2,7 @@ import type { z } from "zod";
 import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../../core/security/error-message.ts";
 import { HostNotPermittedError, restrictedFetch } from "../../../../core/security/restricted-fetch.ts";
+import { retryTime } from "../../../../core/util/http-headers.ts";
 import { parsedJson } from "../../../../core/util/json.ts";
 import { isRecord } from "../../../../core/util/objects.ts";
 import { conditionalFetch } from "../../../integrations/github/conditional-fetch.ts";
@@ -83,8 +84,11 @@ export class HostApi {
       isRecord(content) ? flattenMessage(content["message"] ?? content["error_description"] ?? content["error"]) : "",
     );
     if (status === 429 || (status === 503 && headers.has("retry-after"))) {
-      const seconds = secondsToWait(headers);
-      this.#blockedUntil = Date.now() + Math.min(seconds > 0 ? Math.ceil(seconds) : DEFAULT_WAIT_S, MAX_WAIT_S) * 1000;
+      // The second header is that of GitLab.
+      const now = Date.now();
+      const seconds =
+        ((retryTime(headers.get("retry-after") ?? undefined, now) ?? Number(headers.get("ratelimit-reset")) * 1000) - now) / 1000;
+      this.#blockedUntil = now + Math.min(seconds > 0 ? Math.ceil(seconds) : DEFAULT_WAIT_S, MAX_WAIT_S) * 1000;
       return this.#limited();
     }
     if (status === 401) return new GatewayError("INTEGRATION_REFUSED", `${service} rejects the token. Update the repository's credential.`);
@@ -100,13 +104,6 @@ export class HostApi {
     const message = `${this.#options.service} limits the requests of this token. Retry in ${Math.ceil(retryAfterMs / 1000)} s.`;
     return new GatewayError("INTEGRATION_UNAVAILABLE", message, { retryAfterMs });
   }
-}
-
-/** Reads `Retry-After`, which is a duration or a date, or else GitLab's `RateLimit-Reset`. Not positive if neither is usable. */
-function secondsToWait(headers: Headers): number {
-  const after = headers.get("retry-after");
-  if (after === null) return Number(headers.get("ratelimit-reset")) - Date.now() / 1000;
-  return /^\d+$/.test(after) ? Number(after) : (Date.parse(after) - Date.now()) / 1000;
 }
 
 function unavailable(message: string): GatewayError {

@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
-import { mkdir, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { safeMessage } from "../../../../core/security/error-message.ts";
-import { removeTree } from "../../../../core/storage/data-folder/remove-tree.ts";
 import { resolveRevisions } from "../../../../sessions/changes/store-queries.ts";
 import type { CheckpointStore } from "../../../../sessions/git/checkpoint-store.ts";
-import { Git, GitError } from "../../../../sessions/git/git.ts";
+import { GitError } from "../../../../sessions/git/git.ts";
 import { copyVerified, pointersAmong } from "../../../../sessions/git/lfs-content.ts";
+import { withEmptyRepository } from "../../git-commands.ts";
 import type { PushRemote } from "./remote-branches.ts";
 
 const FAILED = "The files in Git LFS cannot be pushed";
@@ -45,11 +45,7 @@ export async function pushLfsContent(remote: PushRemote, push: LfsPush): Promise
   const configured = await store.git.run(["config", "--blob", `${commit}:.lfsconfig`, "--get-regexp", "^lfs\\.(push)?url$"]);
   if (configured.exitCode === 0) throw new GitError(`${FAILED}: .lfsconfig names a server of its own, which the gateway does not support.`);
 
-  await removeTree(scratch);
-  await mkdir(scratch);
-  try {
-    const local = Git.outside(scratch);
-    await local.text(["init", "--quiet", "--bare", "--template="]);
+  await withEmptyRepository(scratch, async (local) => {
     // Git LFS follows neither relative nor nested alternates.
     const lenders = [store.path, push.mirror].map((path) => join(path, "objects")).filter((path) => existsSync(path));
     await writeFile(join(scratch, "objects/info/alternates"), `${lenders.join("\n")}\n`);
@@ -66,9 +62,7 @@ export async function pushLfsContent(remote: PushRemote, push: LfsPush): Promise
     const args = ["--git-dir=.", ...settings.flatMap((setting) => ["-c", setting]), "lfs", "push", "origin", branch];
     const { exitCode, output, lines } = await remote.gitIn(scratch).run(args, { signal });
     if (exitCode !== 0) throw new GitError(lfsFailure([...output.toString().split(/[\r\n]/), ...lines], scratch));
-  } finally {
-    await removeTree(scratch);
-  }
+  });
 }
 
 function lfsFailure(lines: readonly string[], scratch: string): string {

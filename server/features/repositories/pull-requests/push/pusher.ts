@@ -1,4 +1,4 @@
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { NewPush } from "../../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../../core/modules/module.ts";
@@ -8,11 +8,13 @@ import type { Layout } from "../../../../core/storage/data-folder/layout.ts";
 import { isAncestor, isSessionCommit, resolveRevisions } from "../../../../sessions/changes/store-queries.ts";
 import type { CheckpointStore } from "../../../../sessions/git/checkpoint-store.ts";
 import type { Checkpoints } from "../../../../sessions/git/checkpoints.ts";
-import { configVariables, Git, GitError, NO_HOOKS } from "../../../../sessions/git/git.ts";
+import { Git, GitError } from "../../../../sessions/git/git.ts";
 import type { GitPlace, GitSandboxes } from "../../../../sessions/git/git-sandboxes.ts";
 import { isReservedFor } from "../../../../sessions/git/session-branch.ts";
 import type { SessionRuntime } from "../../../../sessions/runtime/session-runtime.ts";
 import type { GitConventions, SessionConventions } from "../../deliveries/git-conventions.ts";
+import { nullIfGitFails } from "../../failures.ts";
+import { passiveGit } from "../../git-commands.ts";
 import type { BranchNames } from "../../remotes/branch-names.ts";
 import type { GitAccess } from "../../remotes/git-access.ts";
 import type { Remote } from "../../remotes/remote.ts";
@@ -162,7 +164,7 @@ export class Pusher {
     const { repository } = attempt.session.record;
     if (attempt.branches.has(branch)) return this.#write(attempt, branch);
     if (repository === null || branch === repository.ref) return null;
-    return this.#write(attempt, branch).catch((error: unknown) => (error instanceof GitError ? null : Promise.reject(error)));
+    return this.#write(attempt, branch).catch(nullIfGitFails);
   }
 
   /** Returns null if the session must not write the branch, also if somebody else has just created it. */
@@ -233,8 +235,7 @@ async function checkBase({ store, branches, commit, access, baseUrl, signal }: A
  *
  * @throws GitError
  */
-async function updateTrackingBranch({ sandbox, workspace }: GitPlace, branch: string, commit: string): Promise<void> {
-  const git = new Git(sandbox, workspace, { GIT_DIR: join(workspace, ".git"), GIT_ALLOW_PROTOCOL: "none", ...configVariables(NO_HOOKS) });
+async function updateTrackingBranch(place: GitPlace, branch: string, commit: string): Promise<void> {
   const args = ["update-ref", "--no-deref", "-m", "update by push", `refs/remotes/origin/${branch}`, commit];
-  await git.run(args, { signal: AbortSignal.timeout(LIMITS.checkpointTimeout) });
+  await passiveGit(place).run(args, { signal: AbortSignal.timeout(LIMITS.checkpointTimeout) });
 }

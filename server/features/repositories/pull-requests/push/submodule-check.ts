@@ -1,8 +1,7 @@
-import { mkdir } from "node:fs/promises";
-import { removeTree } from "../../../../core/storage/data-folder/remove-tree.ts";
 import { resolveRevisions } from "../../../../sessions/changes/store-queries.ts";
 import { SUBMODULE } from "../../../../sessions/changes/tree-diff.ts";
-import { Git, GitError } from "../../../../sessions/git/git.ts";
+import { GitError } from "../../../../sessions/git/git.ts";
+import { configEntries, withEmptyRepository } from "../../git-commands.ts";
 import { urlAtServer } from "../../remotes/git-address.ts";
 import type { LfsPush } from "./lfs-push.ts";
 import type { PushRemote } from "./remote-branches.ts";
@@ -24,40 +23,22 @@ interface Submodule {
 export async function checkSubmodules(remote: PushRemote, push: Push): Promise<void> {
   const { scratch, signal } = push;
   for (const { path, commit, url } of await movedSubmodules(remote.url, push)) {
-    await removeTree(scratch);
-    await mkdir(scratch);
-    try {
-      await Git.outside(scratch).text(["init", "--quiet", "--bare", "--template="]);
-      const fetch = ["--git-dir=.", "fetch", "--quiet", "--depth=1", "--filter=tree:0", "--no-tags", "--", url, commit];
-      const { lines } = await remote.gitIn(scratch).run(fetch, { signal });
-      if (lines.some((line) => line.includes(`not our ref ${commit}`))) {
-        throw new GitError(
-          `The submodule ${path} is at the commit ${commit.slice(0, 10)}, which its server lacks. ` +
-            "Make that change in a session of the submodule's repository, or ask the agent to undo it.",
-        );
-      }
-    } finally {
-      await removeTree(scratch);
+    const fetch = ["--git-dir=.", "fetch", "--quiet", "--depth=1", "--filter=tree:0", "--no-tags", "--", url, commit];
+    const { lines } = await withEmptyRepository(scratch, () => remote.gitIn(scratch).run(fetch, { signal }));
+    if (lines.some((line) => line.includes(`not our ref ${commit}`))) {
+      throw new GitError(
+        `The submodule ${path} is at the commit ${commit.slice(0, 10)}, which its server lacks. ` +
+          "Make that change in a session of the submodule's repository, or ask the agent to undo it.",
+      );
     }
   }
 }
 
 /** Returns the submodules at the server of a repository that the new commits change. */
 async function movedSubmodules(location: string, { store: { git }, commit, branches, signal }: Push): Promise<Submodule[]> {
-  const args = [
-    "config",
-    "-z",
-    "--no-includes",
-    "--blob",
-    `${commit}:.gitmodules`,
-    "--get-regexp",
-    String.raw`^submodule\..*\.(path|url)$`,
-  ];
-  const { exitCode, output } = await git.run(args, { signal });
-  if (exitCode !== 0) return [];
-  const settings = new Map(
-    [...output.toString().matchAll(/(?<![^\0])([^\n\0]*)\n([^\0]*)\0/g)].map(([, key = "", value = ""]) => [key, value]),
-  );
+  const options = ["--no-includes", "--blob", `${commit}:.gitmodules`, "--get-regexp", String.raw`^submodule\..*\.(path|url)$`];
+  const settings = new Map(await configEntries(git, options, signal));
+  if (settings.size === 0) return [];
   const urls = new Map(
     [...settings].flatMap(([key, path]) => (key.endsWith(".path") ? [[path, settings.get(key.replace(/path$/, "url"))] as const] : [])),
   );

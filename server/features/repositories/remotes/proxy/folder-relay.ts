@@ -8,7 +8,9 @@ import { createGunzip } from "node:zlib";
 import { safeMessage } from "../../../../core/security/error-message.ts";
 import { removeTree } from "../../../../core/storage/data-folder/remove-tree.ts";
 import { nullIfAbsent } from "../../../../core/util/files.ts";
-import { Git, GitError, gitFailure } from "../../../../sessions/git/git.ts";
+import { Git, gitFailure } from "../../../../sessions/git/git.ts";
+import { contentPath } from "../../../../sessions/git/lfs-content.ts";
+import { gitReason } from "../../failures.ts";
 import { type FolderServer, listServer, mirrorGitWithLogins } from "../../folders/folder-servers.ts";
 import type { FetchedRefs, Remote } from "../remote.ts";
 import { gitErrorMessage } from "./git-proxy.ts";
@@ -74,11 +76,7 @@ export function answerForServer(options: FolderRelayOptions, git: GitRequest, ta
 
 async function serveFetch(options: FolderRelayOptions, git: GitRequest, { remote, server }: ServerTarget): Promise<void> {
   const { action, request, response, repository } = git;
-  const failureOf = (pullRequest?: number) =>
-    options.fetch(remote, { server, pullRequest }).catch((error: unknown) => {
-      if (error instanceof GitError) return error.message;
-      throw error;
-    });
+  const failureOf = (pullRequest?: number) => options.fetch(remote, { server, pullRequest }).catch(gitReason);
   const failure = action === "fetch-refs" && !repository.includes(OUTDATED) ? await failureOf() : undefined;
   if (failure !== undefined) {
     const reason = failure.match(/\w+/g)?.join("-");
@@ -157,7 +155,7 @@ async function serveLargeFile(git: GitRequest, { remote, server }: ServerTarget)
     const settings = { "remote.origin.url": server.fetchUrl, "lfs.storage": "lfs", "lfs.fetchinclude": "", "lfs.fetchexclude": "" };
     const user = await mirrorGitWithLogins(remote.location, join(scratch, ".git"), Object.entries(settings));
     const exit = await user.read(["lfs", "smudge"], { input, signal }, (output) => finished(output.resume()));
-    const content = await open(join(scratch, ".git/lfs/objects", oid.slice(0, 2), oid.slice(2, 4), oid)).catch(nullIfAbsent);
+    const content = await open(join(scratch, contentPath(oid))).catch(nullIfAbsent);
     if (content === null) throw new Rejection(404, gitFailure(`The remote ${server.name} has not sent a file of Git LFS.`, exit.lines));
     await pipeline(content.createReadStream(), git.response.writeHead(200, { "content-length": size }));
   } finally {

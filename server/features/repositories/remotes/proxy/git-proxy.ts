@@ -9,7 +9,7 @@ import { HostNotPermittedError } from "../../../../core/security/restricted-fetc
 import { newToken } from "../../../../core/security/tokens.ts";
 import { replaceFile } from "../../../../core/util/durable-files.ts";
 import { readIfExists } from "../../../../core/util/files.ts";
-import { parsedJson } from "../../../../core/util/json.ts";
+import { parsedRecord } from "../../../../core/util/json.ts";
 import { GitError } from "../../../../sessions/git/git.ts";
 import { classifyRequest, type GitRequest, Rejection } from "./git-request.ts";
 
@@ -134,7 +134,7 @@ async function listening(server: Server, port: number): Promise<number> {
 
 /** Reads the file of the proxy. A damaged one counts as missing. */
 function parsed(text: string | null): { readonly port: number; readonly secret: string } | null {
-  const { port, secret } = Object(parsedJson(text ?? "")) as Record<string, unknown>;
+  const { port, secret } = parsedRecord(text ?? "") ?? {};
   const isPort = typeof port === "number" && Number.isInteger(port) && port > 0 && port < 65_536;
   return isPort && typeof secret === "string" && secret !== "" ? { port, secret } : null;
 }

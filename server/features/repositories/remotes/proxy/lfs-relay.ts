@@ -109,6 +109,6 @@ export async function readJson(body: AsyncIterable<Buffer>): Promise<Record<stri
     chunks.push(chunk);
   }
   const parsed = parsedRecord(Buffer.concat(chunks).toString());
-  if (typeof parsed !== "object" || parsed === null) throw new Rejection(422, "A batch of Git LFS is not a JSON object.");
-  return parsed as Record<string, unknown>;
+  if (parsed === null) throw new Rejection(422, "A batch of Git LFS is not a JSON object.");
+  return parsed;
 }

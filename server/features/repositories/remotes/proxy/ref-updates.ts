@@ -18,7 +18,7 @@ export interface PushCommands {
 }
 
 export const BRANCHES = "refs/heads/";
-const NO_COMMIT = "0".repeat(40);
+export const NO_COMMIT = "0".repeat(40);
 /** Length of the field that has the length of a line in git's protocol. */
 const LENGTH_BYTES = 4;
 const MAX_COMMAND_BYTES = 1024 * 1024;
