@@ -3,6 +3,7 @@ import { hostname } from "node:os";
 import type { DiskSpace } from "../../../generated/gateway/types.ts";
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import { tenantsOfOperator } from "../../core/platform/operator-store.ts";
+import { keepReserve } from "../../core/storage/data-folder/disk-reserve.ts";
 import { diskLevel } from "../../core/util/disk-level.ts";
 import { CoalescedTask } from "../../core/util/queues.ts";
 import type { People } from "../../identity/people/people-module.ts";
@@ -45,6 +46,9 @@ export function diskMonitorModule({ config, storage, platform, metrics, logger, 
         workspaceDisk = { sizeBytes: space.size, freeBytes: space.free };
         isLow = diskLevel(space.size, space.free) !== null;
         sessions.reducer.diskMeasured(isLow);
+        await keepReserve(storage.layout, space.size, space.free).catch((error: unknown) =>
+          logger.warn({ error }, "reserving disk space failed"),
+        );
       }
       const warning = config.devMode ? null : diskWarning(name, space, now());
       if (warning === null || warning.key === sentKey) return;

@@ -6,7 +6,6 @@ import { basename, dirname, join, resolve } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../packages/async/timeout.ts";
-import { shellWord } from "../../../packages/project-setup/ecosystems.ts";
 import { shellQuoted } from "../../../packages/text-files/shell-words.ts";
 import { managedProgramOf } from "../../agents/agent-programs.ts";
 import { readHomeFile, writeHomeFile } from "../../agents/home/home-files.ts";
@@ -185,7 +184,7 @@ export class NpxPrograms {
       isolation: isolation && { ...isolation, inPlace: undefined, read: [...isolation.read, ...(home?.readable ?? [])] },
     };
     const npm = entry.command.includes("/") ? resolve(entry.command, "../npm") : "npm";
-    const words = [call.name, call.spec, npm, ...call.options].map(shellWord);
+    const words = [call.name, call.spec, npm, ...call.options].map(shellQuoted);
     let last = "";
     const add = (text: string) => {
       last = (last + text).slice(-1000);

@@ -6,6 +6,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { reportStep } from "../../core/request/progress.ts";
 import { maySee } from "../../core/request/session-access.ts";
+import { releaseReserve } from "../../core/storage/data-folder/disk-reserve.ts";
 import { totalOf } from "../../core/storage/data-folder/folder-sizes.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
 import { namesIn } from "../../core/util/files.ts";
@@ -142,10 +143,11 @@ export class StorageOperations implements rest.StorageOperations<Call> {
   }
 
   async #free(tenantId: string, session: Selected, isChosen: boolean): Promise<Outcome> {
-    const { reducer, threads, meter, warn } = this.#options;
+    const { storage, reducer, threads, meter, warn } = this.#options;
     const key = { tenantId, sessionId: session.id };
     const state = await reducer.stateOf(session);
     if (state !== "full") return { state };
+    await releaseReserve(storage.layout);
     const measure = () => threads.session(tenantId, session.id).catch((error: unknown) => warn({ ...key, error }));
     let before = 0;
     const obstacle = await reducer.now(key, isChosen ? "chosen" : "ended", async () => {
