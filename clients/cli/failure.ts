@@ -1,7 +1,6 @@
 import { ClosedError, ConnectionLostError, GatewayError, UnexpectedAnswerError } from "#sdk/shared/errors";
 import { unsentOf } from "#sdk/shared/unsent";
-import { freeBranchOf } from "../shared/branch-name.ts";
-import { replacedCommit } from "../shared/delivery.ts";
+import { freeBranchOf, replacedCommit } from "../shared/error-details.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
 import { localGatewayUrl } from "./gateway/local-gateway.ts";
 import { LoginEndedError } from "./gateway/logins.ts";

@@ -1,6 +1,5 @@
 import type { RestClient } from "#sdk";
 import type { Options } from "./arguments.ts";
-import { collect } from "./collect.ts";
 import { CommandError, UsageError } from "./errors.ts";
 import { oneLine } from "./style.ts";
 
@@ -46,7 +45,7 @@ export async function findSession(rest: RestClient, text: string): Promise<strin
   checkSessionReference(text, text);
   const idPrefix = text.toLowerCase();
   // An older gateway ignores the parameter.
-  const all = (await collect(rest.sessions.list({ idPrefix, includeArchived: true }))).filter(({ id }) => id.startsWith(idPrefix));
+  const all = (await Array.fromAsync(rest.sessions.list({ idPrefix, includeArchived: true }))).filter(({ id }) => id.startsWith(idPrefix));
   const [found, other] = all;
   if (found === undefined)
     throw new CommandError(`No session has an ID that begins with ${text}. List them with: diminuendo sessions list`);

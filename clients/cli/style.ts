@@ -32,3 +32,16 @@ export function fewLines(text: string, count: number): string[] {
   if (lines.length <= count) return lines;
   return [...lines.slice(0, count), `… ${lines.length - count} more lines`];
 }
+
+/** Colours of the tones of test results. */
+export const TONE_STYLES = { good: "green", bad: "red", warning: "yellow", neutral: "dim" } as const;
+
+/** Formats an ISO time in UTC, as in `2026-01-31 09:30:00`. */
+export function utcSecond(instant: string): string {
+  return instant.slice(0, 19).replace("T", " ");
+}
+
+/** Like `utcSecond`, without the seconds. */
+export function utcMinute(instant: string): string {
+  return utcSecond(instant).slice(0, 16);
+}

@@ -25,6 +25,11 @@ test("the first page loads at most 80 KiB of compressed JavaScript, without colo
     expect([...scripts.values()].join("")).not.toContain(name);
 });
 
+test("a review needs few scripts, and the pages of an account none of the console", async () => {
+  expect((await loadedWith("review.js")).size).toBeLessThanOrEqual(10);
+  expect([...(await loadedWith("account.js")).values()].join("")).not.toContain("session_synced");
+});
+
 test("formulas and diagrams add at most 2 MiB to the package, and come with their licences", async () => {
   const names = (await readdir(ASSETS)).filter((name) => /^(?:mermaid-|KaTeX_|typeset\.|draw-diagram\.)/.test(name));
   const sizes = await Promise.all(names.map(async (name) => (await stat(new URL(name, ASSETS))).size));

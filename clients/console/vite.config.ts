@@ -1,4 +1,5 @@
 import { defineConfig } from "vite";
+import { stageOf } from "./chunks.ts";
 import { chunkName, commonDiagramsOnly, woff2Only } from "./trim-libraries.ts";
 
 const GATEWAY = process.env["DIMINUENDO_URL"] ?? "http://127.0.0.1:8080";
@@ -23,6 +24,7 @@ export default defineConfig({
     rolldownOptions: {
       input: ["index.html", "account.html"].map((name) => `${import.meta.dirname}/${name}`),
       output: {
+        codeSplitting: { groups: [{ name: stageOf, debugName: "stages" }], includeDependenciesRecursively: false },
         entryFileNames: "assets/[name].js",
         chunkFileNames: ({ moduleIds }) => `assets/${chunkName(moduleIds)}.js`,
         assetFileNames: "assets/[name][extname]",

@@ -55,3 +55,9 @@ export async function readMethod(rest: RestClient, session: Session): Promise<Up
 export async function rememberMethod(rest: RestClient, session: Session, method: UpdateMethod): Promise<void> {
   await rememberChoice(rest, session, "update", method);
 }
+
+/** Returns a sentence if an open pull request keeps pushes from going to a branch of this name. Pure. */
+export function keptBranchNote({ pullRequest, source }: Pick<Session, "pullRequest" | "source">, name: string): string | undefined {
+  if (pullRequest?.state !== "open" || pullRequest.head === name || pullRequest.number === source?.pullRequest) return undefined;
+  return `While pull request #${pullRequest.number} is open, pushes go to its branch ${pullRequest.head}.`;
+}

@@ -1,5 +1,6 @@
 import type { DiffBlock } from "#sdk";
 import { type ToolItem, titleOf } from "#sdk/view";
+import { counted } from "./counted.ts";
 import { compareLines } from "./line-diff.ts";
 import { commandOf, fieldsOf, planOf, readableTitle } from "./request-subject.ts";
 import { withoutFence } from "./turn-text.ts";
@@ -110,17 +111,16 @@ function resultOf({ content = [] }: ToolItem, kind: CallSummary["kind"], title: 
   if (kind === "execute") return "done";
   const lines = text === "" ? [] : text.split("\n");
   const [first = ""] = lines;
-  const count = (found: number, one: string, many: string) => `${found} ${found === 1 ? one : many}`;
   if (kind === "search") {
     const found = /^No (?:files|matches)/.test(first) ? 0 : Number(/^Found (\d+)/.exec(first)?.[1] ?? lines.length);
-    return found === 0 ? "no matches" : count(found, "match", "matches");
+    return found === 0 ? "no matches" : counted(found, "match", "matches");
   }
   if (lines.length === 0) return content.some((block) => block.type === "text" && block.media !== undefined) ? "media" : "done";
-  if (kind === "read" && title.startsWith("List ")) return count(lines.length, "entry", "entries");
+  if (kind === "read" && title.startsWith("List ")) return counted(lines.length, "entry", "entries");
   if (kind === "read" && NUMBERED_LINE.test(first)) {
     // Claude Code also numbers the empty rest after the last line end, and may append remarks.
-    return count(lines.filter((line) => NUMBERED_LINE.test(line)).length, "line", "lines");
+    return counted(lines.filter((line) => NUMBERED_LINE.test(line)).length, "line");
   }
-  if (kind === "read" || kind === "fetch" || /^[[{]/.test(first)) return count(lines.length, "line", "lines");
+  if (kind === "read" || kind === "fetch" || /^[[{]/.test(first)) return counted(lines.length, "line");
   return first.length > RESULT_LENGTH ? `${first.slice(0, RESULT_LENGTH).toWellFormed()}…` : first;
 }

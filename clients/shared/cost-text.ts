@@ -1,3 +1,5 @@
+import type { TurnUsage } from "#sdk";
+
 const CENTS = { maximumFractionDigits: 2, useGrouping: false } as const;
 const small = new Intl.NumberFormat("en", { maximumSignificantDigits: 2 });
 const nearest = new Intl.NumberFormat("en", CENTS);
@@ -24,4 +26,10 @@ export function moneyText({ amount, currency }: { readonly amount: string; reado
 export function creditText(credits: string): string {
   const amount = roundedAmount(credits);
   return `${amount} ${amount === "1" ? "credit" : "credits"}`;
+}
+
+/** Formats the credits of turns, or else the cost that the agent reports; empty if there is neither. Pure. */
+export function usageCost({ credits, cost, unchargedCredits }: TurnUsage, separator = " · "): string {
+  const price = credits === undefined ? cost && moneyText(cost) : creditText(credits);
+  return [price, unchargedCredits && `${creditText(unchargedCredits)} (not charged)`].filter(Boolean).join(separator);
 }

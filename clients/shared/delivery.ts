@@ -136,13 +136,6 @@ export async function deliver(rest: RestClient, plan: Plan, report: (step: Way, 
   }
 }
 
-/** Returns the commit by which an error asks to confirm that a branch is replaced. Pure. */
-export function replacedCommit(error: unknown): string | undefined {
-  const { code, details } = Object(error) as { code?: unknown; details?: readonly { path: string; message: string }[] };
-  const detail = code === "CONFLICT" ? details?.find(({ path }) => path === "/body/replaces") : undefined;
-  return /^must be (\w+)/.exec(detail?.message ?? "")?.[1];
-}
-
 /** An action that solves a failure. A way delivers the work differently, and `retry` repeats the steps that are left. */
 export type Remedy =
   | Exclude<Way, "commit" | "pull_request">

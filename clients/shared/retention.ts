@@ -1,4 +1,5 @@
 import type { RestClient, RetentionPolicy, RetentionPreview } from "#sdk";
+import { counted } from "./counted.ts";
 
 /** Previews a policy of an automation, or of the tenant. @param policy null for the saved one */
 export async function previewRetention(
@@ -45,8 +46,4 @@ export function previewText({ archiveCount, deleteCount, keptCount, sessions }: 
     ...(unlisted > 0 ? [`The list omits ${unlisted} (newer or private).`] : []),
     ...(keptCount > 0 ? [`${counted(keptCount, "other")} would stay for agents or automations.`] : []),
   ].join(" ");
-}
-
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }

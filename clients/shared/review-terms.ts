@@ -1,5 +1,6 @@
 import type { AutoReview, ReviewEstimate, Session } from "#sdk";
 import { creditText } from "./cost-text.ts";
+import { counted } from "./counted.ts";
 
 /** Whether a review has created a session for its reviewer. Pure. */
 export function isReviewer({ attemptOf, metadata }: Session): boolean {
@@ -8,7 +9,7 @@ export function isReviewer({ attemptOf, metadata }: Session): boolean {
 
 /** Describes the size and the credits of a review. Pure. */
 export function estimateText(reviewer: string, { changes, promptTokens, reservedCredits }: ReviewEstimate): string {
-  const files = `${changes.files} ${changes.files === 1 ? "file" : "files"}`;
+  const files = counted(changes.files, "file");
   const tokens = promptTokens.toLocaleString("en", { maximumSignificantDigits: 2 });
   const credits = reservedCredits === undefined ? "no credits" : creditText(reservedCredits);
   return `${reviewer} reviews ${files} (+${changes.additions} −${changes.deletions}, a prompt of about ${tokens} tokens) and reserves ${credits}.`;
@@ -26,6 +27,6 @@ export function rightsText(permissions: "ask" | "allow" | "reject", isSandboxed:
 
 /** Describes the automatic reviews of a repository. Pure. */
 export function autoReviewText({ agentType, maxRounds, maxCost }: AutoReview, reviewer = agentType): string {
-  const rounds = maxRounds === 0 ? "findings wait for a person" : `up to ${maxRounds} ${maxRounds === 1 ? "round" : "rounds"} of fixes`;
+  const rounds = maxRounds === 0 ? "findings wait for a person" : `up to ${counted(maxRounds, "round")} of fixes`;
   return `by ${reviewer}, ${rounds}${maxCost === undefined ? "" : `, at most ${creditText(maxCost)}`}`;
 }

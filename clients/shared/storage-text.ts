@@ -1,5 +1,6 @@
 import type { DiskSpace, FreedStorage, StorageKinds, WorkspaceState } from "#sdk";
 import { sizeText } from "#sdk/view/size-text";
+import { counted } from "./counted.ts";
 
 const KINDS: Readonly<Record<keyof StorageKinds, string>> = {
   workspaces: "Workspaces",
@@ -31,7 +32,7 @@ export function kindRows(bytes: StorageKinds): [name: string, size: string][] {
 export function freedLines({ freedBytes, workspaces }: FreedStorage): string[] {
   return [
     freedBytes === 0 ? "Nothing was freed." : `Freed ${sizeText(freedBytes)}.`,
-    ...workspaces.map(({ state, count }) => `${count} ${count === 1 ? "session" : "sessions"}: ${WORKSPACE_STATES[state]}.`),
+    ...workspaces.map(({ state, count }) => `${counted(count, "session")}: ${WORKSPACE_STATES[state]}.`),
   ];
 }
 

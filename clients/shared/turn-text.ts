@@ -15,3 +15,12 @@ export function withoutFence(text: string): string {
   const [, fence, code = ""] = /^(`{3,})\w*\n(.*)\n\1\n?$/s.exec(text) ?? [];
   return fence === undefined || code.split("\n").includes(fence) ? text : code;
 }
+
+/** Describes the event `files_lost`. */
+export function lossText({ storedAt }: { readonly storedAt?: number }): string {
+  const since = storedAt === undefined ? "" : ` after ${new Date(storedAt).toLocaleString()}`;
+  return `The session has lost its worker. Changes to files${since} may be missing. The conversation is complete.`;
+}
+
+/** Reasons why a turn waits for its model. */
+export const RETRY_REASONS = { overloaded: "The model is overloaded.", rate_limited: "The model's rate limit is reached." };

@@ -1,4 +1,5 @@
 import type { GatewayStatus } from "#sdk";
+import { counted } from "./counted.ts";
 
 /** Splits a comma-separated list of worker labels. The gateway checks them. Pure. */
 export function parseLabels(text: string): string[] {
@@ -10,6 +11,6 @@ export function waitingTexts(gateways: readonly GatewayStatus[]): string[] {
   const waiting = gateways.flatMap(({ load }) => load?.waitingTurns ?? []);
   return [...Map.groupBy(waiting, ({ labels }) => labels.join(", "))].map(([labels, groups]) => {
     const total = groups.reduce((sum, { count }) => sum + count, 0);
-    return `${total === 1 ? "1 turn waits" : `${total} turns wait`} for a free slot${labels && ` on a worker with ${labels}`}.`;
+    return `${counted(total, "turn waits", "turns wait")} for a free slot${labels && ` on a worker with ${labels}`}.`;
   });
 }

@@ -1,9 +1,9 @@
 import type { InboxEntry } from "#sdk";
-import { collect } from "../collect.ts";
+import { collect } from "../../shared/collect.ts";
 import { command } from "../command.ts";
 import { COMMON } from "../options/shared-options.ts";
 import { listing } from "../output.ts";
-import { oneLine } from "../style.ts";
+import { oneLine, utcMinute } from "../style.ts";
 
 const DEFAULT_LIMIT = 20;
 const MAX_PAGE = 200;
@@ -52,5 +52,5 @@ export const COMMANDS = [
 
 function inboxRow({ itemId, readAt, closedAt, createdAt, title, text }: InboxEntry): string[] {
   const state = closedAt !== null ? "done" : readAt === null ? "unread" : "read";
-  return [itemId, state, createdAt.slice(0, 16).replace("T", " "), oneLine(title, TEXT_LENGTH), oneLine(text, TEXT_LENGTH)];
+  return [itemId, state, utcMinute(createdAt), oneLine(title, TEXT_LENGTH), oneLine(text, TEXT_LENGTH)];
 }

@@ -1,7 +1,6 @@
 import type { NewRoom, Room, RoomAgent, RoomAgentState, RoomEventDefinition } from "#sdk";
 import { columns } from "../../../packages/text-files/columns.ts";
 import type { Options } from "../arguments.ts";
-import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";
 import { isConfirmed } from "../confirmation.ts";
@@ -51,7 +50,7 @@ export const COMMANDS = [
     example: "diminuendo rooms list",
     options: COMMON,
     async run({ rest }) {
-      const found = await collect(rest.rooms.list({ limit: PAGE }));
+      const found = await Array.fromAsync(rest.rooms.list({ limit: PAGE }));
       if (found.length === 0) return { json: found, note: "No rooms. Create one with: diminuendo rooms create" };
       return {
         json: found,

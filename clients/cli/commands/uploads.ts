@@ -2,7 +2,6 @@ import type { RestClient, ResumableUpload, UploadedFile } from "#sdk";
 import { GatewayError } from "#sdk/shared/errors";
 import { sizeText } from "#sdk/view/size-text";
 import { columns } from "../../../packages/text-files/columns.ts";
-import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { CommandError, UsageError } from "../errors.ts";
 import { localFile, saveDownload, uploadLocalFile } from "../local-file.ts";
@@ -35,8 +34,8 @@ export const COMMANDS = [
       const { deleted } = options;
       if (deleted && options.unfinished) throw new UsageError("Use either --deleted or --unfinished.");
       const found: (UploadedFile | ResumableUpload)[] = await (options.unfinished
-        ? collect(rest.uploads.list({ ...PAGE, all: options.all }))
-        : collect(rest.files.list({ ...PAGE, deleted })));
+        ? Array.fromAsync(rest.uploads.list({ ...PAGE, all: options.all }))
+        : Array.fromAsync(rest.files.list({ ...PAGE, deleted })));
       return listing(
         found,
         ["ID", "SIZE", "UPLOADED", "EXPIRES", "NAME"],
@@ -165,7 +164,9 @@ async function deleteFileOrUpload(rest: RestClient, id: string, permanent: boole
 /** Returns the ID that a name or ID stands for. @throws CommandError unless exactly one item of the lists has the name */
 async function findId(given: string, ...lists: AsyncIterable<Named>[]): Promise<string> {
   if (ID.test(given)) return given;
-  const found = (await Promise.all(lists.map((list) => collect(list)))).flat().filter(({ name }) => name === given.normalize("NFC"));
+  const found = (await Promise.all(lists.map((list) => Array.fromAsync(list))))
+    .flat()
+    .filter(({ name }) => name === given.normalize("NFC"));
   const [first, second] = found;
   const name = oneLine(given, NAME_LENGTH);
   if (first === undefined) throw new CommandError(`There is no such file: ${name}. List the files with: diminuendo uploads list`);

@@ -1,5 +1,6 @@
 import type { ChangedFile, ChangeTotals, FileDiff } from "#sdk";
 import { columns } from "../../../packages/text-files/columns.ts";
+import { counted } from "../../shared/counted.ts";
 import { printable } from "../output.ts";
 import { harmless, type Style } from "../style.ts";
 
@@ -30,7 +31,7 @@ export function formatChangedFiles(files: readonly ChangedFile[]): string {
 }
 
 export function formatTotals({ files, additions, deletions }: ChangeTotals): string {
-  return `${files} ${files === 1 ? "file" : "files"}, +${additions} -${deletions}`;
+  return `${counted(files, "file")}, +${additions} -${deletions}`;
 }
 
 /** Formats the difference of a file as a unified diff for standard output. */

@@ -15,11 +15,10 @@ import { type SessionView, type ToolItem, type TurnView, titleOf } from "#sdk/vi
 import { markUnseen } from "../../../packages/text-files/unseen-characters.ts";
 import { updateText } from "../../shared/branch-text.ts";
 import { summaryOf } from "../../shared/call-summary.ts";
-import { creditText, moneyText } from "../../shared/cost-text.ts";
+import { usageCost } from "../../shared/cost-text.ts";
 import { type DiffLine, diffLines } from "../../shared/line-diff.ts";
-import { lossText } from "../../shared/loss-text.ts";
 import { readableTitle, subjectOf } from "../../shared/request-subject.ts";
-import { failureText, withoutFence } from "../../shared/turn-text.ts";
+import { failureText, lossText, RETRY_REASONS, withoutFence } from "../../shared/turn-text.ts";
 import { fewLines, harmless, oneLine, type Style } from "../style.ts";
 
 const TITLE_LENGTH = 200;
@@ -208,9 +207,8 @@ function eventLines(
 
 /** Formats a wait for the model, as of a time in Unix milliseconds. */
 export function retryLine({ reason, retryAt, message }: ModelRetry, now: number, style: Style): string {
-  const cause = reason === "overloaded" ? "The model is overloaded." : "The model's rate limit is reached.";
   const why = message === undefined ? "" : style("dim", ` Reason: ${oneLine(message, RESULT_LENGTH)}`);
-  return `${style("yellow", `${cause} Retrying in ${seconds(Math.max(1000, retryAt - now))}.`)}${why}`;
+  return `${style("yellow", `${RETRY_REASONS[reason]} Retrying in ${seconds(Math.max(1000, retryAt - now))}.`)}${why}`;
 }
 
 /** Returns a line for each tool call that is still open at the end of its turn. Only version 0.1.0 of the gateway leaves any. */
@@ -341,13 +339,10 @@ function paintDiff({ kind, text }: DiffLine, style: Style): string {
   }
 }
 
-function usage(
-  { inputTokens, cacheWriteTokens, outputTokens, cost, credits, unchargedCredits }: TurnUsage,
-  context: ContextSize | undefined,
-): string {
-  const price = credits !== undefined ? `, ${creditText(credits)}` : cost === undefined ? "" : `, ${harmless(moneyText(cost))}`;
-  const uncharged = unchargedCredits === undefined ? "" : `, ${creditText(unchargedCredits)} (not charged)`;
+function usage(used: TurnUsage, context: ContextSize | undefined): string {
+  const { inputTokens, cacheWriteTokens, outputTokens } = used;
+  const price = harmless(usageCost(used, ", "));
   const written = cacheWriteTokens === undefined ? "" : ` (${cacheWriteTokens} written to the cache)`;
   const size = context === undefined ? "" : `; context ${context.used} of ${context.size} tokens`;
-  return `${inputTokens} tokens in${written}, ${outputTokens} out${price}${uncharged}${size}`;
+  return `${inputTokens} tokens in${written}, ${outputTokens} out${price && `, ${price}`}${size}`;
 }

@@ -1,5 +1,4 @@
 import type { RestClient } from "#sdk";
-import { collect } from "../collect.ts";
 import { oneLine } from "../style.ts";
 
 /** Returns the text that stands for a user ID in the output. */
@@ -14,7 +13,7 @@ const MAX_LENGTH = 256;
  */
 export async function memberNames(rest: RestClient, userIds: readonly (string | undefined)[]): Promise<NameOf> {
   const wanted = new Set(userIds.filter((userId) => userId !== undefined));
-  const members = wanted.size === 0 ? [] : await collect(rest.members.list({ limit: PAGE })).catch(() => []);
+  const members = wanted.size === 0 ? [] : await Array.fromAsync(rest.members.list({ limit: PAGE })).catch(() => []);
   const names = new Map(members.map(({ userId, email, emailUnverified }) => [userId, emailUnverified ? undefined : email]));
   const lookUp = async (userId: string) => names.set(userId, (await rest.users.readName({ userId })).body.name);
   await Promise.allSettled([...wanted].filter((userId) => !names.has(userId)).map(lookUp));

@@ -1,7 +1,6 @@
 import type { RestClient, SettingValues } from "#sdk";
 import { type AgentChoice, actsUnasked, lacksSandbox, SANDBOX_SWITCH, unsandboxedText } from "../../shared/sandbox-notes.ts";
 import type { Options } from "../arguments.ts";
-import { collect } from "../collect.ts";
 import { UsageError } from "../errors.ts";
 import { harmless } from "../style.ts";
 
@@ -37,7 +36,7 @@ export function readSettings({ mode, model, option = [] }: SettingArguments): { 
  */
 export async function noteMissingSandbox(rest: RestClient, choices: readonly AgentChoice[], approves = false): Promise<void> {
   if (!process.stderr.isTTY) return;
-  const agents = await collect(rest.agents.list()).catch(() => []);
+  const agents = await Array.fromAsync(rest.agents.list()).catch(() => []);
   const unasked = agents.filter((agent) => lacksSandbox(agent) && actsUnasked(agent, choices, approves));
   const remedy = unasked.every(({ sandbox }) => sandbox?.cause === undefined) ? SANDBOX_SWITCH : "To get one, see: diminuendo agents";
   if (unasked.length > 0) process.stderr.write(`${harmless(unsandboxedText(unasked, "unasked"))} ${remedy}\n`);

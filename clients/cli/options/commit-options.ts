@@ -1,5 +1,5 @@
 import type { ChangedFilePage, NewPush, RestClient, Session } from "#sdk";
-import { replacedCommit } from "../../shared/delivery.ts";
+import { replacedCommit } from "../../shared/error-details.ts";
 import { askToConfirm, isYes } from "../confirmation.ts";
 import { CommandError, UsageError } from "../errors.ts";
 import { formatPaths } from "../format/changed-files.ts";

@@ -1,6 +1,5 @@
 import { realpath } from "node:fs/promises";
 import type { Repository, RepositoryReference, RestClient, SourceReference } from "#sdk";
-import { collect } from "../collect.ts";
 import { CommandError, UsageError } from "../errors.ts";
 import { workingTreeOf } from "../gateway/local-gateway.ts";
 
@@ -22,7 +21,7 @@ export async function readSource(rest: RestClient, values: SourceValues): Promis
   checkSource(values);
   const { source: given, uncommitted } = values;
   if (given === undefined) return {};
-  const all = await collect(rest.repositories.list());
+  const all = await Array.fromAsync(rest.repositories.list());
   const isName = all.some(({ name, location }) => [name, location].includes(given));
   const [, text = given, number, url] = isName ? [] : (/^(.+?)#(?:(\d+)|(https?:\/\/\S+))$/.exec(given) ?? []);
   const pullRequest = number === undefined ? url : Number(number);
@@ -40,7 +39,7 @@ export async function readSource(rest: RestClient, values: SourceValues): Promis
 
 /** Returns the ID of the repository that an argument names by its ID, name or location. @throws UsageError */
 export async function findRepository(rest: RestClient, text: string): Promise<string> {
-  const [found, other] = await matchingRepositories(await collect(rest.repositories.list()), text);
+  const [found, other] = await matchingRepositories(await Array.fromAsync(rest.repositories.list()), text);
   if (other !== undefined) throw new UsageError(`Several repositories are named ${text}. Give the ID.`);
   if (found === undefined) throw new CommandError(`${text} is not a registered repository. List them with: diminuendo repositories list`);
   return found.id;

@@ -36,4 +36,11 @@ test("a proxy that goes silent or drops the connection costs neither a message n
   }
   expect(await permission.count()).toBe(0);
   expect(colleague.complaints).toEqual([]);
+
+  // A load that has failed is repeated when the connection returns.
+  await page.route("**/api/v1/automations?*", (route) => route.fulfill({ status: 400 }), { times: 1 });
+  await page.getByRole("link", { name: "Automations" }).click();
+  await page.getByRole("button", { name: "Try again" }).waitFor();
+  proxy.cut();
+  await page.getByRole("list", { name: "Begin with an example" }).waitFor();
 });

@@ -42,12 +42,8 @@ test("input is neither sent early nor lost, and the reader keeps their place", a
 
   // The place outlasts another page, and another width.
   await field.focus();
-  const scrollUp = async () => {
-    for (let pages = 0; pages < 2; pages++) await keyboard.press("PageUp");
-    await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
-    return page.locator(".to-end").isVisible();
-  };
-  await expect.poll(scrollUp, { interval: 1000 }).toBe(true);
+  await keyboard.press("PageUp");
+  await page.locator(".to-end").waitFor();
   const topBlock = () =>
     log.evaluate((element) => {
       const { top } = element.getBoundingClientRect();

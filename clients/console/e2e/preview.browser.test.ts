@@ -109,10 +109,11 @@ test("the preview and the terminal name the host that the sandbox has rejected f
   await page.getByRole("button", { name: "Permit for this session" }).click();
   await page.getByText("It is now permitted for this session.").waitFor();
   expect(await findingsInBothThemes(page)).toEqual([]);
-  await page.goto(`${gateway.url}/s/${id}/terminal`);
-  await note.waitFor();
-  await page.getByRole("button", { name: "More actions" }).click();
-  await page.getByRole("button", { name: "Permitted hosts" }).click();
-  await page.getByRole("dialog").getByRole("button", { name: "Revoke mirror.invalid:443" }).click();
-  await page.getByText("Permit for this session").waitFor();
+  const other = await page.context().newPage();
+  await other.goto(`${gateway.url}/s/${id}/terminal`);
+  await other.getByRole("alert").getByText("SANDBOX_HOSTS=packages.invalid").waitFor();
+  await other.getByRole("button", { name: "More actions" }).click();
+  await other.getByRole("button", { name: "Permitted hosts" }).click();
+  await other.getByRole("dialog").getByRole("button", { name: "Revoke mirror.invalid:443" }).click();
+  for (const tab of [other, page]) await tab.getByText("Permit for this session").waitFor();
 });

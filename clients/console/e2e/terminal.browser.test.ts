@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
-import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
+import { DESK, expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 test("a terminal fits its tab, copies and pastes, can be left by keyboard, and survives a reload", async () => {
   const gateway = await startTestGateway();
@@ -35,6 +35,10 @@ test("a terminal fits its tab, copies and pastes, can be left by keyboard, and s
   await run("echo $KEPT", /^mine/);
   await page.setViewportSize(PHONE);
   await run("until [ $(stty size | cut -d' ' -f2) -lt 50 ]; do sleep 0.05; done; echo narrow$?", /^narrow0/);
+  await page.setViewportSize(DESK);
+  await page.locator(".composer").waitFor();
+  expect(await page.locator(".xterm :focus").count()).toBe(1);
+  await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
   expect(await findingsInBothThemes(page)).toEqual([]);
 

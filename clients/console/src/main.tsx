@@ -14,6 +14,7 @@ import { trackSeenSessions } from "./gateway/unread-sessions.ts";
 import { keepFocus } from "./page/kept-focus.ts";
 import { guardInputMethods } from "./page/keyboard.ts";
 import { attempt } from "./page/problems.ts";
+import { recoveries } from "./page/reloading.ts";
 import { route, startRouter } from "./page/router.ts";
 import { loadOthers, loadRooms } from "./shell/features-in-use.ts";
 import { loadDialogs } from "./shell/lazy-dialogs.ts";
@@ -47,8 +48,8 @@ onRequest.add((session, request) => {
 client.on("member_updated", async ({ userId, role }) => {
   void loadOthers();
   if (userId !== identity.value?.userId || role === null) return;
-  const { readOwnRole } = await import("./gateway/own-role.ts");
-  await readOwnRole().catch(() => undefined);
+  const { rest } = await import("./gateway/rest.ts");
+  identity.value = (await rest.me.read().catch(() => null))?.body ?? identity.value;
 });
 isEntering.value = true;
 returnFromSignIn()
@@ -60,8 +61,7 @@ returnFromSignIn()
 const stop = client.on("state", async ({ state }) => {
   if (state !== "open") return;
   stop();
-  loadAgents().catch(() => undefined);
-  loadGithub().catch(() => undefined);
+  recoveries.subscribe(() => void Promise.allSettled([loadAgents(), loadGithub()]));
   void loadOthers();
   void loadRooms();
   // Safari has no idle callbacks.

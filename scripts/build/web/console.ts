@@ -8,7 +8,7 @@ const SOURCE = join(ROOT, "clients/console");
 const NOTICES = ["mermaid", "@mermaid-js/core"].map((name) => `node_modules/${name}/THIRD_PARTY_NOTICES`);
 /** Files that affect the console without being one of its modules. */
 const OTHER_SOURCES = [
-  "clients/console/{trim-libraries,vite.config}.ts",
+  "clients/console/{chunks,trim-libraries,vite.config}.ts",
   "clients/console/public/assets/*",
   "clients/console/src/**/*.css",
   "scripts/build/web/console.ts",

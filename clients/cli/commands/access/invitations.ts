@@ -1,4 +1,3 @@
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { COMMON } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
@@ -13,7 +12,7 @@ export const COMMANDS = [
     example: "diminuendo invitations list",
     options: COMMON,
     async run({ rest }) {
-      const found = await collect(rest.invitations.list());
+      const found = await Array.fromAsync(rest.invitations.list());
       return listing(
         found,
         ["ID", "ROLE", "FOR", "EXPIRES"],

@@ -1,5 +1,4 @@
 import type { ApiKey, Permission } from "#sdk";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
 import { COMMON, PERMISSION_OPTION } from "../../options/shared-options.ts";
@@ -16,7 +15,7 @@ export const COMMANDS = [
     example: "diminuendo keys list",
     options: COMMON,
     async run({ rest }) {
-      const found = await collect(rest.apiKeys.list());
+      const found = await Array.fromAsync(rest.apiKeys.list());
       return listing(
         found,
         ["ID", "NAME", "LAST USED", "EXPIRES", "PERMISSIONS"],

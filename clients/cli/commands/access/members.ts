@@ -1,5 +1,4 @@
 import type { DiminuendoClient, Holding, Member, RestClient } from "#sdk";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import type { Clients } from "../../gateway/clients.ts";
 import { COMMON } from "../../options/shared-options.ts";
@@ -71,7 +70,7 @@ export const COMMANDS = [
     async run({ args: [userId], options: { successor }, rest }) {
       const { body: caller } = await rest.me.read();
       const leaver = caller.permissions.includes("member:read") ? (await rest.members.read({ userId })).body : null;
-      const before = leaver === null ? [] : await collect(rest.members.list({ limit: PAGE }));
+      const before = leaver === null ? [] : await Array.fromAsync(rest.members.list({ limit: PAGE }));
       // A removal may be urgent, so it does not depend on the list.
       const held = await holdingsOf(rest, userId).then(
         ({ json, text }) => ((json as Holding[]).length === 0 ? "" : `${text}\n`),
@@ -96,7 +95,7 @@ export const COMMANDS = [
 ];
 
 async function holdingsOf(rest: RestClient, userId: string): Promise<Result> {
-  const holdings = await collect(rest.members.listHoldings({ userId, limit: PAGE }));
+  const holdings = await Array.fromAsync(rest.members.listHoldings({ userId, limit: PAGE }));
   return listing(
     holdings,
     ["KIND", "ID", "ON REMOVAL", "ABOUT"],

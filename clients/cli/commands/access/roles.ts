@@ -1,5 +1,4 @@
 import type { Permission } from "#sdk";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { COMMON, PERMISSION_OPTION } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
@@ -16,7 +15,7 @@ export const COMMANDS = [
     example: "diminuendo roles list",
     options: COMMON,
     async run({ rest }) {
-      const found = await collect(rest.roles.list());
+      const found = await Array.fromAsync(rest.roles.list());
       return listing(found, ["NAME", "PERMISSIONS", "DESCRIPTION"], ({ name, permissions, description }) => [
         name,
         String(permissions.length),

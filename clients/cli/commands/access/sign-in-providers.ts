@@ -1,4 +1,3 @@
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
 import { readSecretFile } from "../../options/secrets.ts";
@@ -15,7 +14,7 @@ export const COMMANDS = [
     example: "diminuendo sign-in-providers list",
     options: COMMON,
     async run({ rest }) {
-      const found = await collect(rest.signInProviders.list());
+      const found = await Array.fromAsync(rest.signInProviders.list());
       return listing(
         found,
         ["NAME", "COMPANY", "ISSUER", "ROLE"],

@@ -4,7 +4,6 @@ import type { AgentCheck, AgentProgram, AgentSignIn, NewAgent, ProgramInstallati
 import { accountText } from "../../../shared/account-text.ts";
 import { programStatus } from "../../../shared/program-status.ts";
 import { parseLabels } from "../../../shared/worker-labels.ts";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { CommandError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
@@ -87,7 +86,7 @@ export const COMMANDS = [
     options: COMMON,
     /** Tests one agent, or all of them one after the other. Fails if one cannot be used. */
     async run({ args: [wanted], options, rest }) {
-      const agentTypes = wanted === "" ? (await collect(rest.agents.list())).map(({ agentType }) => agentType) : [wanted];
+      const agentTypes = wanted === "" ? (await Array.fromAsync(rest.agents.list())).map(({ agentType }) => agentType) : [wanted];
       const checks: (AgentCheck & { agentType: string })[] = [];
       for (const agentType of agentTypes) {
         const { body } = await rest.agents.check({ agentType });
@@ -105,7 +104,7 @@ export const COMMANDS = [
     async run({ options: { newest }, rest }) {
       const withNewest = async (program: AgentProgram): Promise<AgentProgram & { newestVersion?: string }> =>
         newest ? { ...program, newestVersion: (await rest.agentPrograms.readNewest({ programId: program.id })).body.version } : program;
-      const programs = await Promise.all((await collect(rest.agentPrograms.list())).map(withNewest));
+      const programs = await Promise.all((await Array.fromAsync(rest.agentPrograms.list())).map(withNewest));
       return listing(programs, ["PROGRAM", "TESTED", ...(newest ? ["NEWEST"] : []), "STATE"], (program) => [
         program.id,
         program.version,
@@ -154,7 +153,7 @@ export const COMMANDS = [
     example: "diminuendo agents sign-ins --personal",
     options: { ...PERSONAL, ...COMMON },
     async run({ options: { personal }, rest }) {
-      const found = await collect((personal ? rest.personalSignedInAgents : rest.signedInAgents).list());
+      const found = await Array.fromAsync((personal ? rest.personalSignedInAgents : rest.signedInAgents).list());
       const none = `No agent is signed in. Sign one in with: diminuendo agents sign-in AGENT${personal ? " --personal" : ""}`;
       return listing(found, ["AGENT", "SIGNED IN"], ({ agentType, signedInAt }) => [agentType, signedInAt.slice(0, 10)], none);
     },
@@ -189,7 +188,7 @@ export const COMMANDS = [
     details: "Prices are credits for a turn, and for 1,000 tokens in and out. Below the list is what an agent lacks, for example a key.",
     options: COMMON,
     async run({ rest }) {
-      const agents = await collect(rest.agents.list());
+      const agents = await Array.fromAsync(rest.agents.list());
       return { json: agents, text: agentList(agents, process.stdout.columns) };
     },
   }),
@@ -197,7 +196,7 @@ export const COMMANDS = [
 
 /** @throws CommandError if the gateway does not list the program */
 async function findProgram(rest: RestClient, programId: string): Promise<AgentProgram> {
-  const programs = await collect(rest.agentPrograms.list());
+  const programs = await Array.fromAsync(rest.agentPrograms.list());
   const program = programs.find(({ id }) => id === programId);
   if (program === undefined) throw new CommandError(`The program must be one of ${programs.map(({ id }) => id).join(", ")}.`);
   return program;

@@ -1,5 +1,4 @@
 import type { Credential, RestClient } from "#sdk";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { memberNames, type NameOf } from "../../format/member-names.ts";
@@ -23,7 +22,7 @@ export const COMMANDS = [
     example: "diminuendo credentials list",
     options: OPTIONS,
     async run({ options, rest }) {
-      const found = await collect(resourceOf(rest, options).list());
+      const found = await Array.fromAsync(resourceOf(rest, options).list());
       const nameOf = await memberNames(
         rest,
         found.map(({ updatedBy }) => updatedBy),

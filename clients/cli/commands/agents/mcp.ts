@@ -1,6 +1,5 @@
 import type { McpServer } from "#sdk";
 import type { Options } from "../../arguments.ts";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
 import { UsageError } from "../../errors.ts";
@@ -25,7 +24,7 @@ export const COMMANDS = [
     options: { ...OWNER_OPTIONS, ...COMMON },
     async run({ options, rest }) {
       const owner = ownerOf(options);
-      const found = await collect("sessionId" in owner ? rest.sessionMcpServers.list(owner) : rest.agentMcpServers.list(owner));
+      const found = await Array.fromAsync("sessionId" in owner ? rest.sessionMcpServers.list(owner) : rest.agentMcpServers.list(owner));
       return listing(
         found,
         ["NAME", "TYPE", "SERVER", "SECRETS", "SET FOR"],

@@ -1,5 +1,4 @@
 import { ruleText } from "../../../shared/rule-text.ts";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { COMMON } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
@@ -15,7 +14,7 @@ export const COMMANDS = [
     options: COMMON,
     async run({ rest }) {
       return listing(
-        await collect(rest.permissionRules.list()),
+        await Array.fromAsync(rest.permissionRules.list()),
         ["ID", "REPOSITORY", "AGENT", "ALLOWED"],
         (rule) => [rule.id, oneLine(rule.repositoryName, TEXT_LENGTH), rule.agentType, oneLine(ruleText(rule), TEXT_LENGTH)],
         "You have not always allowed anything.",

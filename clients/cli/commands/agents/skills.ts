@@ -3,7 +3,6 @@ import { access, readdir, stat } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
 import type { RestClient, Skill } from "#sdk";
 import type { Options } from "../../arguments.ts";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
 import { CommandError } from "../../errors.ts";
@@ -33,7 +32,7 @@ export const COMMANDS = [
     example: "diminuendo skills list",
     options: { ...SKILL_SCOPE_OPTIONS, ...COMMON },
     async run({ options, rest }) {
-      const found = await collect(rest.skills.list(scopeOf(options)));
+      const found = await Array.fromAsync(rest.skills.list(scopeOf(options)));
       const listed = listing(
         found,
         ["NAME", "ENABLED", "DESCRIPTION"],

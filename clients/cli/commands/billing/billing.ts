@@ -5,7 +5,7 @@ import { UsageError } from "../../errors.ts";
 import { memberNames } from "../../format/member-names.ts";
 import { COMMON } from "../../options/shared-options.ts";
 import { listing, printBody } from "../../output.ts";
-import { oneLine } from "../../style.ts";
+import { oneLine, utcSecond } from "../../style.ts";
 
 const DEFAULT_LIMIT = 50;
 const PAGE = 200;
@@ -54,7 +54,7 @@ export const COMMANDS = [
         found,
         ["TIME (UTC)", "KIND", "CREDITS", "USER", "FOR"],
         ({ createdAt, kind, amount, userId = "", sessionId = "", note = "" }) => [
-          createdAt.slice(0, 19).replace("T", " "),
+          utcSecond(createdAt),
           kind,
           roundedAmount(amount),
           nameOf(userId),

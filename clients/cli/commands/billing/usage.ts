@@ -1,6 +1,5 @@
 import { roundedAmount } from "../../../shared/cost-text.ts";
 import type { Options } from "../../arguments.ts";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { COMMON } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
@@ -33,8 +32,8 @@ export const COMMANDS = [
     async run({ options, rest }) {
       const { by = "day", from, to } = options;
       const query = { by, limit: 200, ...(from === undefined ? {} : { from }), ...(to === undefined ? {} : { to }) };
-      const ofTenant = options.own ? null : await collect(rest.billing.usage(query)).catch(nullIfForbidden);
-      const found = ofTenant ?? (await collect(rest.billing.ownUsage(query)));
+      const ofTenant = options.own ? null : await Array.fromAsync(rest.billing.usage(query)).catch(nullIfForbidden);
+      const found = ofTenant ?? (await Array.fromAsync(rest.billing.ownUsage(query)));
       const hasUncharged = found.some(({ unchargedCredits }) => unchargedCredits !== undefined);
       const hasWrites = found.some(({ cacheWriteTokens }) => cacheWriteTokens !== undefined);
       const tokens = ["TOKENS IN", "CACHED", ...(hasWrites ? ["CACHE WRITES"] : []), "TOKENS OUT"];

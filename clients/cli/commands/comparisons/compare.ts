@@ -1,5 +1,4 @@
 import type { Comparison } from "#sdk";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { CommandError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
@@ -58,7 +57,9 @@ export const COMMANDS = [
       ...COMMON,
     },
     async run({ options: { session: sessionId, state }, rest }) {
-      const found = await collect(rest.comparisons.list({ ...(sessionId !== undefined && { sessionId }), ...(state && { state }) }));
+      const found = await Array.fromAsync(
+        rest.comparisons.list({ ...(sessionId !== undefined && { sessionId }), ...(state && { state }) }),
+      );
       const rowOf = (each: Comparison) => [
         shortId(each.id),
         each.state,
@@ -108,7 +109,7 @@ export const COMMANDS = [
       const comparison = await findComparison(rest, given);
       const sides = { comparisonId: comparison.id, from: findSide(comparison, from), to: findSide(comparison, to) };
       const { items, totals, nextCursor: cursor } = (await rest.comparisons.changes(sides)).body;
-      const files = cursor === null ? items : items.concat(await collect(rest.comparisons.changes({ ...sides, cursor })));
+      const files = cursor === null ? items : items.concat(await Array.fromAsync(rest.comparisons.changes({ ...sides, cursor })));
       if (files.length === 0) return { json: files, note: "The files are the same." };
       const footer = formatTotals(totals);
       if (options.stat) return { json: files, text: formatChangedFiles(files), footer };

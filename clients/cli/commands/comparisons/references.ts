@@ -1,5 +1,4 @@
 import type { Attempt, Comparison, NewAttempt, RestClient } from "#sdk";
-import { collect } from "../../collect.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { readSettings } from "../../options/agent-settings.ts";
 import { FULL_ID, MIN_ID_PREFIX_LENGTH } from "../../session-reference.ts";
@@ -16,7 +15,7 @@ export async function findComparison(rest: RestClient, text: string): Promise<Co
   if (FULL_ID.test(prefix)) return read(prefix);
   if (prefix.length < MIN_ID_PREFIX_LENGTH)
     throw new UsageError(`COMPARISON must be an ID, or at least its first ${MIN_ID_PREFIX_LENGTH} characters.`);
-  const [found, other] = (await collect(rest.comparisons.list())).filter(({ id }) => id.startsWith(prefix));
+  const [found, other] = (await Array.fromAsync(rest.comparisons.list())).filter(({ id }) => id.startsWith(prefix));
   if (found === undefined)
     throw new CommandError(`No comparison has an ID that begins with ${text}. List them with: diminuendo compare list`);
   if (other !== undefined) throw new UsageError(`Several comparisons have an ID that begins with ${text}. Give more of it.`);

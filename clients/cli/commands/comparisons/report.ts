@@ -1,14 +1,13 @@
 import type { Attempt, Comparison, ComparisonEstimate, TestChange, TestRun, TurnUsage } from "#sdk";
 import { describeTestChanges, describeTestRun, describeVerdict, type ResultText } from "#sdk/view/comparison-text";
 import { columns } from "../../../../packages/text-files/columns.ts";
-import { creditText, moneyText } from "../../../shared/cost-text.ts";
+import { creditText, usageCost } from "../../../shared/cost-text.ts";
 import { formatPath, formatTotals } from "../../format/changed-files.ts";
 import { shortId } from "../../session-reference.ts";
-import { harmless, oneLine, type Style } from "../../style.ts";
+import { harmless, oneLine, type Style, TONE_STYLES } from "../../style.ts";
 import { attemptLabel, attemptLetter, BASE } from "./references.ts";
 
 const TEXT_LENGTH = 200;
-const TONES = { good: "green", bad: "red", warning: "yellow", neutral: "dim" } as const;
 
 /** Formats the credits and test runs that a comparison needs. Pure. */
 export function formatEstimate({ attempts, reservedCredits, testRuns, testCommand }: ComparisonEstimate): string {
@@ -77,10 +76,7 @@ function attemptFacts({ error, verdict, testChanges, changes, durationMs, usage 
     ["Others' tests", texts && toned(texts.othersTests, style)],
     ["Test changes", testChanges && toned(describeTestChanges(testChanges), style)],
     ...(testChanges ?? []).flatMap(testChangeLines).map((line): [string, string] => ["", line]),
-    [
-      "Size and cost",
-      listed(changes && formatTotals(changes), durationText(durationMs), usage && listed(costText(usage), unchargedOf(usage))),
-    ],
+    ["Size and cost", listed(changes && formatTotals(changes), durationText(durationMs), usage && costText(usage))],
   ];
 }
 
@@ -108,17 +104,12 @@ function formatMatrix({ base, attempts }: Comparison, style: Style): string {
 }
 
 function toned({ text, tone }: ResultText, style: Style): string {
-  return style(TONES[tone], text);
+  return style(TONE_STYLES[tone], text);
 }
 
-function costText({ credits, cost, inputTokens, outputTokens }: TurnUsage): string | undefined {
-  if (credits !== undefined) return creditText(credits);
-  if (cost !== undefined) return harmless(moneyText(cost));
-  return inputTokens + outputTokens === 0 ? undefined : `${inputTokens + outputTokens} tokens`;
-}
-
-function unchargedOf({ unchargedCredits }: TurnUsage): string | undefined {
-  return unchargedCredits && `${creditText(unchargedCredits)} (not charged)`;
+function costText(usage: TurnUsage): string {
+  const tokens = (usage.credits ?? usage.cost) === undefined ? usage.inputTokens + usage.outputTokens : 0;
+  return listed(tokens === 0 ? undefined : `${tokens} tokens`, harmless(usageCost(usage, ", ")));
 }
 
 function durationText(ms: number | undefined): string | undefined {

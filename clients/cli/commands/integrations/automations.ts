@@ -9,16 +9,16 @@ import type {
   RestClient,
   RunHold,
 } from "#sdk";
+import { collect } from "../../../shared/collect.ts";
 import { agentChoicesOf } from "../../../shared/sandbox-notes.ts";
 import type { Options } from "../../arguments.ts";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
 import { noteMissingSandbox, readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
 import { readJson } from "../../options/json-file.ts";
 import { COMMON } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
-import { oneLine } from "../../style.ts";
+import { oneLine, utcMinute } from "../../style.ts";
 
 const DEFAULT_LIMIT = 20;
 const MAX_PAGE = 200;
@@ -76,7 +76,7 @@ export const COMMANDS = [
     example: "diminuendo automations list",
     options: COMMON,
     async run({ rest }) {
-      const found = await collect(rest.automations.list());
+      const found = await Array.fromAsync(rest.automations.list());
       return listing(
         found,
         ["ID", "STATE", "NEXT RUN (UTC)", "LAST RUN", "NAME"],
@@ -268,7 +268,7 @@ async function defined(rest: RestClient, automation: Automation, done: "Created"
   const project = projectId ? await rest.projects.read({ projectId }).catch(() => undefined) : undefined;
   await noteMissingSandbox(rest, agentChoicesOf(automation, project?.body), policy?.permissions === "allow");
   const { id, nextRunAt, webhookUrl } = automation;
-  const next = nextRunAt === undefined ? "" : ` It runs next at ${utc(nextRunAt)} UTC.`;
+  const next = nextRunAt === undefined ? "" : ` It runs next at ${utcMinute(nextRunAt)} UTC.`;
   const url = webhookUrl === undefined ? "" : ` Requests go to ${webhookUrl}`;
   return { json: automation, note: `${done} the automation.${next}${url}`, text: id };
 }
@@ -284,13 +284,13 @@ function readTriggers(options: OptionValues<typeof CREATE_OPTIONS>): AutomationT
 }
 
 function automationRow({ id, state, nextRunAt, lastRun, name }: Automation): string[] {
-  return [id, state, nextRunAt === undefined ? "" : utc(nextRunAt), lastRun?.status ?? "", oneLine(name, TEXT_LENGTH)];
+  return [id, state, nextRunAt === undefined ? "" : utcMinute(nextRunAt), lastRun?.status ?? "", oneLine(name, TEXT_LENGTH)];
 }
 
 function runRow({ id, status, cause, plannedAt, sessionId, error, answer, heldBy, retriedBy, github }: RecordedRun): string[] {
   const result = heldBy === undefined ? (error?.message ?? answer ?? "") : HOLDS[heldBy];
   const shown = retriedBy === undefined ? status : `${status}, repeated`;
-  return [id, shown, cause, utc(plannedAt), sessionId ?? "", githubPostText(github) ?? oneLine(result, TEXT_LENGTH)];
+  return [id, shown, cause, utcMinute(plannedAt), sessionId ?? "", githubPostText(github) ?? oneLine(result, TEXT_LENGTH)];
 }
 
 /** Returns the page of a result at GitHub, or why it is not there; undefined if there is nothing to post. */
@@ -298,10 +298,6 @@ function githubPostText(post: GithubPost | undefined): string | undefined {
   if (post === undefined || post.status === "skipped") return undefined;
   const { status, url = "", message } = post;
   return oneLine(status === "posted" ? url : `GitHub: ${status}. ${message ?? ""}`, 2 * TEXT_LENGTH);
-}
-
-function utc(instant: string): string {
-  return instant.slice(0, 16).replace("T", " ");
 }
 
 /** Reads the values of `POLICY_OPTIONS`. Pure. */

@@ -1,5 +1,4 @@
 import type { Integration, NewIntegration } from "#sdk";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { readSecretFile } from "../../options/secrets.ts";
 import { COMMON } from "../../options/shared-options.ts";
@@ -32,7 +31,7 @@ export const COMMANDS = [
     example: "diminuendo integrations list",
     options: COMMON,
     async run({ rest }) {
-      const found = await collect(rest.integrations.list());
+      const found = await Array.fromAsync(rest.integrations.list());
       return listing(found, ["SERVICE", "STATE", "ACCOUNT"], integrationRow);
     },
   }),

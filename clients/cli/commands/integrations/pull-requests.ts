@@ -1,8 +1,8 @@
 import type { ChangedFilePage, NewPush, PullRequestFeedback, RestClient, SessionPullRequest } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
-import { keptBranchNote } from "../../../shared/branch-name.ts";
+import { keptBranchNote } from "../../../shared/branch-text.ts";
+import { requestedLogin } from "../../../shared/error-details.ts";
 import { hasWork } from "../../../shared/next-step.ts";
-import { requestedLogin } from "../../../shared/own-login.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import {
@@ -124,14 +124,18 @@ export const COMMANDS = [
     example: "diminuendo sessions merge $ID --method squash --archive",
     arguments: [SESSION],
     options: {
-      method: { type: "string", value: "METHOD", about: `one of ${MERGE_METHODS.join(", ")} (default: that of the repository)` },
+      method: {
+        type: "string",
+        value: "METHOD",
+        about: `one of ${MERGE_METHODS.join(", ")} (default: that of the repository)`,
+        choices: MERGE_METHODS,
+      },
       commit: { type: "string", value: "HASH", about: "full hash that the newest commit must have (default: the session's HEAD)" },
       archive: { type: "boolean", about: "archive the session once it is merged" },
       ...COMMON,
     },
     async run({ args: [sessionId], options, rest }) {
-      const method = MERGE_METHODS.find((each) => each === options.method);
-      if (method !== options.method) throw new UsageError(`--method must be one of ${MERGE_METHODS.join(", ")}.`);
+      const { method } = options;
       const changes = await changesReader(rest, sessionId)();
       const lacking = await commitBehind(rest, sessionId, changes);
       if (lacking !== undefined && options.commit === undefined) {

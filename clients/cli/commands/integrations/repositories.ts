@@ -2,7 +2,6 @@ import { resolve } from "node:path";
 import type { NewRepository, Repository, RepositoryPatch, RestClient } from "#sdk";
 import { autoReviewText } from "../../../shared/review-terms.ts";
 import { parseLabels } from "../../../shared/worker-labels.ts";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
 import { UsageError } from "../../errors.ts";
@@ -63,7 +62,7 @@ export const COMMANDS = [
     example: "diminuendo repositories list",
     options: COMMON,
     async run({ rest }) {
-      const found = await collect(rest.repositories.list());
+      const found = await Array.fromAsync(rest.repositories.list());
       const rowOf = (each: Repository) => [each.id, line(each.name), each.kind, stateText(each), line(each.location)];
       return listing(
         found,
@@ -175,7 +174,7 @@ export const COMMANDS = [
     options: COMMON,
     async run({ args: [given], rest }) {
       const repositoryId = await findRepository(rest, given);
-      const found = await collect(rest.repositories.branches({ repositoryId }));
+      const found = await Array.fromAsync(rest.repositories.branches({ repositoryId }));
       return listing(found, ["COMMIT", "NAME"], ({ name, commit }) => [commit, line(name)], "The repository has no commits yet.");
     },
   }),

@@ -1,10 +1,10 @@
 import type { RestClient, Webhook, WebhookDelivery } from "#sdk";
-import { collect } from "../../collect.ts";
+import { collect } from "../../../shared/collect.ts";
 import { command } from "../../command.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { COMMON } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
-import { oneLine } from "../../style.ts";
+import { oneLine, utcMinute } from "../../style.ts";
 
 const DEFAULT_LIMIT = 20;
 const MAX_PAGE = 200;
@@ -18,7 +18,7 @@ export const COMMANDS = [
     example: "diminuendo webhooks list",
     options: COMMON,
     async run({ rest }) {
-      const found = await collect(rest.webhooks.list());
+      const found = await Array.fromAsync(rest.webhooks.list());
       return listing(found, ["ID", "STATE", "TYPES", "URL"], webhookRow, "No webhooks. Create one with: diminuendo webhooks create");
     },
   }),
@@ -152,7 +152,7 @@ function webhookRow({ id, enabled, disabledReason, failingSince, types, url }: W
 
 function deliveryRow(delivery: WebhookDelivery): string[] {
   const { id, state, type, createdAt } = delivery;
-  return [id, state, type, createdAt.slice(0, 16).replace("T", " "), lastAttemptText(delivery)];
+  return [id, state, type, utcMinute(createdAt), lastAttemptText(delivery)];
 }
 
 function lastAttemptText({ attempts }: WebhookDelivery): string {

@@ -1,6 +1,5 @@
 import type { AuditEntry, RestClient } from "#sdk";
 import type { Options } from "../../arguments.ts";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
 import { UsageError } from "../../errors.ts";
@@ -59,7 +58,7 @@ export const COMMANDS = [
         return {};
       }
       const { limit = DEFAULT_LIMIT } = options;
-      const entries = await collect(newest(rest, filter, limit + 1));
+      const entries = await Array.fromAsync(newest(rest, filter, limit + 1));
       await printTable(entries.slice(0, limit));
       return entries.length > limit ? { note: "There are older entries. Show more with --limit, or all with --csv or --json." } : {};
     },
@@ -79,7 +78,7 @@ async function follow(rest: RestClient, filter: Filter, options: AuditOptions): 
   if (filter.to !== undefined) throw new UsageError("--follow prints new entries. Omit --to.");
   // Read first, so that the stream begins before the first entry that the list lacks.
   const [last] = (await rest.audit.list({ limit: 1 })).body.items;
-  const entries = (await collect(newest(rest, filter, options.limit ?? FOLLOWED))).reverse();
+  const entries = (await Array.fromAsync(newest(rest, filter, options.limit ?? FOLLOWED))).reverse();
   const format = options.json ? undefined : await printTable(entries);
   if (options.json) for (const entry of entries) await printEach(entry);
   if (process.stderr.isTTY) process.stderr.write("Waiting for new entries. Press Ctrl-C to exit.\n");

@@ -2,12 +2,11 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { GatewayStatus, RestClient, Takeover } from "#sdk";
 import { ConnectionLostError, GatewayError } from "#sdk/shared/errors";
 import { waitingTexts } from "../../../shared/worker-labels.ts";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { COMMON, DATA_DIR_OPTION } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
-import { oneLine } from "../../style.ts";
+import { oneLine, utcSecond } from "../../style.ts";
 import { gatewaysNamed } from "./gateway-names.ts";
 
 type Gateways = RestClient["gateways"];
@@ -26,7 +25,7 @@ export const COMMANDS = [
     example: "diminuendo gateways list",
     options: COMMON,
     async run({ rest }) {
-      const found = await collect(rest.gateways.list(PAGE));
+      const found = await Array.fromAsync(rest.gateways.list(PAGE));
       const heads = [
         "NAME",
         "ID",
@@ -51,7 +50,7 @@ export const COMMANDS = [
         gateway.load?.slots ? `${gateway.load.usedSlots}/${gateway.load.slots}` : "-",
         gateway.labels?.join() || "-",
         gateway.version,
-        formatTime(gateway.startedAt),
+        utcSecond(gateway.startedAt),
         gateway.lastBeatAt.slice(11, 19),
         gateway.address ?? "-",
       ]);
@@ -71,7 +70,7 @@ export const COMMANDS = [
       const { gateways } = rest;
       const { kind } = options;
       const owner = name === "" ? {} : { gatewayId: (await running(gateways, name)).id };
-      const found = await collect(gateways.listClaims({ ...PAGE, ...owner, ...(kind === undefined ? {} : { kind }) }));
+      const found = await Array.fromAsync(gateways.listClaims({ ...PAGE, ...owner, ...(kind === undefined ? {} : { kind }) }));
       const heads = ["KIND", "ID", "TENANT", "GATEWAY"];
       return table(found, "Nothing is owned.", heads, (claim) => [claim.kind, claim.id, claim.tenantId ?? "-", claim.owner.name]);
     },
@@ -84,19 +83,19 @@ export const COMMANDS = [
     options: COMMON,
     async run({ args: [name], rest }) {
       const { gateways } = rest;
-      const found = await collect(gateways.listTakeovers(PAGE));
+      const found = await Array.fromAsync(gateways.listTakeovers(PAGE));
       if (name === "") return table(found, "No takeovers.", ["ENDED (UTC)", "NAME", "ID", "CAUSE", "TAKEN OVER BY"], takeoverRow);
       const ended = found.map(({ gateway }) => gateway);
       const [newest] = gatewaysNamed(ended, name);
       if (newest === undefined) throw new CommandError(`No gateway ${name} has ended. List them with: diminuendo gateways takeovers`);
-      const moves = await collect(gateways.listMoves({ ...PAGE, gatewayId: newest.id }));
+      const moves = await Array.fromAsync(gateways.listMoves({ ...PAGE, gatewayId: newest.id }));
       const heads = ["KIND", "ID", "TENANT", "TO", "AT (UTC)"];
       return table(moves, "Nothing was taken over.", heads, (move) => [
         move.kind,
         move.id,
         move.tenantId ?? "-",
         move.to.name,
-        formatTime(move.movedAt),
+        utcSecond(move.movedAt),
       ]);
     },
   }),
@@ -149,7 +148,7 @@ async function whenEnded(gateways: Gateways, { id, address }: GatewayStatus, onT
 
 /** @throws CommandError unless the text names exactly one running gateway */
 async function running(gateways: Gateways, text: string): Promise<GatewayStatus> {
-  const found = gatewaysNamed(await collect(gateways.list(PAGE)), text);
+  const found = gatewaysNamed(await Array.fromAsync(gateways.list(PAGE)), text);
   const [first] = found;
   if (first === undefined) throw new CommandError(`No gateway ${text} is running. List them with: diminuendo gateways list`);
   if (found.length === 1) return first;
@@ -160,14 +159,10 @@ async function running(gateways: Gateways, text: string): Promise<GatewayStatus>
 
 function takeoverRow({ gateway, cause, endedAt, receivers }: Takeover): string[] {
   const takers = receivers.map(({ name, count }) => `${name} (${count})`).join(", ");
-  return [formatTime(endedAt), gateway.name, gateway.id.slice(0, 8), cause, takers || "-"];
+  return [utcSecond(endedAt), gateway.name, gateway.id.slice(0, 8), cause, takers || "-"];
 }
 
 /** Reports items as a table whose cells are safe to print. */
 function table<Item>(items: Item[], none: string, heads: string[], rowOf: (item: Item) => string[]): Result {
   return listing(items, heads, (item) => rowOf(item).map((cell) => oneLine(cell, TEXT_LENGTH)), none);
-}
-
-function formatTime(instant: string): string {
-  return instant.slice(0, 19).replace("T", " ");
 }

@@ -1,11 +1,12 @@
 import type { Job } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
-import { collect } from "../../collect.ts";
+import { collect } from "../../../shared/collect.ts";
+import { counted } from "../../../shared/counted.ts";
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
 import { COMMON } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
-import { oneLine } from "../../style.ts";
+import { oneLine, utcMinute } from "../../style.ts";
 
 const DEFAULT_LIMIT = 20;
 const MAX_PAGE = 200;
@@ -73,7 +74,7 @@ export const COMMANDS = [
         throw new UsageError("Give either the ID of a job, or --type for all dead jobs of a type.");
       if (jobId !== "") return jobResult((await jobs.retry({ jobId })).body);
       const { body } = await jobs.retryAll({ body: { type: type ?? "" } });
-      return { json: body, note: `${body.count === 1 ? "1 job runs" : `${body.count} jobs run`} again.` };
+      return { json: body, note: `${counted(body.count, "job runs", "jobs run")} again.` };
     },
   }),
 ];
@@ -100,7 +101,7 @@ function jobResult(job: Job): Result {
 function jobRow(job: Job): string[] {
   const { id, type, state, createdAt, message, error } = job;
   const details = state === "running" ? `${percent(job)} ${message ?? ""}` : (error ?? message ?? "");
-  return [id, type, state, createdAt.slice(0, 16).replace("T", " "), oneLine(details.trim(), TEXT_LENGTH)];
+  return [id, type, state, utcMinute(createdAt), oneLine(details.trim(), TEXT_LENGTH)];
 }
 
 function percent({ progress }: Job): string {

@@ -1,15 +1,15 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { OwnerInvitation, RestClient, Tenant, TenantPatch } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
+import { counted } from "../../../shared/counted.ts";
 import type { Options } from "../../arguments.ts";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
 import { askToConfirm } from "../../confirmation.ts";
 import { UsageError } from "../../errors.ts";
 import { COMMON } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
-import { oneLine } from "../../style.ts";
+import { oneLine, utcMinute } from "../../style.ts";
 
 const TEXT_LENGTH = 2000;
 /** Interval at which the progress of a purge is read, in ms. */
@@ -38,7 +38,7 @@ export const COMMANDS = [
     },
     async run({ options, rest }) {
       const { state } = options;
-      const found = await collect(rest.tenants.list(state === undefined ? {} : { state }));
+      const found = await Array.fromAsync(rest.tenants.list(state === undefined ? {} : { state }));
       return listing(found, ["ID", "STATE", "MEMBERS", "SESSIONS", "NAME"], tenantRow, "No tenants.");
     },
   }),
@@ -188,11 +188,10 @@ function tenantFacts(tenant: Tenant): string[][] {
 
 function totalsText({ totals }: Tenant): string {
   if (totals === undefined) return "its data cannot be counted";
-  const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? "" : "s"}`;
   const { members, sessions, files, fileBytes } = totals;
   return `${counted(members, "member")}, ${counted(sessions, "session")}, ${counted(files, "file")} (${counted(fileBytes, "byte")})`;
 }
 
 function formatTime(instant: string): string {
-  return `${instant.slice(0, 16).replace("T", " ")} UTC`;
+  return `${utcMinute(instant)} UTC`;
 }

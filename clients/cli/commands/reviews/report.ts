@@ -3,10 +3,9 @@ import { describeFinding, describeFindingRuns, describeReview, isReviewRunning, 
 import { estimateText, rightsText } from "../../../shared/review-terms.ts";
 import { type Result, styleOf } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
-import { harmless, oneLine } from "../../style.ts";
+import { harmless, oneLine, TONE_STYLES } from "../../style.ts";
 
 const LINE_LENGTH = 1100;
-const COLOURS = { good: "green", bad: "red", warning: "yellow", neutral: "dim" } as const;
 
 /** Formats the terms of a review. Pure. */
 export function formatEstimate(estimate: ReviewEstimate, permissions: "ask" | "allow" | "reject" = estimate.permissions): string {
@@ -53,7 +52,7 @@ export function findingResult(finding: Finding): Result {
 function formatFinding(finding: Finding): string {
   const { number, claim, message = finding.test?.onFix?.message } = finding;
   const { label, place, facts } = describeFinding(finding);
-  const title = `${number}. ${styleOf(process.stdout)(COLOURS[label.tone], label.text)}  ${oneLine(place, LINE_LENGTH)}  (${facts.join(", ")})`;
+  const title = `${number}. ${styleOf(process.stdout)(TONE_STYLES[label.tone], label.text)}  ${oneLine(place, LINE_LENGTH)}  (${facts.join(", ")})`;
   return `${title}\n${indented(claim, message && `Not checked: ${message}`)}`;
 }
 

@@ -1,6 +1,5 @@
 import type { Finding, RestClient, Review } from "#sdk";
 import { describeReview, isReviewRunning } from "#sdk/view/review-text";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { isConfirmed } from "../../confirmation.ts";
 import { CommandError, UsageError } from "../../errors.ts";
@@ -68,7 +67,7 @@ export const COMMANDS = [
     async run({ args: [sessionId], rest }) {
       const rowOf = (each: Review) => [shortId(each.id), each.agentType, each.isAutomatic ? "yes" : "no", describeReview(each)];
       return listing(
-        await collect(rest.reviews.list({ sessionId })),
+        await Array.fromAsync(rest.reviews.list({ sessionId })),
         ["ID", "REVIEWER", "AUTOMATIC", "RESULT"],
         rowOf,
         noReviews(sessionId),
@@ -146,7 +145,7 @@ function noReviews(sessionId: string): string {
 
 /** Returns the review whose ID has a prefix; without one, the running or the newest review. @throws CommandError */
 async function findReview(rest: RestClient, sessionId: string, prefix = ""): Promise<Review> {
-  const all = (await collect(rest.reviews.list({ sessionId }))).filter(({ id }) => id.startsWith(prefix.toLowerCase()));
+  const all = (await Array.fromAsync(rest.reviews.list({ sessionId }))).filter(({ id }) => id.startsWith(prefix.toLowerCase()));
   if (prefix !== "" && all.length !== 1)
     throw new CommandError(`${prefix} names ${all.length} reviews. List them with: diminuendo reviews list ${shortId(sessionId)}`);
   const found = all.find(isReviewRunning) ?? all[0];

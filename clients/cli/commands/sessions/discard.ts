@@ -1,4 +1,4 @@
-import type { ChangedFile, ErrorDetail } from "#sdk";
+import type { ErrorDetail } from "#sdk";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { formatPath } from "../../format/changed-files.ts";
@@ -25,8 +25,8 @@ export const COMMANDS = [
       const scope = turnId !== undefined ? "turn" : uncommitted ? "uncommitted" : "branch";
       const request = { sessionId, scope, limit: PAGE_SIZE, ...(turnId === undefined ? {} : { turnId }) } as const;
       const { from, to, items, nextCursor } = (await rest.sessionChanges.list(request)).body;
-      const files: ChangedFile[] = [...items];
-      if (nextCursor !== null) for await (const file of rest.sessionChanges.list({ ...request, cursor: nextCursor })) files.push(file);
+      const files =
+        nextCursor === null ? items : [...items, ...(await Array.fromAsync(rest.sessionChanges.list({ ...request, cursor: nextCursor })))];
       const wanted = given.replace(/^(\.\/)+/, "");
       const file = files.find(({ path, oldPath }) => path === wanted || oldPath === wanted);
       if (file === undefined)
@@ -39,7 +39,7 @@ export const COMMANDS = [
         const { lines: _lines, ...hunk } = found;
         return { hunk };
       };
-      const body = { ...reviewed, ...(options.line === undefined ? {} : await hunkAt(Number(options.line))) };
+      const body = { ...reviewed, ...(options.line === undefined ? {} : await hunkAt(options.line)) };
       const { body: receipt } = await rest.sessionDiscards.create({ sessionId, body });
       return { json: receipt, note: `Discarded. Undo it with: diminuendo sessions undo-discard ${sessionId} ${receipt.discardId}` };
     },
@@ -52,7 +52,7 @@ export const COMMANDS = [
     options: { overwrite: { type: "boolean", about: "first discard later edits of the file that are in the way" }, ...COMMON },
     async run({ args: [sessionId, discardId], options, rest }) {
       const { body: receipt } = await rest.sessionDiscards
-        .undo({ sessionId, discardId, body: { overwrite: options.overwrite === true } })
+        .undo({ sessionId, discardId, body: { overwrite: options.overwrite } })
         .catch((error: Error & { details?: readonly ErrorDetail[] }) => {
           if (!error.details?.some(({ path }) => path === "/body/overwrite")) throw error;
           throw new CommandError(`${error.message} To discard them, add --overwrite.`);

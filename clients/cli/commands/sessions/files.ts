@@ -1,6 +1,5 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { CommandError } from "../../errors.ts";
 import { formatFiles } from "../../format/listings.ts";
@@ -15,7 +14,7 @@ export const COMMANDS = [
     arguments: [SESSION, { name: "FOLDER", isOptional: true }],
     options: COMMON,
     async run({ args: [sessionId, path], rest }) {
-      const entries = await collect(rest.sessionFiles.list({ sessionId, path }));
+      const entries = await Array.fromAsync(rest.sessionFiles.list({ sessionId, path }));
       if (entries.length === 0) return { json: entries, note: "No files." };
       return { json: entries, text: formatFiles(entries, styleOf(process.stdout)) };
     },

@@ -1,5 +1,4 @@
 import type { Project } from "#sdk";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { valuesTable } from "../../format/settings-table.ts";
 import { noteMissingSandbox, readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
@@ -17,7 +16,7 @@ export const COMMANDS = [
     example: "diminuendo projects list",
     options: COMMON,
     async run({ rest }) {
-      const found = await collect(rest.projects.list());
+      const found = await Array.fromAsync(rest.projects.list());
       return listing(
         found,
         ["ID", "AGENT", "NAME", "REPOSITORY"],

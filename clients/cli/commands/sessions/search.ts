@@ -8,7 +8,7 @@ import { memberNames, type NameOf } from "../../format/member-names.ts";
 import { COMMON } from "../../options/shared-options.ts";
 import { readTime } from "../../options/time-option.ts";
 import { styleOf } from "../../output.ts";
-import { harmless, type Style } from "../../style.ts";
+import { harmless, type Style, utcMinute } from "../../style.ts";
 
 type Request = Parameters<RestClient["search"]["find"]>[0];
 
@@ -104,7 +104,7 @@ function hitLines(
   const marked = (pieces: readonly MarkedText[], isTitle: boolean) =>
     pieces.map(({ text, marked }) => (marked ? style("yellow", safe(text)) : isTitle ? style("bold", safe(text)) : safe(text))).join("");
   const kind = role === undefined ? type : `${ORIGINS[activity ?? "message"]} ${role === "agent" ? "the agent" : nameOf(userId ?? "")}`;
-  const facts = [kind, time.slice(0, 16).replace("T", " "), sessionId ?? subject, ...(matchedBy === "meaning" ? ["similar"] : [])];
+  const facts = [kind, utcMinute(time), sessionId ?? subject, ...(matchedBy === "meaning" ? ["similar"] : [])];
   const heading = `${marked(title, true)}  ${style("dim", safe(facts.join(" · ")))}`;
   return snippet.length === 0 ? heading : `${heading}\n  ${marked(snippet, false)}`;
 }

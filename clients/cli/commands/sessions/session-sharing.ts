@@ -7,7 +7,7 @@ import { memberNames, type NameOf } from "../../format/member-names.ts";
 import { VISIBILITY_OPTION } from "../../options/new-session.ts";
 import { COMMON, SESSION } from "../../options/shared-options.ts";
 import type { Result } from "../../output.ts";
-import { harmless } from "../../style.ts";
+import { harmless, utcMinute } from "../../style.ts";
 
 const USER = { name: "USER" };
 
@@ -51,8 +51,7 @@ export const COMMANDS = [
     example: "diminuendo private-sessions list",
     options: COMMON,
     async run({ rest }) {
-      const found: PrivateSession[] = [];
-      for await (const session of rest.privateSessions.list({ limit: 100 })) found.push(session);
+      const found = await Array.fromAsync(rest.privateSessions.list({ limit: 100 }));
       if (found.length === 0) return { json: found, note: "No private sessions." };
       const nameOf = await memberNames(
         rest,
@@ -91,5 +90,5 @@ function privateSessionRow(
   nameOf: NameOf,
 ): string[] {
   const price = cost === null ? "" : harmless(moneyText(cost));
-  return [id, nameOf(createdBy), agentType, updatedAt.slice(0, 16).replace("T", " "), String(inputTokens + outputTokens), price];
+  return [id, nameOf(createdBy), agentType, utcMinute(updatedAt), String(inputTokens + outputTokens), price];
 }

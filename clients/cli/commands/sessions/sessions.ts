@@ -18,7 +18,7 @@ import { readSource } from "../../options/repository-options.ts";
 import { COMMON, OUTPUT_OPTION, SESSION, SOURCE_OPTIONS } from "../../options/shared-options.ts";
 import { printBody, styleOf } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
-import { harmless, oneLine } from "../../style.ts";
+import { harmless, oneLine, utcMinute } from "../../style.ts";
 
 const DEFAULT_LIMIT = 20;
 const SHOWN_MESSAGES = 10;
@@ -211,7 +211,7 @@ function table(sessions: readonly Session[], width = Number.POSITIVE_INFINITY): 
     rowOf(
       process.stdout.isTTY ? shortId(id) : id,
       archived ? "archived" : status,
-      updatedAt.slice(0, 16).replace("T", " "),
+      utcMinute(updatedAt),
       agentType,
       `${visibility === "private" ? "(private) " : ""}${isPersonal ? "(personal) " : ""}${oneLine(name, NAME_LENGTH)}`,
     ),

@@ -6,7 +6,6 @@ import type { Export, Import, RestClient, TransferProblem, UploadedFile } from "
 import { ConnectionLostError, GatewayError } from "#sdk/shared/errors";
 import { sizeText } from "#sdk/view/size-text";
 import { isOpen, positionOf, summaryOf } from "#sdk/view/transfer-text";
-import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
@@ -174,7 +173,7 @@ async function discard(rest: RestClient, { id: fileId }: UploadedFile): Promise<
 }
 
 async function transferResult(ended: Export | Import, pages: AsyncIterable<TransferProblem>, notes: readonly string[]): Promise<Result> {
-  const problems = await collect(pages);
+  const problems = await Array.fromAsync(pages);
   const { state, report, error = "The job was cancelled." } = ended;
   const result = { json: { ...ended, problems }, exitCode: state === "done" && report?.errors === 0 ? EXIT.done : EXIT.failed };
   const style = styleOf(process.stdout);

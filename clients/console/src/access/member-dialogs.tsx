@@ -9,11 +9,11 @@ import { clockTime, counted } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
-import { Field, Form, Problem } from "../ui/form.tsx";
+import { Checkbox, Field, Form, Problem } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 import { roleName } from "../ui/role-name.ts";
 import { SelectField } from "../ui/select-field.tsx";
-import { all, memberLabel, PAGE } from "../ui/use-lists.ts";
+import { memberLabel, PAGE } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { successorsOf } from "./member-rules.ts";
 
@@ -172,7 +172,7 @@ interface RemoveMemberDialogProps {
 export function RemoveMemberDialog({ member, members, roles, person, onRemoved, onClose }: RemoveMemberDialogProps): JSX.Element {
   const { userId } = member;
   const isSelf = userId === person.userId;
-  const holdings = useLoaded(() => all(rest.members.listHoldings({ userId, limit: PAGE })), [userId]);
+  const holdings = useLoaded(() => Array.fromAsync(rest.members.listHoldings({ userId, limit: PAGE })), [userId]);
   const successors = successorsOf(member, members, roles);
   const [successor, setSuccessor] = useState((successors.find((one) => one.userId === person.userId) ?? successors[0])?.userId);
   const [erases, setErases] = useState(false);
@@ -202,7 +202,7 @@ export function RemoveMemberDialog({ member, members, roles, person, onRemoved, 
         ))}
         <li>{isSelf ? "Only somebody else can let you in again." : "Their sessions and files stay."}</li>
       </ul>
-      <Problem message={holdings.problem?.message ?? null} />
+      <Problem message={holdings.problem} />
       {transfers && (
         <SelectField
           label="Who gets the automations and webhooks"
@@ -213,10 +213,10 @@ export function RemoveMemberDialog({ member, members, roles, person, onRemoved, 
         />
       )}
       {!isSelf && (
-        <label class="check">
-          <input type="checkbox" checked={erases} onChange={({ currentTarget }) => setErases(currentTarget.checked)} /> Also erase their
-          account and personal data. This cannot be undone.
-        </label>
+        <Checkbox checked={erases} onChange={setErases}>
+          {" "}
+          Also erase their account and personal data. This cannot be undone.
+        </Checkbox>
       )}
     </ConfirmDialog>
   );

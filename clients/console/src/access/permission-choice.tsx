@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import type { Permission } from "#sdk";
 import { PERMISSION_DESCRIPTIONS } from "../../../../generated/gateway/permissions.ts";
 import { Button } from "../ui/button.tsx";
+import { Checkbox } from "../ui/form.tsx";
 
 const SUBJECT_TITLES: Record<Subject, string> = {
   session: "Sessions",
@@ -58,10 +59,9 @@ function Group({ group: { title, permissions }, chosen }: { group: PermissionGro
         </Button>
       )}
       {permissions.map(({ name, description }) => (
-        <label key={name} class="check">
-          <input type="checkbox" name="permission" value={name} defaultChecked={chosen.has(name)} />
+        <Checkbox key={name} name="permission" value={name} defaultChecked={chosen.has(name)}>
           <span title={name}>{description}</span>
-        </label>
+        </Checkbox>
       ))}
     </fieldset>
   );

@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { chosenTenant } from "../page/tenant.ts";
 import { Button } from "../ui/button.tsx";
-import { Form, Problem, useAction } from "../ui/form.tsx";
+import { Checkbox, Form, Problem, useAction } from "../ui/form.tsx";
 import { SelectField } from "../ui/select-field.tsx";
 import { AuthError, auth, signedInUser } from "./auth-client.ts";
 import { needsSso, type TenantOfPerson, tenants } from "./navigation.ts";
@@ -126,10 +126,9 @@ function ConsentForm({ question, choice, onAllow }: ConsentFormProps): JSX.Eleme
           const isRequired = scope === "session:read";
           const isChosen = isRequired || (choice?.scopes.includes(scope) ?? true);
           return (
-            <label key={scope} class="check">
-              <input type="checkbox" name="scope" value={scope} defaultChecked={isChosen} disabled={isRequired} />
+            <Checkbox key={scope} name="scope" value={scope} defaultChecked={isChosen} disabled={isRequired}>
               {SCOPE_TEXTS[scope] ?? scope}
-            </label>
+            </Checkbox>
           );
         })}
       </fieldset>

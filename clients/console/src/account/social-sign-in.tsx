@@ -41,7 +41,7 @@ export function SocialSignIn({ returnTo = location.href }: { readonly returnTo?:
           Continue with {SERVICE_NAMES[service]}
         </Button>
       ))}
-      {problem !== null && <Problem message={problem} />}
+      <Problem message={problem} />
     </>
   );
 }

@@ -10,7 +10,7 @@ import { usesMcp } from "../gateway/mcp-servers.ts";
 import { rest } from "../gateway/rest.ts";
 import { useIsOperator } from "../gateway/use-may-see.ts";
 import { McpDialog } from "../mcp/mcp-dialog.tsx";
-import { formatDate } from "../page/format.ts";
+import { counted, formatDate } from "../page/format.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { ProgramList } from "../setup/program-list.tsx";
 import { Button } from "../ui/button.tsx";
@@ -19,7 +19,7 @@ import { containsWords } from "../ui/contains-words.ts";
 import { Link } from "../ui/link.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
-import { all, PAGE, useAgents, useListed } from "../ui/use-lists.ts";
+import { PAGE, useAgents, useListed } from "../ui/use-lists.ts";
 import { SignInDialog, SignOutDialog } from "./sign-in-dialogs.tsx";
 
 const KINDS: Readonly<Record<string, string>> = { demo: "Demo", acp: "Program", ensemble: "Language model", podium: "Podium" };
@@ -36,7 +36,7 @@ export function AgentsPage(): JSX.Element {
 
 function Agents(): JSX.Element {
   const isOperator = useIsOperator();
-  const signedIn = useListed(async () => (isOperator ? all(rest.signedInAgents.list({ limit: PAGE })) : []), isOperator);
+  const signedIn = useListed(async () => (isOperator ? Array.fromAsync(rest.signedInAgents.list({ limit: PAGE })) : []), isOperator);
   const list = useAgents();
   const mayManage = may("credential:manage");
   return (
@@ -185,7 +185,7 @@ function agentFacts({ kind, editable, models: [first, ...others] = [], pricing, 
   return [
     KINDS[kind] ?? kind,
     ...(first === undefined ? [] : [first.title]),
-    ...(editable && others.length > 0 ? [others.length === 1 ? "1 other model" : `${others.length} other models`] : []),
+    ...(editable && others.length > 0 ? [counted(others.length, "other model")] : []),
     editable && pricing === undefined ? "billed by its provider" : priceText({ kind, pricing }, first?.pricing),
     ...isolation,
     ...metering,

@@ -1,14 +1,14 @@
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
-import type { ApiKey, AuditEntry } from "#sdk";
+import type { ApiKey } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
-import { attempt } from "../page/problems.ts";
-import { saveFile } from "../page/save-file.ts";
+import { useSettled } from "../page/reloading.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
+import { ExportButton } from "../ui/file-buttons.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { memberLabel, useApiKeys, useMembers } from "../ui/use-lists.ts";
@@ -42,14 +42,14 @@ export function AuditPage(): JSX.Element {
 
 function Audit(): JSX.Element {
   const [filters, change] = useAddress();
-  const request = useSettled(filters);
+  const request = JSON.parse(useSettled(JSON.stringify(auditRequest(filters)), TYPING_MS)) as AuditRequest;
   const { items, problem, isLoading, hasMore, loadMore, reload } = useEntries(request);
   const isFiltered = filterQuery(filters) !== "";
   return (
     <section class="audit">
       <header class="list-header">
         <h2>Audit</h2>
-        <ExportButton request={request} />
+        <ExportButton label="Export as CSV" name="audit.csv" load={() => rest.audit.export({ ...request, format: "csv" })} />
       </header>
       <p class="soft">Who changed what, and what was denied.</p>
       <FilterBar filters={filters} onChange={change} />
@@ -66,7 +66,7 @@ function Audit(): JSX.Element {
         </div>
       )}
       <div aria-busy={isLoading}>
-        {groupByDay(items ?? []).map(({ day, entries }) => (
+        {[...Map.groupBy(items ?? [], ({ time }) => dayName(time))].map(([day, entries]) => (
           <section key={day} class="day">
             <h3>{day}</h3>
             <div class="card rows">
@@ -83,24 +83,6 @@ function Audit(): JSX.Element {
         </Button>
       )}
     </section>
-  );
-}
-
-function ExportButton({ request }: { request: AuditRequest }): JSX.Element {
-  const [isBusy, setBusy] = useState(false);
-  const save = async () => {
-    setBusy(true);
-    try {
-      const { body } = await rest.audit.export({ ...request, format: "csv" });
-      saveFile(await body.blob(), "audit.csv");
-    } finally {
-      setBusy(false);
-    }
-  };
-  return (
-    <Button disabled={isBusy} onClick={() => attempt(save())}>
-      {isBusy ? "Exporting …" : "Export as CSV"}
-    </Button>
   );
 }
 
@@ -122,30 +104,6 @@ function useAddress(): [filters: AuditFilters, change: (changed: Partial<AuditFi
     [],
   );
   return [filters, change];
-}
-
-/** Returns the request for the filters, which changes only when the person has stopped typing. */
-function useSettled(filters: AuditFilters): AuditRequest {
-  const [request, setRequest] = useState(() => auditRequest(filters));
-  const next = JSON.stringify(auditRequest(filters));
-  useEffect(() => {
-    if (next === JSON.stringify(request)) return;
-    const timer = setTimeout(() => setRequest(JSON.parse(next) as AuditRequest), TYPING_MS);
-    return () => clearTimeout(timer);
-  }, [next]);
-  return request;
-}
-
-/** Groups entries, which are in order, by their days. */
-function groupByDay(entries: readonly AuditEntry[]): { day: string; entries: AuditEntry[] }[] {
-  const days: { day: string; entries: AuditEntry[] }[] = [];
-  for (const entry of entries) {
-    const day = dayName(entry.time);
-    const last = days.at(-1);
-    if (last?.day === day) last.entries.push(entry);
-    else days.push({ day, entries: [entry] });
-  }
-  return days;
 }
 
 interface FilterBarProps {

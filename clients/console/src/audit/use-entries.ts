@@ -3,6 +3,7 @@ import type { AuditEntry } from "#sdk";
 import { describeEntry } from "#sdk/view";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
+import { useReloads } from "../page/reloading.ts";
 import type { AuditRequest } from "./filters.ts";
 
 /** Number of entries that are loaded at once. */
@@ -31,7 +32,7 @@ const EMPTY: State = { items: null, cursor: null, problem: null, isLoading: true
 /** Loads entries, and adds new ones as they are written. */
 export function useEntries(request: AuditRequest): Entries {
   const [state, setState] = useState(EMPTY);
-  const [tries, setTries] = useState(0);
+  const [tries, reload] = useReloads(state.problem !== null);
   const key = JSON.stringify(request);
   useEffect(() => {
     const left = new AbortController();
@@ -78,7 +79,7 @@ export function useEntries(request: AuditRequest): Entries {
     );
   };
   const { items, problem, isLoading, cursor } = state;
-  return { items, problem, isLoading, hasMore: cursor !== null, loadMore, reload: () => setTries(tries + 1) };
+  return { items, problem, isLoading, hasMore: cursor !== null, loadMore, reload };
 }
 
 /** Loads the next page that has entries. */

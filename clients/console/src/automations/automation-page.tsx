@@ -8,6 +8,7 @@ import { CopyButton } from "../content/code-block.tsx";
 import { identity, may } from "../gateway/client.ts";
 import { nameInSentence } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
+import { useReloads } from "../page/reloading.ts";
 import { open, route } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
 import { Button } from "../ui/button.tsx";
@@ -29,8 +30,7 @@ import { useRunChanges } from "./use-run-changes.ts";
 export function AutomationPage(): JSX.Element {
   const { value: page } = route;
   const automationId = page.page === "automation" ? page.automationId : "";
-  const [changes, setChanges] = useState(0);
-  const reload = () => setChanges((count) => count + 1);
+  const [changes, reload] = useReloads();
   const { value: automation, problem } = useLoaded(
     async () => (await rest.automations.read({ automationId })).body,
     [automationId, changes],

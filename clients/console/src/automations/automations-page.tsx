@@ -11,7 +11,7 @@ import { ExampleCards } from "../ui/example-cards.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
-import { all, PAGE, useListed } from "../ui/use-lists.ts";
+import { PAGE, useListed } from "../ui/use-lists.ts";
 import { chosenExample, EXAMPLES, type Example } from "./examples.ts";
 import { RunNowButton } from "./run-now-button.tsx";
 import { RunState } from "./run-state.tsx";
@@ -46,7 +46,7 @@ export function AutomationsPage(): JSX.Element {
 const SEARCHED_FROM = 10;
 
 function AutomationList(): JSX.Element {
-  const { value, problem, reload } = useListed(() => all(rest.automations.list({ limit: PAGE })));
+  const { value, problem, reload } = useListed(() => Array.fromAsync(rest.automations.list({ limit: PAGE })));
   const [search, setSearch] = useState("");
   useRunChanges(reload);
   const automations = value ?? [];

@@ -37,19 +37,17 @@ interface RunHistoryProps {
 /** The runs of an automation, newest first. */
 export function RunHistory({ automationId, createdBy, isWorkflow, changes }: RunHistoryProps): JSX.Element {
   const [count, setCount] = useState(SHOWN);
-  const [attempts, setAttempts] = useState(0);
-  const retry = () => setAttempts(attempts + 1);
-  const { value, problem } = useLoaded(() => runsOf(automationId, count), [automationId, count, changes, attempts]);
+  const { value, problem, reload } = useLoaded(() => runsOf(automationId, count), [automationId, count, changes]);
   return (
     <section>
       <h2>History</h2>
-      {problem !== null && <Failure message={problem.message} onRetry={retry} />}
+      {problem !== null && <Failure message={problem.message} onRetry={reload} />}
       {value === null && problem === null && <Skeleton lines={4} />}
       {value !== null && (
         <div class="card rows">
           {value.runs.length === 0 && <p class="soft padded">It has not run yet.</p>}
           {value.runs.map((run) => (
-            <RunRow key={run.id} run={run} createdBy={createdBy} isWorkflow={isWorkflow} onChanged={retry} />
+            <RunRow key={run.id} run={run} createdBy={createdBy} isWorkflow={isWorkflow} onChanged={reload} />
           ))}
         </div>
       )}

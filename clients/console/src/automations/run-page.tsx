@@ -37,13 +37,11 @@ const STEP_STATUSES: Record<StepStatus, string> = {
 export function RunPage(): JSX.Element {
   const { value: page } = route;
   const runId = page.page === "automationRun" ? page.runId : "";
-  const [changes, setChanges] = useState(0);
-  const reload = () => setChanges((count) => count + 1);
-  const { value, problem } = useLoaded(async () => {
+  const { value, problem, reload } = useLoaded(async () => {
     const { body: run } = await rest.automationRuns.read({ runId });
     const { name, createdBy } = (await rest.automations.read({ automationId: run.automationId })).body;
     return { run, name, createdBy };
-  }, [runId, changes]);
+  }, [runId]);
   useRunChanges(reload, value?.run.steps !== undefined && isOpen(value.run));
   if (value === null) {
     return (

@@ -9,7 +9,7 @@ import { ChangedFileCard } from "../review/diff/changed-file.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Skeleton } from "../ui/status.tsx";
-import { all, PAGE } from "../ui/use-lists.ts";
+import { PAGE } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 
 interface AttemptChangesProps {
@@ -41,10 +41,13 @@ export function AttemptChanges({ comparison, from, to }: AttemptChangesProps): J
 }
 
 function Files({ comparison: { id: comparisonId }, from, to }: AttemptChangesProps): JSX.Element {
-  const [tries, setTries] = useState(0);
   const [shown, setShown] = useState(PAGE);
-  const { value: files, problem } = useLoaded(() => all(rest.comparisons.changes({ comparisonId, from, to, limit: PAGE })), [tries]);
-  if (problem !== null) return <Failure message={problem.message} onRetry={() => setTries(tries + 1)} />;
+  const {
+    value: files,
+    problem,
+    reload,
+  } = useLoaded(() => Array.fromAsync(rest.comparisons.changes({ comparisonId, from, to, limit: PAGE })), []);
+  if (problem !== null) return <Failure message={problem.message} onRetry={reload} />;
   if (files === null) return <Skeleton />;
   return (
     <>

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import type { Attempt, Comparison, TestRun } from "#sdk";
 import { describeTestChanges, describeTestRun, describeVerdict } from "#sdk/view";
+import { usageCost } from "../../../shared/cost-text.ts";
 import { summaryOfOthers } from "../composer/main-settings.ts";
 import { offers } from "../composer/task-choices.ts";
 import { Counts } from "../content/counts.tsx";
@@ -13,7 +14,6 @@ import { Button } from "../ui/button.tsx";
 import { entriesOf } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
-import { usageCost } from "../usage/usage-cost.ts";
 import { attemptName, isUnfinished, testsName } from "./comparison-state.ts";
 
 /** Titles of the columns with test results. */

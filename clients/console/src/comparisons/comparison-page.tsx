@@ -9,6 +9,7 @@ import { openSession } from "../gateway/open-session.ts";
 import { rest } from "../gateway/rest.ts";
 import { groups } from "../gateway/sessions.ts";
 import { announce } from "../page/announce.ts";
+import { useReloads } from "../page/reloading.ts";
 import { route } from "../page/router.ts";
 import { TestCommandHint } from "../repositories/test-command-hint.tsx";
 import { WaitingCard } from "../requests/waiting-card.tsx";
@@ -158,8 +159,7 @@ function useRefreshed<Value>(
   isActive: (value: Value) => boolean,
 ): Loaded<Value> & { readonly reload: () => void } {
   const [state, setState] = useState<Loaded<Value>>({ value: null, problem: null });
-  const [reloads, setReloads] = useState(0);
-  const reload = () => setReloads((count) => count + 1);
+  const [reloads, reload] = useReloads(state.problem !== null);
   const isConnected = connection.value === "open";
   useEffect(() => {
     let isCurrent = true;

@@ -53,7 +53,7 @@ function Output({ comparisonId, run, title }: { comparisonId: string; run: TestR
         </p>
       )}
       {message !== undefined && <p>{message}</p>}
-      <Problem message={problem?.message ?? null} />
+      <Problem message={problem} />
       {whole?.outputTruncated && <p class="soft">The command wrote more than was stored.</p>}
       {whole?.output === "" && !isUnfinished(run) && <p class="soft">No output.</p>}
       <TestOutput output={output} />

@@ -13,7 +13,7 @@ import { agents } from "../gateway/agents.ts";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
 import { TestCommandHint } from "../repositories/test-command-hint.tsx";
-import { offeredAgents } from "../shell/features-in-use.ts";
+import { agentChoices } from "../shell/features-in-use.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice, entriesOf } from "../ui/fields.tsx";
@@ -44,13 +44,13 @@ export async function startComparison(sessionId: string, body: NewComparison): P
 export function StartDialog({ draft, agentType, origin, repositoryId, findFiles, onStart, onClose }: StartDialogProps): JSX.Element {
   const [rows, setRows] = useState(() => firstAttempts(agentType));
   const [permissions, setPermissions] = useState<keyof typeof PERMISSION_CHOICES>("ask");
-  const [edits, setEdits] = useState(0);
   const attempts = rows.map(({ attempt }) => attempt);
   const body = { ...origin, attempts };
-  const { value: estimate, problem } = useLoaded(
-    async () => (await rest.comparisons.estimate({ body })).body,
-    [JSON.stringify(body), edits],
-  );
+  const {
+    value: estimate,
+    problem,
+    reload,
+  } = useLoaded(async () => (await rest.comparisons.estimate({ body })).body, [JSON.stringify(body)]);
   const start = ({ text: prompt, attachments }: Message) =>
     onStart({ text: prompt, attempts, permissions, ...(attachments.length > 0 && { attachments: [...attachments] }) });
   return (
@@ -68,9 +68,7 @@ export function StartDialog({ draft, agentType, origin, repositoryId, findFiles,
         onChange={setPermissions}
       />
       <SandboxNote choices={attempts} approves={permissions === "allow"} />
-      {estimate !== null && estimate.testCommand === undefined && (
-        <TestCommandHint repositoryId={repositoryId} onSaved={() => setEdits(edits + 1)} />
-      )}
+      {estimate !== null && estimate.testCommand === undefined && <TestCommandHint repositoryId={repositoryId} onSaved={reload} />}
       <p role="status">
         {estimate === null ? (
           problem === null && "Loading …"
@@ -82,7 +80,7 @@ export function StartDialog({ draft, agentType, origin, repositoryId, findFiles,
         )}{" "}
         {estimate?.testCommand !== undefined && <code>{estimate.testCommand}</code>}
       </p>
-      <Problem message={problem?.message ?? null} />
+      <Problem message={problem} />
       <Composer
         draft={draft}
         placeholder="Describe a task. It keeps running when you close this page."
@@ -123,7 +121,7 @@ function AttemptFields({ rows, onChange }: { rows: readonly AttemptRow[]; onChan
   return (
     <div class="attempt-fields">
       {rows.map(({ key, attempt: { agentType, settings } }, index) => {
-        const choices = offeredAgents(agentType).map((agent) => [agent.agentType, agent.title] as const);
+        const choices = agentChoices(agentType);
         const replace = (attempt: AttemptRow["attempt"]) => onChange(rows.with(index, { key, attempt }));
         const read = (form: HTMLFormElement) =>
           settingsIn(Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value)])));

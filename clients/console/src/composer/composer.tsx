@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from "preact";
-import { useRef, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import type { AgentCommand, Attachment } from "#sdk";
 import { type AttachedFile, attach, attachmentsOf, detach, filesOf, release, retryFailed } from "../gateway/attachments.ts";
 import { connection } from "../gateway/client.ts";
@@ -7,6 +7,8 @@ import { joined, messageOf } from "../page/drafts.ts";
 import { bytes } from "../page/format.ts";
 import { preferences } from "../page/preferences.ts";
 import { Button } from "../ui/button.tsx";
+import { FileButton } from "../ui/file-buttons.tsx";
+import { Problem } from "../ui/form.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Key } from "../ui/key.tsx";
 import { Dot } from "../ui/status.tsx";
@@ -65,7 +67,6 @@ export function Composer({
 }: ComposerProps): JSX.Element {
   const { draft, sending, problem } = messageOf(id);
   const files = filesOf(id);
-  const picker = useRef<HTMLInputElement>(null);
   const [moment, setMoment] = useState<DeliveryMode>("now");
   const isWorking = onStop !== undefined;
   const isEmpty = draft.value.trim() === "" && files.value.length === 0 && !hasContent;
@@ -107,11 +108,7 @@ export function Composer({
 
   return (
     <form class="composer" onSubmit={submit} onKeyDown={press} onDragOver={(event) => event.preventDefault()} onDrop={drop}>
-      {problem.value !== null && (
-        <p class="bad" role="alert">
-          {problem}
-        </p>
-      )}
+      <Problem message={problem.value} />
       {isSending && connection.value !== "open" && (
         <p class="soft sent-later">
           Will be sent when the connection is back: <q>{sending.value?.slice(0, MAX_QUOTE_LENGTH)}</q>
@@ -144,20 +141,9 @@ export function Composer({
         onPaste={paste}
       />
       <div class="controls">
-        <input
-          ref={picker}
-          type="file"
-          multiple
-          hidden
-          onChange={({ currentTarget }) => {
-            add(currentTarget.files ?? []);
-            // Otherwise the same file cannot be chosen again.
-            currentTarget.value = "";
-          }}
-        />
-        <Button variant="icon" aria-label="Add files" title="Add files" onClick={() => picker.current?.click()}>
+        <FileButton variant="icon" aria-label="Add files" title="Add files" input={{ multiple: true }} onFiles={add}>
           <Icon name="attach" size={18} />
-        </Button>
+        </FileButton>
         <div class="message-options">{children}</div>
         <span class="end">
           {isWorking && !isEmpty && files.value.length === 0 && (

@@ -68,8 +68,10 @@ export function MessageField({ draft, placeholder, commands, findFiles, autoFocu
       width = field.current?.clientWidth;
     });
     if (field.current !== null) observer.observe(field.current);
+    // The field also appears when the window gets wider while the person works in the pane.
+    const isInPane = document.activeElement?.matches(".pane:not([hidden]) *");
     // On touch screens the keyboard would cover half of the page.
-    if (autoFocus && matchMedia("(pointer: fine)").matches) field.current?.focus({ preventScroll: true });
+    if (autoFocus && !isInPane && matchMedia("(pointer: fine)").matches) field.current?.focus({ preventScroll: true });
     return () => observer.disconnect();
   }, [draft]);
 

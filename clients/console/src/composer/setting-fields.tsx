@@ -61,7 +61,7 @@ export function SettingFields({ agentType, values, defaults, hasNote = false, on
         </p>
       )}
       {offered !== null && fields.length === 0 && <p class="soft">This agent has no modes or options.</p>}
-      <Problem message={problem?.message ?? null} />
+      <Problem message={problem} />
       {fields.map(({ name, label, usual, choices }) => {
         const usualName = choices.find(([value]) => value === (usuals.get(name) ?? usual))?.[1];
         return (

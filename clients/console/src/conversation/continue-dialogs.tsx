@@ -7,7 +7,7 @@ import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { open, route } from "../page/router.ts";
-import { offeredAgents } from "../shell/features-in-use.ts";
+import { agentChoices } from "../shell/features-in-use.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
@@ -114,7 +114,7 @@ interface AgentChoiceProps {
 }
 
 function AgentChoice({ session, agentType, onChange }: AgentChoiceProps): JSX.Element {
-  const choices = offeredAgents(session.agentType).map((agent) => [agent.agentType, agent.title] as const);
+  const choices = agentChoices(session.agentType);
   return (
     <>
       <Choice label="Agent" value={agentType} choices={choices} onChange={onChange} />

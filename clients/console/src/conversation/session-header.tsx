@@ -1,5 +1,4 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
 import type { Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
@@ -13,12 +12,13 @@ import type { Route } from "../page/routes.ts";
 import { saveFile } from "../page/save-file.ts";
 import type { PaneState } from "../pane/use-pane.ts";
 import { showsSharing } from "../shell/features-in-use.ts";
-import { Button } from "../ui/button.tsx";
+import { IconButton } from "../ui/button.tsx";
 import { EditField } from "../ui/edit-field.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Lazy, lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
+import { useDialog } from "../ui/use-dialog.ts";
 import { clearing } from "./continuing.ts";
 import { DeliveryButton, hasRepository, RepositoryLine } from "./repository-parts.ts";
 import { Elapsed } from "./turn.tsx";
@@ -38,11 +38,7 @@ interface HeaderProps {
 
 /** Name and state of a session, its pages, and what can be done with it. */
 export function SessionHeader({ session, view, changes, pane }: HeaderProps): JSX.Element {
-  const [isRenaming, setRenaming] = useState(false);
-  const [isShowingSkills, setShowingSkills] = useState(false);
-  const [isShowingMcp, setShowingMcp] = useState(false);
-  const [isShowingHosts, setShowingHosts] = useState(false);
-  const [isSharing, setSharing] = useState(false);
+  const { task, show, close: onClose } = useDialog<"name" | "skills" | "mcp" | "hosts" | "sharing">();
   const { id: sessionId, name, agentType, archived } = session;
   const agent = agents.value?.find((one) => one.agentType === agentType);
   return (
@@ -51,13 +47,13 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
         <Icon name="back" size={20} />
       </Link>
       <div class="title">
-        {isRenaming ? (
+        {task === "name" ? (
           <EditField
             label="Name"
             text={name}
             maxLength={SCALARS.SessionName.maxLength}
             onSave={(changed) => attempt(client.renameSession({ sessionId, name: changed }))}
-            onClose={() => setRenaming(false)}
+            onClose={onClose}
           />
         ) : (
           <h1 title={name} dir="auto">
@@ -92,14 +88,14 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
             New conversation
           </MenuItem>
         )}
-        {may("session:write") && <MenuItem onClick={() => setRenaming(true)}>Rename</MenuItem>}
-        {(showsSharing.value || session.visibility === "private") && <MenuItem onClick={() => setSharing(true)}>Who can see it</MenuItem>}
-        {may("skill:read") && <MenuItem onClick={() => setShowingSkills(true)}>Skills</MenuItem>}
+        {may("session:write") && <MenuItem onClick={() => show("name")}>Rename</MenuItem>}
+        {(showsSharing.value || session.visibility === "private") && <MenuItem onClick={() => show("sharing")}>Who can see it</MenuItem>}
+        {may("skill:read") && <MenuItem onClick={() => show("skills")}>Skills</MenuItem>}
         {!archived && may("session:write") && (
           <MenuItem onClick={() => attempt(resetSettings(session))}>Reset the agent's settings</MenuItem>
         )}
-        {usesMcp(agent) && <MenuItem onClick={() => setShowingMcp(true)}>MCP servers</MenuItem>}
-        {agent?.sandbox?.state === "active" && <MenuItem onClick={() => setShowingHosts(true)}>Permitted hosts</MenuItem>}
+        {usesMcp(agent) && <MenuItem onClick={() => show("mcp")}>MCP servers</MenuItem>}
+        {agent?.sandbox?.state === "active" && <MenuItem onClick={() => show("hosts")}>Permitted hosts</MenuItem>}
         <MenuItem onClick={() => attempt(saveExport(session))}>Save as a file</MenuItem>
         {may("session:archive") && (
           <MenuItem onClick={() => attempt(archived ? client.unarchiveSession({ sessionId }) : client.archiveSession({ sessionId }))}>
@@ -112,20 +108,13 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
           </MenuItem>
         )}
       </Menu>
-      <Button
-        variant="icon"
-        class="panel-button"
-        aria-label="Workspace"
-        title="Workspace"
-        aria-expanded={pane.isOpen}
-        onClick={pane.toggle}
-      >
+      <IconButton class="panel-button" label="Workspace" aria-expanded={pane.isOpen} onClick={pane.toggle}>
         <Icon name="panel" size={18} />
-      </Button>
-      {isShowingSkills && <Lazy load={loadSkills} properties={{ sessionId, onClose: () => setShowingSkills(false) }} />}
-      {isSharing && <Lazy load={loadSharing} properties={{ session, onClose: () => setSharing(false) }} />}
-      {isShowingHosts && <Lazy load={loadHosts} properties={{ sessionId, onClose: () => setShowingHosts(false) }} />}
-      {isShowingMcp && <Lazy load={loadMcp} properties={{ owner: { sessionId }, onClose: () => setShowingMcp(false) }} />}
+      </IconButton>
+      {task === "skills" && <Lazy load={loadSkills} properties={{ sessionId, onClose }} />}
+      {task === "sharing" && <Lazy load={loadSharing} properties={{ session, onClose }} />}
+      {task === "hosts" && <Lazy load={loadHosts} properties={{ sessionId, onClose }} />}
+      {task === "mcp" && <Lazy load={loadMcp} properties={{ owner: { sessionId }, onClose }} />}
     </header>
   );
 }

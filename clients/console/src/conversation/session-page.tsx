@@ -21,6 +21,7 @@ import { announce } from "../page/announce.ts";
 import { counted, duration, number, percent } from "../page/format.ts";
 import { paneWidth } from "../page/layout.ts";
 import { attempt } from "../page/problems.ts";
+import { useRecovery, useReloads } from "../page/reloading.ts";
 import { isStepping, open } from "../page/router.ts";
 import type { Route } from "../page/routes.ts";
 import { useShortcuts } from "../page/shortcuts.ts";
@@ -73,8 +74,11 @@ const TWICE_MS = 1000;
 export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
   const { sessionId } = route;
   const session = sessions.value?.get(sessionId)?.session;
+  const [reopenings, reopen] = useReloads();
   // A session that was missing is opened again once the person is invited.
-  const opened = useMemo(() => openSession(sessionId), [sessionId, session === undefined]);
+  const opened = useMemo(() => openSession(sessionId), [sessionId, session === undefined, reopenings]);
+  useRecovery(opened.problem.value !== null, reopen);
+  useRecovery(opened.earlierProblem.value !== null, () => void opened.loadEarlier());
   const view = opened.view.value;
   const versioned = useMemo(() => (view === null ? 0 : fileChanges(view, false).length), [view?.files]);
   const changes = session?.changes?.files ?? versioned;

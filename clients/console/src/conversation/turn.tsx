@@ -1,4 +1,6 @@
 import type { AgentStarting } from "#sdk";
+import { usageCost } from "../../../shared/cost-text.ts";
+import { RETRY_REASONS } from "../../../shared/turn-text.ts";
 import "../styles/turn.css";
 import type { ComponentChildren, JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
@@ -24,7 +26,6 @@ import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { memo } from "../ui/memo.ts";
 import { Dot } from "../ui/status.tsx";
-import { usageCost } from "../usage/usage-cost.ts";
 import { Prompt } from "./prompt.tsx";
 import { Run } from "./run.tsx";
 import type { CallScope } from "./tool.tsx";
@@ -43,8 +44,6 @@ const NEEDS_KEY = /\b(?:key|credential|sign)/;
 
 /** Longer remarks of an agent are folded into one line. */
 const MAX_NOTICE_LENGTH = 200;
-
-const RETRY_REASONS = { overloaded: "The model is overloaded.", rate_limited: "The model's rate limit is reached." };
 
 interface TurnProps {
   readonly turn: TurnView;

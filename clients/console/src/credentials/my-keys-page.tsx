@@ -8,7 +8,7 @@ import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
-import { all, type Listed, PAGE, useAgents, useListed } from "../ui/use-lists.ts";
+import { type Listed, PAGE, useAgents, useListed } from "../ui/use-lists.ts";
 import { CredentialDialog, DeleteCredentialDialog } from "./credential-dialogs.tsx";
 import { usageOf } from "./credential-usage.ts";
 
@@ -29,7 +29,7 @@ export function MyKeysPage(): JSX.Element {
 
 /** Lists the stored keys, and those that agents would use. */
 function Keys({ agents }: { agents: readonly Agent[] }): JSX.Element {
-  const stored = useListed(() => all(rest.personalCredentials.list({ limit: PAGE })));
+  const stored = useListed(() => Array.fromAsync(rest.personalCredentials.list({ limit: PAGE })));
   const { task, show, close, done } = useDialog<{ readonly action: "write" | "delete"; readonly name: string }>(stored.reload);
   const offered = agents.flatMap(({ personalCredentials = [] }) => personalCredentials);
   const names = withOffered(stored, ({ name }) => name, offered);
@@ -88,7 +88,7 @@ function Keys({ agents }: { agents: readonly Agent[] }): JSX.Element {
 
 /** Lists the agent programs, and whether the person has signed in to each. */
 function SignIns({ agents }: { agents: readonly Agent[] }): JSX.Element {
-  const stored = useListed(() => all(rest.personalSignedInAgents.list({ limit: PAGE })));
+  const stored = useListed(() => Array.fromAsync(rest.personalSignedInAgents.list({ limit: PAGE })));
   const { task, show, done } = useDialog<{ readonly action: "in" | "out"; readonly agent: Pick<Agent, "agentType" | "title"> }>(
     stored.reload,
   );

@@ -9,7 +9,7 @@ import { attempt } from "../page/problems.ts";
 import { open } from "../page/router.ts";
 import { baseName } from "../page/tree-rows.ts";
 import { NewTabButton } from "../preview/preview-frame.tsx";
-import { Button } from "../ui/button.tsx";
+import { IconButton } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { useAction } from "../ui/form.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
@@ -80,9 +80,9 @@ export function FileView({ file, view, query, isChangeable }: FileViewProps): JS
         />
         {isPage && <NewTabButton sessionId={sessionId} target={{ path }} />}
         {isEditable && (
-          <Button variant="icon" aria-label="Edit" title="Edit" onClick={edit}>
+          <IconButton label="Edit" onClick={edit}>
             <Icon name="edit" size={15} />
-          </Button>
+          </IconButton>
         )}
         {present !== null && <DownloadButton file={file} />}
         {present !== null && (
@@ -135,8 +135,8 @@ function DownloadButton({ file: { sessionId, path } }: { file: WorkspaceFile }):
     return saved;
   };
   return (
-    <Button variant="icon" aria-label="Download" title="Download" aria-busy={isBusy} onClick={() => isBusy || run(download)}>
+    <IconButton label="Download" aria-busy={isBusy} onClick={() => isBusy || run(download)}>
       {isBusy ? <span class="dot working" /> : <Drawing node={Download} size={15} />}
-    </Button>
+    </IconButton>
   );
 }

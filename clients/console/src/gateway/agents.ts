@@ -6,9 +6,7 @@ export const agents = signal<readonly Agent[] | null>(null);
 
 export async function loadAgents(): Promise<void> {
   const { rest } = await import("./rest.ts");
-  const found: Agent[] = [];
-  for await (const agent of rest.agents.list({ limit: 100 })) found.push(agent);
-  agents.value = found;
+  agents.value = await Array.fromAsync(rest.agents.list({ limit: 100 }));
 }
 
 /** Returns the display name of an agent type. */

@@ -1,5 +1,6 @@
 import { computed, signal } from "@preact/signals";
 import { DiminuendoClient, type Identity, type Permission, type StateChange } from "#sdk";
+import { recoveries } from "../page/reloading.ts";
 import { ROOT, SIGN_IN } from "../page/root.ts";
 import { signInAgain, token } from "./sign-in/token.ts";
 
@@ -31,10 +32,17 @@ let patience: ReturnType<typeof setTimeout> | undefined;
 client.on("authenticated", (event) => {
   identity.value = event.identity;
 });
+const joined = new Set<string>();
+client.on("session_synced", ({ sessionId }) => {
+  if (joined.has(sessionId)) recoveries.value++;
+  joined.add(sessionId);
+});
+
 client.on("state", (change) => {
   if (change.state === "open") {
     clearTimeout(patience);
     patience = undefined;
+    if (connection.value !== "connecting") recoveries.value++;
     connection.value = "open";
     suspension.value = null;
   } else if (change.state === "closed") {

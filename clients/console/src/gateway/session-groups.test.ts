@@ -89,3 +89,16 @@ test("a reviewer is listed only while it waits, is never unread, and is no rival
   expect([groups.needsYou, groups.recent, groups.archived].map(names)).toEqual([["waiting"], ["kept"], []]);
   expect([groups.attempts.size, isUnread(idle, 0)]).toEqual([0, false]);
 });
+
+test("of the idle runs of each automation, all but the latest are earlier ones", () => {
+  const run = (automationId: string, updated: number) => ({ metadata: { automation: { automationId } }, updatedAt: day(updated) });
+  const { earlierRuns } = groupSessions([
+    entry("old", {}, run("hourly", 2)),
+    entry("new", {}, run("hourly", 3)),
+    entry("asks", asked(1), run("hourly", 1)),
+    entry("only", {}, run("daily", 1)),
+    entry("mine"),
+    entry("yours", {}, { metadata: { automation: null } }),
+  ]);
+  expect([...earlierRuns]).toEqual(["old"]);
+});

@@ -27,6 +27,8 @@ export interface SessionGroups {
   readonly byRepository: readonly RepositoryGroup[];
   /** IDs of the attempts that have a rival. One that was kept is a session like any other. */
   readonly attempts: ReadonlySet<string>;
+  /** IDs of the idle sessions of each automation, except the one that has changed last. */
+  readonly earlierRuns: ReadonlySet<string>;
   /** Archived sessions, most recently changed first. */
   readonly archived: readonly SessionActivity[];
 }
@@ -48,6 +50,7 @@ export function groupSessions(entries: readonly SessionActivity[]): SessionGroup
     [...families.values()].flatMap((family) => family.sort((one, other) => byCreation(other, one))),
     groupKey,
   );
+  const runs = Map.groupBy(recent, ({ session }) => automationOf(session) ?? session);
   const newestFirst = shown.toSorted(byCreation);
   return {
     needsYou: entries
@@ -60,6 +63,7 @@ export function groupSessions(entries: readonly SessionActivity[]): SessionGroup
       return members === undefined || newest === undefined ? [] : [{ place: sessionPlace(newest.session), entries: members }];
     }),
     attempts,
+    earlierRuns: new Set([...runs.values()].flatMap((same) => same.slice(1).map(({ session }) => session.id))),
     archived: entries.filter(({ session }) => session.archived && !isReviewer(session)).sort(byChange),
   };
 }
@@ -72,6 +76,11 @@ export function sessionPlace({ source, repository, cwd }: Session): SessionPlace
     return { key: `github:${name.toLowerCase()}`, name, isFolder: false };
   }
   return cwd === undefined ? null : { key: `folder:${cwd}`, name: cwd.split(/[/\\]/).findLast(Boolean) ?? cwd, isFolder: true };
+}
+
+/** Returns the ID of the automation that has created a session; undefined if none has. Pure. */
+export function automationOf({ metadata }: Session): unknown {
+  return Object(metadata["automation"]).automationId;
 }
 
 /** Whether a session has come to rest after the person has last seen it. Pure. @param seenAt Unix milliseconds */

@@ -5,7 +5,7 @@ import { isReviewer } from "../../../shared/review-terms.ts";
 import { oncePerFrame } from "../page/frames.ts";
 import { discardFiles } from "./attachments.ts";
 import { client } from "./client.ts";
-import { groupSessions } from "./session-groups.ts";
+import { automationOf, groupSessions } from "./session-groups.ts";
 import { SessionPages } from "./session-pages.ts";
 
 /** Number of sessions that are loaded at once. */
@@ -22,10 +22,10 @@ export const sessions = computed(() => (watched.value === null ? null : new Map(
 /** The sessions of the list, in its groups. */
 export const groups = computed(() => groupSessions([...(sessions.value?.values() ?? [])]));
 
-/** Sessions that were changed before those that the gateway has sent. */
+/** Sessions that were changed before those that the gateway has sent. Skips further runs of a listed automation. */
 export const older = new SessionPages(
   (cursor) => client.listSessions({ limit: PAGE, ...(cursor === undefined ? {} : { cursor }) }),
-  ({ id }) => !sessions.peek()?.has(id),
+  (session) => !sessions.peek()?.has(session.id) && !isListedAutomation(automationOf(session)),
 );
 /** Archived sessions. The gateway lists them among all others. */
 export const archived = new SessionPages(
@@ -54,6 +54,10 @@ export function watchSessions(): void {
     if (rest.delete(sessionId)) others.value = rest;
     discardFiles(sessionId);
   });
+}
+
+function isListedAutomation(automationId: unknown): boolean {
+  return automationId !== undefined && groups.peek().recent.some(({ session }) => automationOf(session) === automationId);
 }
 
 function reportRequests(before: ReadonlyMap<string, SessionActivity>, after: ReadonlyMap<string, SessionActivity>): void {

@@ -1,5 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { GatewayError } from "#sdk";
+import { collect } from "../../../shared/collect.ts";
+import { useReloads } from "../page/reloading.ts";
 import type { Listed } from "../ui/use-lists.ts";
 
 /** Pause between two requests for a list, in ms. */
@@ -29,14 +31,14 @@ export function useWatched<Item>(
   const [items, setItems] = useState<readonly Item[] | null>(null);
   const [failure, setFailure] = useState<Error | null>(null);
   const [shown, setShown] = useState(step);
-  const [reloads, setReloads] = useState(0);
+  const [reloads, reload] = useReloads(failure !== null);
   useEffect(() => {
     let isCurrent = true;
     let failures = 0;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const load = async () => {
       try {
-        const loaded = document.hidden ? null : await first(list({ limit: Math.min(shown + 1, LARGEST_PAGE) }), shown + 1);
+        const loaded = document.hidden ? null : await collect(list({ limit: Math.min(shown + 1, LARGEST_PAGE) }), shown + 1);
         if (!isCurrent) return;
         failures = 0;
         if (loaded !== null) setItems(loaded);
@@ -59,13 +61,7 @@ export function useWatched<Item>(
     value: items?.slice(0, shown) ?? null,
     problem: items === null ? failure : null,
     staleness: items === null ? null : failure,
-    reload: () => setReloads((count) => count + 1),
+    reload,
     showMore: items !== null && items.length > shown ? () => setShown(shown + step) : null,
   };
-}
-
-async function first<Item>(list: AsyncIterable<Item>, count: number): Promise<Item[]> {
-  const items: Item[] = [];
-  for await (const item of list) if (items.push(item) === count) break;
-  return items;
 }

@@ -20,7 +20,7 @@ import { draftOf } from "../page/drafts.ts";
 import { prefer, preferences } from "../page/preferences.ts";
 import { open } from "../page/router.ts";
 import { DecisionCard } from "../requests/decision-card.tsx";
-import { offeredAgents, showsSharing } from "../shell/features-in-use.ts";
+import { agentChoices, showsSharing } from "../shell/features-in-use.ts";
 import { SessionList } from "../shell/session-list.tsx";
 import { Brand, ConnectionState, PageLinks, SearchField, SettingsLink } from "../shell/sidebar.tsx";
 import { Button } from "../ui/button.tsx";
@@ -149,7 +149,7 @@ function NewTask(): JSX.Element {
               label="Agent"
               title={chosen.description}
               value={chosen.agentType}
-              choices={offeredAgents(chosen.agentType).map(({ agentType, title }) => [agentType, title])}
+              choices={agentChoices(chosen.agentType)}
               onChange={(agent) => prefer({ agent })}
             >
               <span class="soft label">Agent</span>

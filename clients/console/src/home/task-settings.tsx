@@ -13,6 +13,7 @@ import {
 } from "../composer/main-settings.ts";
 import { loadOffer, offers, projectDefaults, taskSettings } from "../composer/task-choices.ts";
 import { Button } from "../ui/button.tsx";
+import { Problem } from "../ui/form.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Lazy } from "../ui/lazy.tsx";
 import { placeMenu } from "../ui/menu.tsx";
@@ -108,11 +109,7 @@ function SettingChip({ agentType, setting, isListed }: SettingChipProps): JSX.El
           <>
             {item(undefined, defaultLabel(usual === undefined ? undefined : nameOfValue(setting, usual)))}
             {choices?.map(({ value, name, description }) => item(value, name, description))}
-            {problem !== null && (
-              <p class="bad" role="alert">
-                {problem}
-              </p>
-            )}
+            <Problem message={problem} />
             {problem === null && !choices?.length && (
               <p class="soft" role="status">
                 {choices === null ? "Asking the agent for its modes and options…" : "This agent offers no choice."}

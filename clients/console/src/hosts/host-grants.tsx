@@ -1,5 +1,4 @@
 import "../styles/host-grants.css";
-import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import type { HostGrant, HostGrantScope, NewHostGrant, SessionHostAccess } from "#sdk";
 import { may } from "../gateway/client.ts";
@@ -8,19 +7,32 @@ import { rest } from "../gateway/rest.ts";
 import { now } from "../page/clock.ts";
 import { ago } from "../page/format.ts";
 import { attempt } from "../page/problems.ts";
+import { useInterval, useWindowFocus } from "../page/reloading.ts";
+import { stored } from "../page/stored.ts";
 import { Button } from "../ui/button.tsx";
-import { type Loaded, useLoaded } from "../ui/use-loaded.ts";
+import { type Loaded, type Reloadable, useLoaded } from "../ui/use-loaded.ts";
 
 export const SCOPE_NAMES: Readonly<Record<HostGrantScope, string>> = { session: "this session", repository: "the repository" };
 
-/** Counts the changes of grants, so that all notices about a host follow them. */
-const changes = signal(0);
-const changed = () => void changes.value++;
+/** Time after which the changes of other people are found, in ms. No event reports them. */
+const POLL_MS = 30_000;
+
+/** Time of the last change in this browser, so that the notices in all its tabs follow at once. */
+const changedAt = stored("console.hostGrants", Number);
+const changed = () => void changedAt.set(Date.now());
+
+/** Loads grants, and keeps them up to date. */
+export function useGrants<Value>(read: () => Promise<Value>, dependencies: readonly unknown[]): Reloadable<Value> {
+  const grants = useLoaded(read, [changedAt.current.value, ...dependencies]);
+  useWindowFocus(grants.reload);
+  useInterval(grants.reload, POLL_MS);
+  return grants;
+}
 
 /** Loads the grants of a session, by default for all hosts. */
 export function useHostAccess(sessionId: string, host?: string): Loaded<SessionHostAccess> {
   const read = async () => (await rest.sessionHostGrants.read({ sessionId, ...(host !== undefined && { host }) })).body;
-  return useLoaded(read, [sessionId, host, changes.value]);
+  return useGrants(read, [sessionId, host]);
 }
 
 export async function permitHost(sessionId: string, body: NewHostGrant): Promise<void> {
@@ -31,15 +43,14 @@ interface GrantProps {
   readonly grant: HostGrant;
   /** Needed for the grant of a session. */
   readonly sessionId?: string;
-  readonly onRevoked?: () => void;
 }
 
 /** The button that revokes a grant. Empty if the person may not. */
-export function RevokeButton({ grant: { id: grantId, host, scope }, sessionId = "", onRevoked = changed }: GrantProps): JSX.Element | null {
+export function RevokeButton({ grant: { id: grantId, host, scope }, sessionId = "" }: GrantProps): JSX.Element | null {
   if (!may(scope === "session" ? "session:write" : "integration:manage")) return null;
   const revoke = () => (scope === "session" ? rest.sessionHostGrants.delete({ sessionId, grantId }) : rest.hostGrants.delete({ grantId }));
   return (
-    <Button size="small" aria-label={`Revoke ${host}`} onClick={() => attempt(revoke().finally(onRevoked))}>
+    <Button size="small" aria-label={`Revoke ${host}`} onClick={() => attempt(revoke().finally(changed))}>
       Revoke
     </Button>
   );

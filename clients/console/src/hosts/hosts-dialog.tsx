@@ -15,7 +15,7 @@ export function HostsDialog({ sessionId, onClose }: { sessionId: string; onClose
   return (
     <Dialog title="Permitted hosts" onClose={onClose}>
       <p class="soft">{reason ?? "Programs in the sandbox can send anything that they can read to a permitted host."}</p>
-      <Problem message={problem?.message ?? null} />
+      <Problem message={problem} />
       {grants.length > 0 && (
         <div class="card rows">
           {grants.map((grant) => (

@@ -6,7 +6,7 @@ import { bytes, clockTime, formatDate } from "../page/format.ts";
 import { Row, Section } from "../settings/row.tsx";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
-import { useAction } from "../ui/form.tsx";
+import { Problem, useAction } from "../ui/form.tsx";
 import { download } from "../uploads/download.ts";
 import { TransferRow } from "./transfer-row.tsx";
 import { SHOWN, useTransfers } from "./use-transfers.ts";
@@ -41,11 +41,7 @@ export function Exports(): JSX.Element {
           </Button>
         </Row>
       ))}
-      {problem !== null && (
-        <p class="bad padded" role="alert">
-          {problem}
-        </p>
-      )}
+      <Problem message={problem} class="padded" />
       {list.problem !== null && <Failure message={list.problem.message} onRetry={list.reload} />}
       {list.value?.map((exported) => (
         <ExportRow key={exported.id} exported={exported} onChanged={list.reload} />

@@ -1,6 +1,6 @@
 import { downloadZip } from "client-zip";
 import type { JSX } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { Import, ImportReport } from "#sdk";
 import { isAgentLog } from "#sdk/view/agent-logs";
 import { rest } from "../gateway/rest.ts";
@@ -8,7 +8,8 @@ import { Row, Section } from "../settings/row.tsx";
 import { Button } from "../ui/button.tsx";
 import { DropArea } from "../ui/drop-area.tsx";
 import { Failure } from "../ui/failure.tsx";
-import { useAction } from "../ui/form.tsx";
+import { FileButton } from "../ui/file-buttons.tsx";
+import { Problem, useAction } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
 import { TransferRow } from "./transfer-row.tsx";
 import { SHOWN, useTransfers } from "./use-transfers.ts";
@@ -18,7 +19,6 @@ export function Imports(): JSX.Element {
   const list = useTransfers(() => rest.imports.list({ limit: SHOWN }));
   const { run, isBusy, problem } = useAction();
   const [upload, setUpload] = useState<{ name: string; fraction: number; stop: AbortController } | null>(null);
-  const picker = useRef<HTMLInputElement>(null);
   const stop = upload?.stop;
   useEffect(() => () => stop?.abort(), [stop]);
   const start = async (fileId: string, dryRun: boolean) => {
@@ -52,19 +52,9 @@ export function Imports(): JSX.Element {
           name="An archive, or your conversations with ChatGPT or Claude"
           description="Drop the archive, conversations.json or a log here."
         >
-          <Button disabled={isBusy} onClick={() => picker.current?.click()}>
+          <FileButton disabled={isBusy} input={{ accept: ".zip,.json,.jsonl,.zst,.gz,.tgz,.tar" }} onFiles={([file]) => take(file)}>
             Choose a file
-          </Button>
-          <input
-            ref={picker}
-            type="file"
-            accept=".zip,.json,.jsonl,.zst,.gz,.tgz,.tar"
-            hidden
-            onChange={({ currentTarget }) => {
-              take(currentTarget.files?.[0]);
-              currentTarget.value = "";
-            }}
-          />
+          </FileButton>
         </Row>
         <LogFolderRow isBusy={isBusy} onPacked={take} />
         {upload !== null && (
@@ -78,11 +68,7 @@ export function Imports(): JSX.Element {
             </Button>
           </div>
         )}
-        {problem !== null && (
-          <p class="bad padded" role="alert">
-            {problem}
-          </p>
-        )}
+        <Problem message={problem} class="padded" />
         {list.problem !== null && <Failure message={list.problem.message} onRetry={list.reload} />}
         {shown?.map((imported) => (
           <ImportRow key={imported.id} imported={imported} onImport={() => start(imported.fileId, false)} onChanged={list.reload} />
@@ -130,10 +116,7 @@ function NextSteps({ sessionIds, suggestedInvitations: people, missingCredential
 /** Lets the person choose the folder of Claude Code or Codex, and packs its logs. */
 function LogFolderRow({ isBusy, onPacked }: { isBusy: boolean; onPacked: (archive: File) => void }): JSX.Element {
   const { run, isBusy: isPacking, problem } = useAction();
-  const picker = useRef<HTMLInputElement>(null);
-  const choose = ({ currentTarget }: { currentTarget: HTMLInputElement }) => {
-    const files = [...(currentTarget.files ?? [])];
-    currentTarget.value = "";
+  const choose = (files: File[]) => {
     run(async () => {
       const archive = await logArchive(files);
       if (archive === null) throw new Error("The folder has no logs of Claude Code or Codex.");
@@ -146,16 +129,11 @@ function LogFolderRow({ isBusy, onPacked }: { isBusy: boolean; onPacked: (archiv
         name="Your history of Claude Code or Codex"
         description="Choose .claude or .codex, hidden in your home folder. Only the logs are uploaded, and the sessions are private."
       >
-        <Button disabled={isBusy || isPacking} onClick={() => picker.current?.click()}>
+        <FileButton disabled={isBusy || isPacking} input={{ webkitdirectory: true }} onFiles={choose}>
           Choose a folder
-        </Button>
-        <input ref={picker} type="file" hidden {...{ webkitdirectory: true }} onChange={choose} />
+        </FileButton>
       </Row>
-      {problem !== null && (
-        <p class="bad padded" role="alert">
-          {problem}
-        </p>
-      )}
+      <Problem message={problem} class="padded" />
     </>
   );
 }

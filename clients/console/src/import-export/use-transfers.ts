@@ -1,6 +1,6 @@
-import { useEffect } from "preact/hooks";
 import type { Export, Import } from "#sdk";
 import { isOpen } from "#sdk/view/transfer-text";
+import { usePolling } from "../page/reloading.ts";
 import { type Listed, useListed } from "../ui/use-lists.ts";
 
 /** Number of exports, and of imports, that are shown. */
@@ -11,10 +11,6 @@ const REFRESH_MS = 700;
 /** Returns the newest exports or imports of the person, and follows those that have not ended. */
 export function useTransfers<View extends Export | Import>(load: () => PromiseLike<{ body: { items: readonly View[] } }>): Listed<View> {
   const list = useListed(async () => (await load()).body.items);
-  useEffect(() => {
-    if (!list.value?.some(isOpen)) return;
-    const timer = setTimeout(list.reload, REFRESH_MS);
-    return () => clearTimeout(timer);
-  }, [list.value]);
+  usePolling(list, list.value?.some(isOpen), REFRESH_MS);
   return list;
 }

@@ -9,7 +9,7 @@ import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
 import { requested } from "../ui/requested.ts";
-import { all, type Listed, PAGE, useListed } from "../ui/use-lists.ts";
+import { type Listed, PAGE, useListed } from "../ui/use-lists.ts";
 
 /** Key of the session from which the person has come to connect a server. */
 const SESSION_KEY = "diminuendo.mcp-session";
@@ -22,7 +22,7 @@ const STATUSES = {
 
 /** Returns the person's connections to the tenant's servers with OAuth. */
 export function useConnections(): Listed<McpConnection> {
-  return useListed(() => all(rest.mcpConnections.list({ limit: PAGE })));
+  return useListed(() => Array.fromAsync(rest.mcpConnections.list({ limit: PAGE })));
 }
 
 export function ConnectionStatus({ status }: Pick<McpConnection, "status">): JSX.Element {

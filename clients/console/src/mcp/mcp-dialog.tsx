@@ -10,7 +10,7 @@ import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
-import { all, PAGE, useListed } from "../ui/use-lists.ts";
+import { PAGE, useListed } from "../ui/use-lists.ts";
 import { ServerForm } from "./server-form.tsx";
 import { TenantServerChoice } from "./tenant-servers.tsx";
 
@@ -106,13 +106,13 @@ function serverListOf(owner: McpOwner): ServerList {
     return {
       description: "The agent can use the tools of these servers. A change starts the agent again for the next turn.",
       changeable: may("session:write") ? "session" : null,
-      load: () => all(rest.sessionMcpServers.list({ ...owner, limit: PAGE })),
+      load: () => Array.fromAsync(rest.sessionMcpServers.list({ ...owner, limit: PAGE })),
       write: (name, body) => rest.sessionMcpServers.write({ ...owner, name, body }),
       remove: (name) => rest.sessionMcpServers.delete({ ...owner, name }),
     };
   }
   const { agentType, isNewSession = false } = owner;
-  const load = () => all(rest.agentMcpServers.list({ agentType, limit: PAGE }));
+  const load = () => Array.fromAsync(rest.agentMcpServers.list({ agentType, limit: PAGE }));
   if (isNewSession) return chosenList(load);
   return {
     description: "All sessions with this agent can use the tools of these servers. Agents receive a change with their next start.",

@@ -3,12 +3,13 @@ import type { TenantMcpServer } from "#sdk";
 import { chosenMcpNames } from "../gateway/mcp-servers.ts";
 import { rest } from "../gateway/rest.ts";
 import { Failure } from "../ui/failure.tsx";
-import { all, type Listed, PAGE, useListed } from "../ui/use-lists.ts";
+import { Checkbox } from "../ui/form.tsx";
+import { type Listed, PAGE, useListed } from "../ui/use-lists.ts";
 import { ConnectionStatus, useConnections } from "./connections.tsx";
 
 /** Returns the MCP servers of the tenant. */
 export function useTenantServers(): Listed<TenantMcpServer> {
-  return useListed(() => all(rest.mcpServers.list({ limit: PAGE })));
+  return useListed(() => Array.fromAsync(rest.mcpServers.list({ limit: PAGE })));
 }
 
 /** Chooses among the tenant's MCP servers for the next new task. A chosen one that was deleted stays, so that it can be cleared. */
@@ -29,11 +30,10 @@ export function TenantServerChoice(): JSX.Element | null {
         const server = servers.find((each) => each.name === name);
         const status = connections?.find((each) => each.name === name)?.status ?? "connected";
         return (
-          <label key={name} class="check">
-            <input type="checkbox" checked={chosen.includes(name)} onChange={() => toggle(name)} />
+          <Checkbox key={name} checked={chosen.includes(name)} onChange={() => toggle(name)}>
             <code>{name}</code> <span class="soft cut">{server?.command ?? server?.origin}</span>
             {status !== "connected" && <ConnectionStatus status={status} />}
-          </label>
+          </Checkbox>
         );
       })}
     </fieldset>

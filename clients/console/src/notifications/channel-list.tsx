@@ -26,8 +26,7 @@ export type ChangeSettings = (
 
 /** The ways by which the gateway reaches the person, each with a test. */
 export function ChannelList({ settings, onChange }: { settings: NotificationSettings; onChange: ChangeSettings }): JSX.Element {
-  const [changes, setChanges] = useState(0);
-  const { value } = useLoaded(async () => ({ ...(await rest.notifications.channels()).body, isPushed: await isPushed() }), [changes]);
+  const { value, reload } = useLoaded(async () => ({ ...(await rest.notifications.channels()).body, isPushed: await isPushed() }), []);
   const { run, isBusy, problem } = useAction();
   const isLocked = isBusy || value === null || !may("config:write");
   const test = (channel: NotificationChannel) => (
@@ -53,7 +52,7 @@ export function ChannelList({ settings, onChange }: { settings: NotificationSett
       try {
         if (isOn) await startPush(value?.pushKey ?? "");
         else await endPush();
-        setChanges(changes + 1);
+        reload();
       } catch (error) {
         setWantsPush(null);
         throw error;

@@ -12,7 +12,7 @@ import { ago } from "../page/format.ts";
 import { attempt } from "../page/problems.ts";
 import { routeAbout } from "../page/subjects.ts";
 import { WaitingCard } from "../requests/waiting-card.tsx";
-import { Button } from "../ui/button.tsx";
+import { Button, IconButton } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Icon } from "../ui/icon.tsx";
@@ -119,9 +119,9 @@ function InboxRow({ item, onArchive }: { item: InboxEntry; onArchive: () => void
         )}
       </div>
       {archivedAt === null && (
-        <Button variant="icon" aria-label={`Archive ${title}`} title={`Archive ${title}`} onClick={onArchive}>
+        <IconButton label={`Archive ${title}`} onClick={onArchive}>
           <Icon name="check" />
-        </Button>
+        </IconButton>
       )}
     </article>
   );
@@ -139,8 +139,7 @@ interface Inbox {
 /** Loads the newest notifications, again whenever the inbox changes. */
 function useInbox(archived: boolean): Inbox {
   const [count, setCount] = useState(PAGE_SIZE);
-  const [tries, setTries] = useState(0);
-  const { value, problem } = useLoaded(async () => {
+  const { value, problem, reload } = useLoaded(async () => {
     const items: InboxEntry[] = [];
     let cursor: string | undefined;
     do {
@@ -149,13 +148,13 @@ function useInbox(archived: boolean): Inbox {
       cursor = body.nextCursor ?? undefined;
     } while (cursor !== undefined && items.length < count);
     return { archived, items, hasMore: cursor !== undefined };
-  }, [archived, count, tries, changes.value]);
+  }, [archived, count, changes.value]);
   const shown = value?.archived === archived ? value : null;
   return {
     items: shown?.items ?? null,
     problem,
     hasMore: shown?.hasMore ?? false,
     loadMore: () => setCount(count + PAGE_SIZE),
-    reload: () => setTries(tries + 1),
+    reload,
   };
 }

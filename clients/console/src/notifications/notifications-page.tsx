@@ -42,12 +42,11 @@ export function NotificationsPage(): JSX.Element {
 }
 
 function Settings(): JSX.Element {
-  const [tries, setTries] = useState(0);
   const [changed, setChanged] = useState<NotificationSettings | null>(null);
-  const { value, problem: failure } = useLoaded(async () => (await rest.notifications.read()).body, [tries]);
+  const { value, problem: failure, reload } = useLoaded(async () => (await rest.notifications.read()).body, []);
   const { run, isBusy, problem } = useAction();
   const settings = changed ?? value;
-  if (failure !== null) return <Failure message={failure.message} onRetry={() => setTries(tries + 1)} />;
+  if (failure !== null) return <Failure message={failure.message} onRetry={reload} />;
   if (settings === null) return <Skeleton lines={6} />;
   const change: ChangeSettings = async (changes) => {
     const body = Object.fromEntries(Object.entries({ ...settings, ...changes }).filter(([, entry]) => entry !== null));

@@ -1,11 +1,13 @@
 import type { JSX } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import type { Job, JobState } from "#sdk";
+import { collect } from "../../../shared/collect.ts";
 import { identity, may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { clockTime, counted, number } from "../page/format.ts";
+import { useInterval } from "../page/reloading.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
@@ -13,7 +15,7 @@ import { Problem, useAction } from "../ui/form.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
 import { requested } from "../ui/requested.ts";
 import { Dot, Skeleton } from "../ui/status.tsx";
-import { type Loaded, useLoaded } from "../ui/use-loaded.ts";
+import { type Reloadable, useLoaded } from "../ui/use-loaded.ts";
 
 /** Names of the states of a job. */
 const STATE_NAMES: Record<JobState, string> = {
@@ -164,32 +166,20 @@ function jobName(type: string): string {
 }
 
 /** Jobs, newest first. */
-interface LoadedJobs extends Loaded<readonly Job[]> {
+interface LoadedJobs extends Reloadable<readonly Job[]> {
   readonly hasMore: boolean;
   readonly loadMore: () => void;
-  readonly reload: () => void;
 }
 
 /** Loads the jobs with a state, or all if it is null. Keeps the list up to date while the page is visible. */
 function useJobs(state: JobState | null): LoadedJobs {
   const [shown, setShown] = useState(PAGE_SIZE);
-  const [loads, setLoads] = useState(0);
-  const reload = () => setLoads((count) => count + 1);
-  const { value, problem } = useLoaded(() => newestJobs(state, shown + 1), [state, shown, loads]);
+  const { value, problem, reload } = useLoaded(
+    () => collect(rest.jobs.list({ limit: Math.min(shown + 1, 200), ...(state && { state }) }), shown + 1),
+    [state, shown],
+  );
   const isBusy = value?.some((job) => job.state === "running" || job.state === "queued") ?? false;
-  useEffect(() => {
-    const timer = setInterval(() => document.visibilityState === "visible" && reload(), isBusy ? BUSY_REFRESH_MS : IDLE_REFRESH_MS);
-    return () => clearInterval(timer);
-  }, [isBusy]);
+  useInterval(reload, isBusy ? BUSY_REFRESH_MS : IDLE_REFRESH_MS);
   const hasMore = (value?.length ?? 0) > shown;
   return { value: value?.slice(0, shown) ?? null, problem, hasMore, loadMore: () => setShown(shown + PAGE_SIZE), reload };
-}
-
-async function newestJobs(state: JobState | null, count: number): Promise<readonly Job[]> {
-  const jobs: Job[] = [];
-  for await (const job of rest.jobs.list({ limit: Math.min(count, 200), ...(state === null ? {} : { state }) })) {
-    jobs.push(job);
-    if (jobs.length === count) break;
-  }
-  return jobs;
 }

@@ -1,3 +1,5 @@
+export { counted } from "../../../shared/counted.ts";
+
 const LANGUAGE = "en";
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;
@@ -55,11 +57,6 @@ export function bytes(size: number): string {
 /** Formats the date of a time as the gateway writes it. */
 export function formatDate(time: string): string {
   return years.format(Date.parse(time));
-}
-
-/** Formats a number with the name of what it counts. */
-export function counted(value: number, one: string, many = `${one}s`): string {
-  return `${number(value)} ${value === 1 ? one : many}`;
 }
 
 /** Formats a share between 0 and 1. */

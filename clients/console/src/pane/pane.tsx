@@ -10,7 +10,7 @@ import { dockHeight, isWide } from "../page/layout.ts";
 import { open } from "../page/router.ts";
 import type { PaneRoute } from "../page/tab-props.ts";
 import { pendingComments } from "../review/comments/line-comments.ts";
-import { Button } from "../ui/button.tsx";
+import { IconButton } from "../ui/button.tsx";
 import { CANNOT_BE_SHOWN, ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Drawing } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
@@ -88,9 +88,9 @@ export function Pane({ session, view, pane: { isOpen, isCovering, visited }, cha
 function DockButton({ name, isDocked, onClick }: { name: string; isDocked: boolean; onClick: () => void }): JSX.Element {
   const label = isDocked ? `Show ${name} in full height` : `Show ${name} below`;
   return (
-    <Button variant="icon" class="dock-button" aria-label={label} title={label} onClick={onClick}>
+    <IconButton class="dock-button" label={label} onClick={onClick}>
       <Drawing node={isDocked ? Maximize : PanelBottom} size={15} />
-    </Button>
+    </IconButton>
   );
 }
 

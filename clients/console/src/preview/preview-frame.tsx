@@ -1,11 +1,11 @@
 import "../styles/preview.css";
 import ExternalLink from "lucide/dist/esm/icons/external-link.mjs";
 import type { JSX } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import type { NewSessionPreview } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
-import { Button } from "../ui/button.tsx";
+import { IconButton } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Drawing } from "../ui/icon.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -26,11 +26,10 @@ async function linkTo({ sessionId, target }: PreviewProps): Promise<string> {
 
 /** A port or a file of a session, on its own origin. @param revision loads it again when it changes */
 export function PreviewFrame({ title, revision, ...preview }: PreviewProps & { title: string; revision: unknown }): JSX.Element {
-  const [tries, setTries] = useState(0);
-  const { value: url, problem } = useLoaded(() => linkTo(preview), [JSON.stringify(preview), revision, tries]);
+  const { value: url, problem, reload } = useLoaded(() => linkTo(preview), [JSON.stringify(preview), revision]);
   const frame = useRef<HTMLIFrameElement>(null);
   useEffect(() => (frame.current === null ? undefined : guardTyping(frame.current)), [url]);
-  if (problem !== null) return <Failure message={problem.message} onRetry={() => setTries(tries + 1)} />;
+  if (problem !== null) return <Failure message={problem.message} onRetry={reload} />;
   if (url === null) return <Skeleton lines={4} />;
   // A new address in the same element would add to the browser's history.
   return (
@@ -42,9 +41,9 @@ export function PreviewFrame({ title, revision, ...preview }: PreviewProps & { t
 export function NewTabButton(preview: PreviewProps): JSX.Element {
   const openTab = async () => void window.open(await linkTo(preview), "_blank", "noreferrer");
   return (
-    <Button variant="icon" aria-label="Open in a new tab" title="Open in a new tab" onClick={() => attempt(openTab())}>
+    <IconButton label="Open in a new tab" onClick={() => attempt(openTab())}>
       <Drawing node={ExternalLink} size={15} />
-    </Button>
+    </IconButton>
   );
 }
 

@@ -2,11 +2,12 @@ import RotateCw from "lucide/dist/esm/icons/rotate-cw.mjs";
 import type { JSX } from "preact";
 import { useMemo, useRef, useState } from "preact/hooks";
 import { type PreviewPlace, placeOfInput, placeOfQuery, previewQuery } from "../page/preview-place.ts";
+import { useReloads } from "../page/reloading.ts";
 import { addressOf, open } from "../page/router.ts";
 import type { TabProps } from "../page/tab-props.ts";
 import { ProcessNotices } from "../terminal/process-notices.tsx";
 import { useProcesses } from "../terminal/use-processes.ts";
-import { Button } from "../ui/button.tsx";
+import { IconButton } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -17,7 +18,7 @@ import { RunPanel } from "./run-panel.tsx";
 export function PreviewTab({ session, view, route }: TabProps): JSX.Element {
   const { id: sessionId } = session;
   const { processes, ports, failure, reload } = useProcesses(sessionId);
-  const [reloads, setReloads] = useState(0);
+  const [reloads, reloadFrame] = useReloads();
   const [isPanelWanted, setPanelWanted] = useState(false);
   // A route that the browser has opened has its query only in the address.
   const query = useMemo(() => route.query ?? (addressOf(route) === location.pathname ? location.search : ""), [route]);
@@ -26,25 +27,19 @@ export function PreviewTab({ session, view, route }: TabProps): JSX.Element {
   const starts = useRestarts(processes === null || place === null ? null : ports.includes(place.port));
   const go = (next: PreviewPlace) => {
     open({ page: "preview", sessionId, query: previewQuery(next) }, true);
-    setReloads(reloads + 1);
+    reloadFrame();
   };
   return (
     <section class="preview" aria-label="Preview">
       <div class="preview-bar">
-        <Button variant="icon" aria-label="Reload the preview" title="Reload the preview" onClick={() => setReloads(reloads + 1)}>
+        <IconButton label="Reload the preview" onClick={reloadFrame}>
           <Drawing node={RotateCw} size={14} />
-        </Button>
+        </IconButton>
         <Address place={place} ports={ports} onGo={go} />
         {ports.length > 0 && (
-          <Button
-            variant="icon"
-            aria-label="Command and output"
-            title="Command and output"
-            aria-expanded={isPanelWanted}
-            onClick={() => setPanelWanted(!isPanelWanted)}
-          >
+          <IconButton label="Command and output" aria-expanded={isPanelWanted} onClick={() => setPanelWanted(!isPanelWanted)}>
             <Icon name="terminal" size={15} />
-          </Button>
+          </IconButton>
         )}
         {place !== null && <NewTabButton sessionId={sessionId} target={place} />}
       </div>

@@ -6,7 +6,7 @@ import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { rest } from "../gateway/rest.ts";
 import { askAgent } from "../review/ask-agent.ts";
 import { Button } from "../ui/button.tsx";
-import { Problem, useAction } from "../ui/form.tsx";
+import { Checkbox, Problem, useAction } from "../ui/form.tsx";
 import { Drawing } from "../ui/icon.tsx";
 import { lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
@@ -83,10 +83,9 @@ export function RunPanel({ session, processes, isListening, revision }: RunPanel
           {isRunning && <Button onClick={() => run(stop)}>Stop</Button>}
         </div>
         {isEdited && repository !== null && (
-          <label class="check">
-            <input type="checkbox" checked={saves} onChange={() => setSaves(!saves)} />
+          <Checkbox checked={saves} onChange={setSaves}>
             Save for all sessions of {repository.name}
-          </label>
+          </Checkbox>
         )}
         <RunState sessionId={sessionId} command={known} process={last} isListening={isListening} />
         <Problem message={problem} />

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import type { Repository } from "#sdk";
 import { lacksSandbox, unsandboxedText } from "../../../shared/sandbox-notes.ts";
 import { rest } from "../gateway/rest.ts";
-import { offeredAgents } from "../shell/features-in-use.ts";
+import { agentChoices, offeredAgents } from "../shell/features-in-use.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Field, Form } from "../ui/form.tsx";
@@ -22,7 +22,7 @@ export function AutoReviewDialog({
   onClose,
 }: AutoReviewDialogProps): JSX.Element {
   const [agentType, setAgentType] = useState(autoReview?.agentType ?? "");
-  const choices = offeredAgents(agentType).map((agent) => [agent.agentType, agent.title] as const);
+  const choices = agentChoices(agentType);
   const exposed = offeredAgents(agentType).filter((agent) => agent.agentType === agentType && lacksSandbox(agent));
   const submit = async ({ rounds, cost = "" }: Readonly<Record<string, string>>) => {
     const settings = { agentType, maxRounds: Number(rounds), ...(cost.trim() !== "" && { maxCost: cost.trim() }) };

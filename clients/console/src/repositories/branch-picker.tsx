@@ -6,7 +6,7 @@ import { rest } from "../gateway/rest.ts";
 import { ChipSelect } from "../ui/chip-select.tsx";
 import { Drawing } from "../ui/icon.tsx";
 import { lazy } from "../ui/lazy.tsx";
-import { all, PAGE } from "../ui/use-lists.ts";
+import { PAGE } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { choice, choose } from "./source-choice.ts";
 
@@ -21,7 +21,7 @@ export function BranchPicker({ repository }: { repository: Repository }): JSX.El
   const { ref, pullRequest } = choice.value;
   const [isAsking, setIsAsking] = useState(false);
   const { value: branches } = useLoaded(
-    async () => (state === "ready" ? all(rest.repositories.branches({ repositoryId, includeRemote: true, limit: PAGE })) : []),
+    async () => (state === "ready" ? Array.fromAsync(rest.repositories.branches({ repositoryId, includeRemote: true, limit: PAGE })) : []),
     [state],
   );
   const names = new Set([

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
-import { useEffect } from "preact/hooks";
 import type { Repository } from "#sdk";
+import { usePolling } from "../page/reloading.ts";
 
 /** Time between two reads of the progress, in ms. No event reports it. */
 const MIRRORING_POLL_MS = 1000;
@@ -19,9 +19,9 @@ export function MirrorState({ repository: { state, progress = 0, message } }: { 
 
 /** Calls `reload` after each new list for as long as one of its repositories is being mirrored. */
 export function useMirroring(repositories: readonly Repository[] | null, reload: () => void): void {
-  useEffect(() => {
-    if (!repositories?.some(({ state }) => state === "mirroring")) return;
-    const timer = setTimeout(reload, MIRRORING_POLL_MS);
-    return () => clearTimeout(timer);
-  }, [repositories]);
+  usePolling(
+    { value: repositories, reload },
+    repositories?.some(({ state }) => state === "mirroring"),
+    MIRRORING_POLL_MS,
+  );
 }

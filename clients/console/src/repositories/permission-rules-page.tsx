@@ -11,11 +11,11 @@ import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
-import { all, PAGE, useListed } from "../ui/use-lists.ts";
+import { PAGE, useListed } from "../ui/use-lists.ts";
 
 /** The commands and tools that the person has always allowed. */
 export function PermissionRulesPage(): JSX.Element {
-  const rules = useListed(() => all(rest.permissionRules.list({ limit: PAGE })));
+  const rules = useListed(() => Array.fromAsync(rest.permissionRules.list({ limit: PAGE })));
   const withdraw = ({ id: ruleId }: PermissionRule) => attempt(rest.permissionRules.delete({ ruleId }).finally(rules.reload));
   return (
     <SettingsFrame>

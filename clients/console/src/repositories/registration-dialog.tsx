@@ -12,7 +12,7 @@ import { Field, Form } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
 import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
-import { all, PAGE, useCredentials } from "../ui/use-lists.ts";
+import { PAGE, useCredentials } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { WorkerLabelsField } from "../ui/worker-labels-field.tsx";
 
@@ -122,7 +122,7 @@ function FolderField({ name }: { name: string }): JSX.Element {
   const frame = useRef<HTMLFieldSetElement>(null);
   const opened = trail.at(-1);
   const { value, problem } = useLoaded(
-    () => all(rest.folders.list({ limit: PAGE, ...(opened === undefined ? {} : { path: opened }) })),
+    () => Array.fromAsync(rest.folders.list({ limit: PAGE, ...(opened === undefined ? {} : { path: opened }) })),
     [opened],
   );
   // Hidden folders can still be typed.

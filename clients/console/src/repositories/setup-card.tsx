@@ -9,7 +9,7 @@ import { saveFile } from "../page/save-file.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
-import { Problem, useAction } from "../ui/form.tsx";
+import { Checkbox, Problem, useAction } from "../ui/form.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { requested } from "../ui/requested.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -133,10 +133,9 @@ function SetupForm({ repository, proposal, onDone, children }: SetupFormProps): 
         </p>
       ))}
       {!isInvalid && (isEditing || proposal?.file !== "diminuendo.json") && (
-        <label class="check">
-          <input type="checkbox" name="inFile" />
+        <Checkbox name="inFile">
           {kind === "folder" ? "Also store in diminuendo.json, for my team" : "Also download as diminuendo.json, for my team"}
-        </label>
+        </Checkbox>
       )}
       <Problem message={problem} />
       <div class="list-actions">

@@ -9,6 +9,7 @@ import { may } from "../gateway/client.ts";
 import { chosenRepository, hasGithub, repositoryName } from "../gateway/repositories.ts";
 import { messageOf } from "../page/drafts.ts";
 import { counted } from "../page/format.ts";
+import { useRecovery, useWindowFocus } from "../page/reloading.ts";
 import { Button } from "../ui/button.tsx";
 import { ChipSelect } from "../ui/chip-select.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
@@ -36,13 +37,10 @@ interface SourceBarProps {
 /** The repository and the branch that a new task begins with. */
 export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
   const { task: dialog, show, close } = useDialog<"github" | "registration">();
-  useEffect(() => {
-    const reload = () => void reloadOffered();
-    reload();
-    // The person may return from their editor with other uncommitted files.
-    addEventListener("focus", reload);
-    return () => removeEventListener("focus", reload);
-  }, []);
+  const reload = () => void reloadOffered();
+  useEffect(reload, []);
+  useWindowFocus(reload);
+  useRecovery(sourceProblem.value !== null, reload);
   const repository = chosen.value;
   useMirroring(repository?.state === "mirroring" ? offered.value : null, reloadOffered);
   const repositories = offered.value ?? [];

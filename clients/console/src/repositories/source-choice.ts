@@ -4,7 +4,7 @@ import { connected } from "../gateway/reconnection.ts";
 import { chosenRepository } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
 import { SIGN_IN } from "../page/root.ts";
-import { all, PAGE } from "../ui/use-lists.ts";
+import { PAGE } from "../ui/use-lists.ts";
 
 const KEY = "console.source";
 /** Parameter of the start page that names a repository. The command `diminuendo` opens such an address. */
@@ -95,7 +95,7 @@ export async function sourceOfTask(prompt: string): Promise<Pick<NewSession, "so
 
 async function load(): Promise<void> {
   await connected();
-  const listed = await all(rest.repositories.list({ limit: PAGE }));
+  const listed = await Array.fromAsync(rest.repositories.list({ limit: PAGE }));
   proposeFolder(listed);
   const folder = listed.find(({ id, kind }) => id === choice.value.repositoryId && kind === "folder");
   const counted = folder && (await rest.repositories.read({ repositoryId: folder.id })).body;

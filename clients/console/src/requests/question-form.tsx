@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useId, useMemo, useState } from "preact/hooks";
 import type { QuestionRequested } from "#sdk";
 import { Button } from "../ui/button.tsx";
+import { Checkbox } from "../ui/form.tsx";
 import type { Answering } from "./answering.ts";
 import { type FormField, formFields, readForm } from "./form-fields.ts";
 
@@ -116,11 +117,10 @@ function SchemaField({ field, value, onChange }: SchemaFieldProps): JSX.Element 
   };
   if (control.kind === "boolean") {
     return (
-      <label class="check">
-        <input type="checkbox" checked={value === "true"} onChange={({ currentTarget }) => onChange(currentTarget.checked ? "true" : "")} />
+      <Checkbox checked={value === "true"} onChange={(isChecked) => onChange(isChecked ? "true" : "")}>
         {label}
         {description !== null && <span class="soft">{description}</span>}
-      </label>
+      </Checkbox>
     );
   }
   if (control.kind === "checks") return <Checks field={field} choices={control.choices} value={value} onChange={onChange} />;
@@ -149,14 +149,9 @@ function Checks({ field, choices, value, onChange }: SchemaFieldProps & { choice
       <legend>{field.label}</legend>
       {field.description !== null && <span class="soft">{field.description}</span>}
       {choices.map(({ title }, index) => (
-        <label key={title} class="check">
-          <input
-            type="checkbox"
-            checked={chosen.has(String(index))}
-            onChange={({ currentTarget }) => change(String(index), currentTarget.checked)}
-          />
+        <Checkbox key={title} checked={chosen.has(String(index))} onChange={(isChecked) => change(String(index), isChecked)}>
           {title}
-        </label>
+        </Checkbox>
       ))}
     </fieldset>
   );

@@ -10,6 +10,7 @@ import { announce } from "../page/announce.ts";
 import { isStepping } from "../page/router.ts";
 import { useShortcuts } from "../page/shortcuts.ts";
 import { ErrorBoundary } from "../ui/error-boundary.tsx";
+import { Problem } from "../ui/form.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { lazy } from "../ui/lazy.tsx";
 import { useAnswering } from "./answering.ts";
@@ -44,7 +45,7 @@ export function RequestCard({ request }: { request: PendingRequest }): JSX.Eleme
     const { activeElement } = document;
     const isInField = activeElement instanceof HTMLTextAreaElement;
     const isTyping = isInField ? activeElement.value !== "" : activeElement instanceof HTMLInputElement;
-    if (isTyping) return;
+    if (isTyping || activeElement?.matches(".xterm *, [contenteditable]")) return;
     wasInField.current = isInField;
     const { current } = card;
     current?.focus({ preventScroll: true });
@@ -66,11 +67,7 @@ export function RequestCard({ request }: { request: PendingRequest }): JSX.Eleme
         {subject !== null && <Permission subject={subject} />}
         {may("session:write") ? answers(request, answering) : <p class="soft">Members can answer this.</p>}
       </ErrorBoundary>
-      {answering.problem !== null && (
-        <p class="bad" role="alert">
-          {answering.problem}
-        </p>
-      )}
+      <Problem message={answering.problem} />
     </section>
   );
 }

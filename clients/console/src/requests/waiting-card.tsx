@@ -4,6 +4,7 @@ import { visibleText } from "../content/visible-text.tsx";
 import { may } from "../gateway/client.ts";
 import { now } from "../page/clock.ts";
 import { ago, counted } from "../page/format.ts";
+import { Problem } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
 import { useAnswering } from "./answering.ts";
 import { isBrief } from "./excerpt.ts";
@@ -42,11 +43,7 @@ function Card({ session, request, more }: { session: Session; request: PendingRe
         </div>
       )}
       {more > 0 && <p class="soft">{counted(more, "more request waits", "more requests wait")}</p>}
-      {answering.problem !== null && (
-        <p class="bad" role="alert">
-          {answering.problem}
-        </p>
-      )}
+      <Problem message={answering.problem} />
     </article>
   );
 }

@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import type { SearchPage } from "#sdk";
+import { useReloads } from "../page/reloading.ts";
 import type { SearchRequest } from "./filters.ts";
 
 /** Time without a key after which the gateway is asked, in ms. */
@@ -24,7 +25,7 @@ type Answer = Pick<Search, "page" | "problem"> & { readonly key: string };
 export function useSearch(request: SearchRequest | null): Search {
   const key = JSON.stringify(request);
   const [answer, setAnswer] = useState<Answer>({ key: "null", page: null, problem: null });
-  const [attempts, setAttempts] = useState(0);
+  const [attempts, retry] = useReloads(answer.problem !== null);
   useEffect(() => {
     if (request === null) return setAnswer({ key, page: null, problem: null });
     let isCurrent = true;
@@ -49,7 +50,7 @@ export function useSearch(request: SearchRequest | null): Search {
     const { items, nextCursor } = await find({ ...request, cursor: page.nextCursor });
     setAnswer((now) => (now === answer ? { ...now, page: { ...page, items: [...page.items, ...items], nextCursor } } : now));
   };
-  return { ...answer, isOutdated: answer.key !== key, retry: () => setAttempts(attempts + 1), loadMore };
+  return { ...answer, isOutdated: answer.key !== key, retry, loadMore };
 }
 
 async function find(request: SearchRequest): Promise<SearchPage> {

@@ -31,7 +31,7 @@ export function RetentionDialog({ policy, automationId, onSave, onClose }: Reten
       onClose={onClose}
     >
       <p>{policyText(policy)}</p>
-      <Problem message={problem?.message ?? null} />
+      <Problem message={problem} />
       {preview === null ? problem === null && <Skeleton lines={3} /> : <p role="status">{previewText(preview)}</p>}
       {preview !== null && preview.sessions.length > 0 && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard has to scroll it

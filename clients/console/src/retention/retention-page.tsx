@@ -28,7 +28,7 @@ function TenantRetention(): JSX.Element {
       <p class="soft">
         Applies once a day to all sessions, also private ones. Deleting is permanent, and includes work that was not pushed.
       </p>
-      <Problem message={problem?.message ?? null} />
+      <Problem message={problem} />
       {value !== null && <PolicyForm initial={value} />}
     </section>
   );

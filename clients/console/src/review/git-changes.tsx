@@ -12,7 +12,7 @@ import { counted } from "../page/format.ts";
 import { prefer, preferences } from "../page/preferences.ts";
 import { open } from "../page/router.ts";
 import type { TabProps } from "../page/tab-props.ts";
-import { Button } from "../ui/button.tsx";
+import { Button, IconButton } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -100,15 +100,13 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
           {turn === undefined && isOfTurn && <option value={scope} label="An earlier turn" />}
         </optgroup>
       </select>
-      <Button
-        variant="icon"
-        aria-label="Hide changes of whitespace"
-        title="Hide changes of whitespace"
+      <IconButton
+        label="Hide changes of whitespace"
         aria-pressed={ignoreWhitespace}
         onClick={() => prefer({ ignoreWhitespace: !ignoreWhitespace })}
       >
         <Drawing node={Pilcrow} size={15} />
-      </Button>
+      </IconButton>
     </>
   );
   const draw = (file: ChangedFile) =>
@@ -155,9 +153,9 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
               Rewind this turn
             </Button>
           )}
-          <Button variant="icon" aria-label="Refresh" title="Refresh" onClick={reload}>
+          <IconButton label="Refresh" onClick={reload}>
             <Drawing node={RotateCw} size={14} />
-          </Button>
+          </IconButton>
         </header>
         {failure}
         {shown === null && problem === null && <Skeleton lines={6} />}

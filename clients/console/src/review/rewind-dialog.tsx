@@ -49,7 +49,7 @@ export function RewindDialog({ session, view, turn, onClose }: RewindDialogProps
         <p class="warning">This changes the files in your own folder {session.cwd}, including your edits since then.</p>
       )}
       {preview !== null && <Effects preview={preview} isInPlace={session.inPlace === true} />}
-      <Problem message={unknown?.message ?? null} />
+      <Problem message={unknown} />
     </ConfirmDialog>
   );
 }

@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { ChangedFilePage, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { rest } from "../gateway/rest.ts";
+import { useReloads, useWindowFocus } from "../page/reloading.ts";
 import type { Loaded } from "../ui/use-loaded.ts";
 
 /** The files that are compared. A turn is named by `turn` and its ID, an earlier state by `since` and its checkpoint. */
@@ -90,16 +91,11 @@ function progressOf({ activeTurn, requests }: SessionView): string {
 export function useChanges(session: Session, view: SessionView, scope: Scope, ignoreWhitespace: boolean, visit: object | null): Changes {
   // Archiving stops the checkpoint of a review that is being read.
   const { id: sessionId, archived } = session;
-  const [reloads, setReloads] = useState(0);
-  const reload = () => setReloads((earlier) => earlier + 1);
   const [loaded, setLoaded] = useState<Loaded<Review>>({ value: null, problem: null });
+  const [reloads, reload] = useReloads(loaded.problem !== null);
   const known = useRef<Review | null>(null);
   const running = useRef<Promise<unknown>>(Promise.resolve());
-  useEffect(() => {
-    // The person may return from an editor that has changed the files.
-    addEventListener("focus", reload);
-    return () => removeEventListener("focus", reload);
-  }, []);
+  useWindowFocus(reload);
   const turns = `${view.turns.length} ${view.activeTurn === null}`;
   const causes = useRef<readonly unknown[]>([]);
   if (visit !== null)

@@ -3,7 +3,7 @@ import { useMemo } from "preact/hooks";
 import type { ConversationStarted, ProcessStarted } from "#sdk";
 import { processOf, type TurnView, type WorkspaceEvent } from "#sdk/view";
 import { updateText } from "../../../shared/branch-text.ts";
-import { lossText } from "../../../shared/loss-text.ts";
+import { lossText } from "../../../shared/turn-text.ts";
 import { Terminal } from "../content/terminal.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { agentTitle } from "../gateway/agents.ts";

@@ -3,6 +3,7 @@ import { SandboxNote } from "../composer/sandbox-note.tsx";
 import { may } from "../gateway/client.ts";
 import { Button } from "../ui/button.tsx";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";
+import { Checkbox } from "../ui/form.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { useAgents } from "../ui/use-lists.ts";
 import { type AgentDraft, type EventDraft, NEW_EVENT } from "./draft.ts";
@@ -60,14 +61,14 @@ export function EventsField({
               onInput={({ currentTarget }) => change({ schema: currentTarget.value })}
             />
           </label>
-          <label class="check">
-            <input type="checkbox" checked={backendOnly} onChange={() => change({ backendOnly: !backendOnly })} /> Backend only: sent by
-            agents and by those who manage the room
-          </label>
-          <label class="check">
-            <input type="checkbox" checked={droppable} onChange={() => change({ droppable: !droppable })} /> Droppable: slow clients skip
-            it, and it cannot be stored
-          </label>
+          <Checkbox checked={backendOnly} onChange={() => change({ backendOnly: !backendOnly })}>
+            {" "}
+            Backend only: sent by agents and by those who manage the room
+          </Checkbox>
+          <Checkbox checked={droppable} onChange={() => change({ droppable: !droppable })}>
+            {" "}
+            Droppable: slow clients skip it, and it cannot be stored
+          </Checkbox>
         </>
       )}
     </Parts>

@@ -9,7 +9,7 @@ import { PageFrame } from "../shell/page-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Choice, entriesOf, FieldRow, TextField } from "../ui/fields.tsx";
-import { Problem, useAction } from "../ui/form.tsx";
+import { Checkbox, Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { memberLabel, useMembers } from "../ui/use-lists.ts";
@@ -21,12 +21,11 @@ const VISIBILITIES = { public: "All members", private: "Only those who are invit
 
 /** Creates a room, or changes one. @param roomId null for a new one */
 export function RoomEditorPage({ roomId }: { roomId: string | null }): JSX.Element {
-  const [attempts, setAttempts] = useState(0);
-  const { value, problem } = useLoaded(async () => (roomId === null ? null : (await rest.rooms.read({ roomId })).body), [attempts]);
+  const { value, problem, reload } = useLoaded(async () => (roomId === null ? null : (await rest.rooms.read({ roomId })).body), []);
   if (roomId === null || value !== null) return <Editor room={value} />;
   return (
     <PageFrame title="Edit" back={{ page: "room", roomId }}>
-      {problem === null ? <Skeleton lines={8} /> : <Failure message={problem.message} onRetry={() => setAttempts(attempts + 1)} />}
+      {problem === null ? <Skeleton lines={8} /> : <Failure message={problem.message} onRetry={reload} />}
     </PageFrame>
   );
 }
@@ -152,9 +151,10 @@ function Invitations({ draft: { members: invited }, onChange }: FieldsProps): JS
       {[...names]
         .sort(([, left], [, right]) => left.localeCompare(right))
         .map(([userId, name]) => (
-          <label key={userId} class="check">
-            <input type="checkbox" checked={invited.includes(userId)} onChange={() => toggle(userId)} /> {name}
-          </label>
+          <Checkbox key={userId} checked={invited.includes(userId)} onChange={() => toggle(userId)}>
+            {" "}
+            {name}
+          </Checkbox>
         ))}
     </fieldset>
   );

@@ -7,7 +7,7 @@ import { PageFrame } from "../shell/page-frame.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { Link } from "../ui/link.tsx";
 import { ListSection } from "../ui/list-section.tsx";
-import { all, PAGE, useListed } from "../ui/use-lists.ts";
+import { PAGE, useListed } from "../ui/use-lists.ts";
 
 /** All rooms that the person may see, first those with people in them. */
 export function RoomListPage(): JSX.Element {
@@ -25,7 +25,7 @@ export function RoomListPage(): JSX.Element {
 
 function RoomList(): JSX.Element {
   const rooms = useListed(async () =>
-    (await all(rest.rooms.list({ limit: PAGE }))).toSorted((a, b) => Math.sign(b.size) - Math.sign(a.size)),
+    (await Array.fromAsync(rest.rooms.list({ limit: PAGE }))).toSorted((a, b) => Math.sign(b.size) - Math.sign(a.size)),
   );
   return (
     <ListSection

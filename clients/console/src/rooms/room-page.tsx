@@ -7,6 +7,7 @@ import { identity, may } from "../gateway/client.ts";
 import { nameInSentence } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { clockTime, number } from "../page/format.ts";
+import { useRecovery, useReloads } from "../page/reloading.ts";
 import { open } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
 import { Button } from "../ui/button.tsx";
@@ -32,8 +33,9 @@ const DATA_LENGTH = 2000;
 
 /** A room with its participants and its events as they happen. */
 export function RoomPage({ roomId }: { roomId: string }): JSX.Element {
-  const [attempt, setAttempt] = useState(0);
+  const [attempt, retry] = useReloads();
   const { room, events, problem } = useRoom(roomId, attempt);
+  useRecovery(problem !== null, retry);
   // A room that is full cannot be joined, but it can be changed.
   const { value: stored } = useLoaded(
     async () => (problem === null || room !== null ? null : (await rest.rooms.read({ roomId })).body),
@@ -51,7 +53,7 @@ export function RoomPage({ roomId }: { roomId: string }): JSX.Element {
       isFilled
     >
       <div class="room-top">
-        {problem !== null && <Failure message={problem} onRetry={() => setAttempt(attempt + 1)} />}
+        {problem !== null && <Failure message={problem} onRetry={retry} />}
         {room === null && problem === null && <Skeleton lines={6} />}
         {isLive && <Participants room={room} agents={agents} />}
         {agents.map(

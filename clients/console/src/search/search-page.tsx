@@ -17,7 +17,7 @@ import { Failure } from "../ui/failure.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
-import { all, PAGE as PROJECTS } from "../ui/use-lists.ts";
+import { PAGE as PROJECTS } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 
 const FACET_NAMES = { type: "Kind", agentType: "Agent", projectId: "Project", userId: "Person", month: "Month" };
@@ -85,7 +85,7 @@ interface FacetsProps {
 
 function Facets({ filters, search, onChange }: FacetsProps): JSX.Element {
   const id = useId();
-  const projects = useLoaded(async () => (may("project:read") ? all(rest.projects.list({ limit: PROJECTS })) : []), []);
+  const projects = useLoaded(async () => (may("project:read") ? Array.fromAsync(rest.projects.list({ limit: PROJECTS })) : []), []);
   const names: Record<Facet, (value: string) => string> = {
     type: (value) => TYPE_NAMES[value as SearchType] ?? value,
     agentType: agentTitle,

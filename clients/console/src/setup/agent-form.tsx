@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from "preact";
-import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import type { NewAgent } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { parseLabels } from "../../../shared/worker-labels.ts";
@@ -9,7 +9,7 @@ import { rest } from "../gateway/rest.ts";
 import { prefer } from "../page/preferences.ts";
 import { open, route } from "../page/router.ts";
 import { Button } from "../ui/button.tsx";
-import { Problem, useAction } from "../ui/form.tsx";
+import { Field, Problem, useAction } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
 import { requested } from "../ui/requested.ts";
 import { Dot } from "../ui/status.tsx";
@@ -151,29 +151,26 @@ interface KeyFieldProps {
 
 /** A field for a key. Its characters are not shown, and white space that was copied with it is dropped. */
 export function KeyField({ label, hint, isRequired, keyPage, value, onChange }: KeyFieldProps): JSX.Element {
-  const id = useId();
+  const link = keyPage !== undefined && (
+    <a href={keyPage} target="_blank" rel="noreferrer">
+      Get a key
+    </a>
+  );
   return (
-    <div class="field">
-      <label for={id}>{label}</label>
-      <input
-        id={id}
-        class="input mono secret"
-        required={isRequired}
-        maxLength={SCALARS.AgentValue.maxLength}
-        value={value}
-        aria-describedby={`${id}-hint`}
-        onInput={({ currentTarget }) => onChange(currentTarget.value.trim())}
-        {...PLAIN_INPUT}
-      />
-      <span id={`${id}-hint`} class="soft">
-        {hint}{" "}
-        {keyPage !== undefined && (
-          <a href={keyPage} target="_blank" rel="noreferrer">
-            Get a key
-          </a>
-        )}
-      </span>
-    </div>
+    <Field
+      label={label}
+      hint={
+        <>
+          {hint} {link}
+        </>
+      }
+      class="input mono secret"
+      required={isRequired}
+      maxLength={SCALARS.AgentValue.maxLength}
+      value={value}
+      onInput={({ currentTarget }) => onChange(currentTarget.value.trim())}
+      {...PLAIN_INPUT}
+    />
   );
 }
 

@@ -8,7 +8,7 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
-import { all, type Listed, memberLabel, PAGE, useListed, useMembers } from "../ui/use-lists.ts";
+import { type Listed, memberLabel, PAGE, useListed, useMembers } from "../ui/use-lists.ts";
 import type { Provider } from "./providers.ts";
 
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
@@ -27,7 +27,7 @@ const MAX_MANAGER_NAMES = 3;
 
 /** Returns the programs that the person can add, installed ones first. */
 export function usePrograms(): Listed<AgentProgram> {
-  return useListed(async () => (may("credential:manage") ? all(rest.agentPrograms.list({ limit: PAGE })) : []));
+  return useListed(async () => (may("credential:manage") ? Array.fromAsync(rest.agentPrograms.list({ limit: PAGE })) : []));
 }
 
 export function ProviderTile({ provider: { id, name, exampleUrl, needsUrl } }: { provider: Provider }): JSX.Element {

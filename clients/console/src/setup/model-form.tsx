@@ -8,6 +8,7 @@ import { number } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { TextField } from "../ui/fields.tsx";
+import { Checkbox } from "../ui/form.tsx";
 import { AgentForm, KeyField, PLAIN_INPUT, type Target } from "./agent-form.tsx";
 import { baseUrlOf, titleOfServer, withModel } from "./definitions.ts";
 import type { Provider } from "./providers.ts";
@@ -86,10 +87,9 @@ export function ModelForm({ target, provider }: { target: Target; provider: Prov
         <>
           <ModelField listed={listed} value={model} hasFocus={stored === undefined} onChange={setModel} />
           {(listed.length > 1 || stored?.models !== undefined) && (
-            <label class="check">
-              <input type="checkbox" checked={offersOthers} onChange={({ currentTarget }) => setOffersOthers(currentTarget.checked)} />
+            <Checkbox checked={offersOthers} onChange={setOffersOthers}>
               Let tasks choose the other models, too
-            </label>
+            </Checkbox>
           )}
           <TextField
             label="Name"

@@ -1,9 +1,10 @@
 import type { JSX } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import type { AgentProgram } from "#sdk";
 import { programStatus } from "../../../shared/program-status.ts";
 import { rest } from "../gateway/rest.ts";
 import { useIsOperator } from "../gateway/use-may-see.ts";
+import { usePolling } from "../page/reloading.ts";
 import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { ListSection } from "../ui/list-section.tsx";
@@ -16,11 +17,7 @@ const REFRESH_MS = 1_000;
 export function ProgramList(): JSX.Element {
   const isOperator = useIsOperator();
   const list = usePrograms();
-  useEffect(() => {
-    if (!list.value?.some(isInstalling)) return undefined;
-    const timer = setTimeout(list.reload, REFRESH_MS);
-    return () => clearTimeout(timer);
-  }, [list.value]);
+  usePolling(list, list.value?.some(isInstalling), REFRESH_MS);
   const change = isOperator ? "Running agents keep their version when you change it." : "An operator can update them.";
   return (
     <ListSection title="Programs" description={`The gateway installs each program once. ${change}`} list={list}>

@@ -18,7 +18,7 @@ import { Problem, useAction } from "../ui/form.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
 import { Switch } from "../ui/switch.tsx";
-import { all, PAGE, useListed, useMembers } from "../ui/use-lists.ts";
+import { PAGE, useListed, useMembers } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { addressesOf, Person } from "./person.tsx";
 import { VISIBILITIES } from "./sharing-dialog.tsx";
@@ -47,7 +47,7 @@ function DefaultVisibility(): JSX.Element {
         <div>
           <span>Who can see a new session</span>
           <p class="soft">Its creator can change this. Automations and shared threads always start sessions that everybody sees.</p>
-          <Problem message={problem ?? settings.problem?.message ?? null} />
+          <Problem message={problem ?? settings.problem} />
         </div>
         {settings.value !== null && <Switch label="Who can see a new session" value={value} choices={VISIBILITIES} onChange={save} />}
       </div>
@@ -57,7 +57,9 @@ function DefaultVisibility(): JSX.Element {
 
 function PrivateSessions(): JSX.Element {
   const list = useListed(async () =>
-    (await all(rest.privateSessions.list({ limit: PAGE }))).toSorted((one, other) => other.updatedAt.localeCompare(one.updatedAt)),
+    (await Array.fromAsync(rest.privateSessions.list({ limit: PAGE }))).toSorted((one, other) =>
+      other.updatedAt.localeCompare(one.updatedAt),
+    ),
   );
   const addresses = addressesOf(useMembers().value ?? []);
   const [askedId, setAskedId] = useState(() => new URLSearchParams(location.search).get("open"));

@@ -37,3 +37,8 @@ export async function loadRooms(): Promise<void> {
 function check(isInUse: (rest: RestClient) => Promise<boolean>): Promise<boolean> {
   return import("../gateway/rest.ts").then(({ rest }) => isInUse(rest)).catch(() => true);
 }
+
+/** Returns `offeredAgents` as the choices of a field. */
+export function agentChoices(kept: string): [agentType: string, title: string][] {
+  return offeredAgents(kept).map(({ agentType, title }) => [agentType, title]);
+}

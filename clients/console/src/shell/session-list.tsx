@@ -15,13 +15,14 @@ import type { SessionPages } from "../gateway/session-pages.ts";
 import { addSessions, archived, groups, isFull, older, sessions } from "../gateway/sessions.ts";
 import { unreadSessions } from "../gateway/unread-sessions.ts";
 import { now } from "../page/clock.ts";
-import { ago } from "../page/format.ts";
+import { ago, counted } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
+import { Problem } from "../ui/form.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { memo } from "../ui/memo.ts";
 import { Dot, Skeleton } from "../ui/status.tsx";
-import { currentSessionId, folded, foldKeyOf, isFolded, shownEntries } from "./folded-groups.ts";
+import { currentSessionId, folded, foldKeyOf, isFolded, shownEntries, showsEarlierRuns } from "./folded-groups.ts";
 import { useFoundSessions } from "./use-found-sessions.ts";
 
 const PULL_REQUEST_STATES = { merged: "Merged", closed: "Closed" };
@@ -29,7 +30,7 @@ const PULL_REQUEST_STATES = { merged: "Merged", closed: "Closed" };
 /** All sessions: those that wait for a person, and the others by repository. @param search words that the names must contain */
 export function SessionList({ search, hasNeedsYou }: { search: string; hasNeedsYou: boolean }): JSX.Element {
   if (sessions.value === null) return <Skeleton lines={6} />;
-  const { needsYou, byRepository } = groups.value;
+  const { needsYou, byRepository, earlierRuns } = groups.value;
   if (search.trim() !== "") {
     return (
       <>
@@ -46,6 +47,17 @@ export function SessionList({ search, hasNeedsYou }: { search: string; hasNeedsY
       {byRepository.map((group) => (
         <Repository key={foldKeyOf(group)} group={group} />
       ))}
+      {earlierRuns.size > 0 && (
+        <Button
+          variant="quiet"
+          class="more"
+          onClick={() => {
+            showsEarlierRuns.value = !showsEarlierRuns.value;
+          }}
+        >
+          {showsEarlierRuns.value ? "Hide" : "Show"} {counted(earlierRuns.size, "earlier run")}
+        </Button>
+      )}
       {isFull.value && <More pages={older} label="Show older sessions" />}
       <Archived />
     </>
@@ -180,11 +192,7 @@ function More({ pages, label, onLoad }: { pages: SessionPages; label: string; on
       <Button variant="quiet" class="more" onClick={() => void load().catch((error: Error) => setProblem(error.message))}>
         {label}
       </Button>
-      {problem !== null && (
-        <p class="bad none" role="alert">
-          {problem}
-        </p>
-      )}
+      <Problem message={problem} class="none" />
     </>
   );
 }

@@ -6,6 +6,7 @@ import { signInRequest } from "../gateway/sign-in/token.ts";
 import { type Issuer, ROOT } from "../page/root.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
+import { Problem } from "../ui/form.tsx";
 
 /** Asks for a sign-in over the page, which keeps its drafts. */
 export function SignInDialog(): JSX.Element | null {
@@ -20,11 +21,7 @@ export function SignInDialog(): JSX.Element | null {
   };
   return (
     <Dialog title="Sign in">
-      {reason !== null && (
-        <p class="bad" role="alert">
-          {reason}
-        </p>
-      )}
+      <Problem message={reason} />
       {isInvited() && reason === null && <p>You are invited. Sign in to join.</p>}
       <SignInWays onIssuer={leave} onToken={submit} />
       {isInvited() && reason !== null && <a href={ROOT.href}>I am a member already</a>}

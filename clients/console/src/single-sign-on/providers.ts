@@ -1,7 +1,7 @@
 import { GatewayError, type ProviderDirectory, type SignInProvider } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { requested } from "../ui/requested.ts";
-import { all, PAGE } from "../ui/use-lists.ts";
+import { PAGE } from "../ui/use-lists.ts";
 
 /** Labels by the names of the fields in the API. */
 export const FIELD_NAMES = {
@@ -39,7 +39,7 @@ export interface Provider extends SignInProvider {
 
 /** Returns the providers of the tenant. */
 export async function loadProviders(): Promise<Provider[]> {
-  const listed = await all(rest.signInProviders.list({ limit: PAGE }));
+  const listed = await Array.fromAsync(rest.signInProviders.list({ limit: PAGE }));
   return Promise.all(
     listed.map(async ({ name }) => {
       // The version is read first, so that it is never newer than the values.

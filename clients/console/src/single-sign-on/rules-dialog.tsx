@@ -6,7 +6,7 @@ import { rest } from "../gateway/rest.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
-import { Field, Form } from "../ui/form.tsx";
+import { Checkbox, Field, Form } from "../ui/form.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { roleName } from "../ui/role-name.ts";
 import { memberLabel } from "../ui/use-lists.ts";
@@ -47,10 +47,9 @@ export function RulesDialog({ provider, person, members, roles, onClose }: Rules
     <Dialog title={`Directory of ${company}`} class="large" isForm onClose={onClose}>
       <Form action="Save" onSubmit={save}>
         <div>
-          <label class="check">
-            <input type="checkbox" checked={required} onChange={({ currentTarget }) => setRequired(currentTarget.checked)} />
+          <Checkbox checked={required} onChange={setRequired}>
             {FIELD_NAMES.required}
-          </label>
+          </Checkbox>
           <p class="soft">No other sign-in opens this tenant. API keys keep working.</p>
         </div>
         <div class="field">

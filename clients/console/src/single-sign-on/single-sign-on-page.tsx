@@ -1,6 +1,5 @@
 import "../styles/single-sign-on.css";
 import { Fragment, type JSX } from "preact";
-import { useState } from "preact/hooks";
 import type { Identity, Member, RoleDefinition } from "#sdk";
 import { invitableRoles, isOwner, successorsOf } from "../access/member-rules.ts";
 import { identity } from "../gateway/client.ts";
@@ -32,8 +31,7 @@ export function SingleSignOnPage(): JSX.Element {
 
 function Providers({ person }: { person: Identity }): JSX.Element {
   // Not `useListed`, which would load them again for each member that a directory creates.
-  const [changes, setChanges] = useState(0);
-  const providers = { ...useLoaded(loadProviders, [changes]), reload: () => setChanges((count) => count + 1) };
+  const providers = useLoaded(loadProviders, []);
   const members = useMembers();
   const roles = useRoles();
   const { task, show, done } = useDialog<Task>(providers.reload);

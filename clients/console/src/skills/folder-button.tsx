@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
-import { useRef } from "preact/hooks";
-import { Button, type ButtonLook } from "../ui/button.tsx";
+import type { ButtonLook } from "../ui/button.tsx";
+import { FileButton } from "../ui/file-buttons.tsx";
 
 interface FolderButtonProps extends ButtonLook {
   readonly label: string;
@@ -11,21 +11,12 @@ interface FolderButtonProps extends ButtonLook {
 
 /** A button that lets the person choose the folder of a skill, or an archive of it. */
 export function FolderButton({ label, isArchive = false, onChosen, ...look }: FolderButtonProps): JSX.Element {
-  const input = useRef<HTMLInputElement>(null);
-  const choose = ({ currentTarget }: { currentTarget: HTMLInputElement }) => {
-    const { files } = currentTarget;
-    if (files !== null && files.length > 0) onChosen(skillForm(files));
-    // So that the same files can be chosen again after a change.
-    currentTarget.value = "";
-  };
+  const choose = (files: File[]) => files.length > 0 && onChosen(skillForm(files));
   const kind = isArchive ? { accept: ".zip,.skill,application/zip" } : { webkitdirectory: true };
   return (
-    <>
-      <Button {...look} onClick={() => input.current?.click()}>
-        {label}
-      </Button>
-      <input ref={input} type="file" hidden aria-label={label} {...kind} onChange={choose} />
-    </>
+    <FileButton {...look} input={{ ...kind, "aria-label": label }} onFiles={choose}>
+      {label}
+    </FileButton>
   );
 }
 

@@ -1,8 +1,8 @@
 import type { Skill, SkillScope } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { all, type Listed, PAGE, useListed } from "../ui/use-lists.ts";
+import { type Listed, PAGE, useListed } from "../ui/use-lists.ts";
 
 /** Returns the skills of the tenant as a project or session sees them. */
 export function useSkills(scope: SkillScope): Listed<Skill> {
-  return useListed(() => all(rest.skills.list({ ...scope, limit: PAGE })));
+  return useListed(() => Array.fromAsync(rest.skills.list({ ...scope, limit: PAGE })));
 }

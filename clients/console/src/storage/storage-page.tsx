@@ -9,13 +9,14 @@ import { rest } from "../gateway/rest.ts";
 import { useIsOperator } from "../gateway/use-may-see.ts";
 import { now } from "../page/clock.ts";
 import { ago } from "../page/format.ts";
+import { usePolling } from "../page/reloading.ts";
 import { Row, Section } from "../settings/row.tsx";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
 import { ListSection } from "../ui/list-section.tsx";
-import { type Loaded, useLoaded } from "../ui/use-loaded.ts";
+import { type Reloadable, useLoaded } from "../ui/use-loaded.ts";
 
 const POLL_MS = 2000;
 const MEASURING = "Still measuring…";
@@ -126,13 +127,8 @@ function Tenants({ ownBytes }: { readonly ownBytes: number | undefined }): JSX.E
 function useMeasured<Body extends { readonly measuring: boolean }>(
   read: () => Promise<{ readonly body: Body }>,
   dependency?: unknown,
-): Loaded<Body> & { readonly reload: () => void } {
-  const [loads, setLoads] = useState(0);
-  const reload = () => setLoads((count) => count + 1);
-  const loaded = useLoaded(async () => (await read()).body, [loads, dependency]);
-  useEffect(() => {
-    const timer = loaded.value?.measuring ? setTimeout(reload, POLL_MS) : undefined;
-    return () => clearTimeout(timer);
-  }, [loaded]);
-  return { ...loaded, reload };
+): Reloadable<Body> {
+  const loaded = useLoaded(async () => (await read()).body, [dependency]);
+  usePolling(loaded, loaded.value?.measuring, POLL_MS);
+  return loaded;
 }

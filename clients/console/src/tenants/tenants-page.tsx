@@ -1,15 +1,15 @@
 import type { JSX } from "preact";
-import { useEffect } from "preact/hooks";
 import type { OwnerInvitation, Tenant } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
+import { usePolling } from "../page/reloading.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
 import { useDialog } from "../ui/use-dialog.ts";
-import { all, PAGE, useListed } from "../ui/use-lists.ts";
+import { PAGE, useListed } from "../ui/use-lists.ts";
 import { FlagsSection } from "./flags-section.tsx";
 import { LinkDialog, PurgeDialog, StopDialog, TenantDialog } from "./tenant-dialogs.tsx";
 import { STATE_NAMES, type TenantAction, TenantRow } from "./tenant-row.tsx";
@@ -25,12 +25,13 @@ const PURGING_MS = 1000;
 
 /** Tenants and flags, for operators. Needs no connection, so that operators can resume their own tenant. */
 export function TenantsPage(): JSX.Element {
-  const tenants = useListed(() => all(rest.tenants.list({ limit: PAGE })));
+  const tenants = useListed(() => Array.fromAsync(rest.tenants.list({ limit: PAGE })));
   const { task, show, close, done } = useDialog<Task>(tenants.reload);
-  useEffect(() => {
-    const timer = tenants.value?.some(({ state }) => state === "purging") ? setTimeout(tenants.reload, PURGING_MS) : undefined;
-    return () => clearTimeout(timer);
-  }, [tenants.value]);
+  usePolling(
+    tenants,
+    tenants.value?.some(({ state }) => state === "purging"),
+    PURGING_MS,
+  );
   const invite = async (tenantId: string) => {
     show({ name: "link", invitation: (await requested(() => rest.tenants.invite({ tenantId }))).body });
   };

@@ -5,7 +5,7 @@ import { mayChange } from "../gateway/may-change.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { route } from "../page/router.ts";
-import { Button } from "../ui/button.tsx";
+import { Button, IconButton } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { ProcessNotices } from "./process-notices.tsx";
@@ -85,9 +85,9 @@ function Terminals({ sessionId }: { sessionId: string }): JSX.Element {
             ))}
           </ul>
         )}
-        <Button variant="icon" class="terminal-add" aria-label="New terminal" title="New terminal" onClick={open}>
+        <IconButton class="terminal-add" label="New terminal" onClick={open}>
           <Icon name="plus" />
-        </Button>
+        </IconButton>
         <Button size="small" class="terminal-reader" aria-pressed={forScreenReader} onClick={() => setForScreenReader(!forScreenReader)}>
           Screen reader mode
         </Button>

@@ -2,6 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { SessionProcess } from "#sdk";
 import { client } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { useReloads } from "../page/reloading.ts";
 
 interface Processes {
   /** Null until they are loaded. */
@@ -16,8 +17,7 @@ interface Processes {
 export function useProcesses(sessionId: string): Processes {
   const [state, setState] = useState<Omit<Processes, "reload" | "ports">>({ processes: null, failure: null });
   const [ports, setPorts] = useState<readonly number[]>([]);
-  const [attempt, setAttempt] = useState(0);
-  const reload = () => setAttempt((count) => count + 1);
+  const [attempt, reload] = useReloads(state.failure !== null);
   useEffect(() => {
     let [isOutdated, arePortsOutdated] = [false, false];
     rest.sessionProcesses.list({ sessionId }).then(

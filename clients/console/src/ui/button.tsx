@@ -21,3 +21,8 @@ export function Button({ variant = "normal", size, class: className, ...attribut
   const classes = [VARIANTS[variant], size, className].filter(Boolean).join(" ");
   return <button type="button" class={classes || undefined} {...attributes} />;
 }
+
+/** A button with only an icon. Its label is also its tooltip. */
+export function IconButton({ label, ...attributes }: ButtonProps & { label: string }): JSX.Element {
+  return <Button variant="icon" aria-label={label} title={label} {...attributes} />;
+}

@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from "preact";
-import { useId } from "preact/hooks";
+import { Field } from "./form.tsx";
 
 interface ChoiceProps<Value extends string> {
   readonly label: string;
@@ -38,26 +38,7 @@ interface TextFieldProps {
 
 /** A labelled text field that reports each change. */
 export function TextField({ label, value, hint, onChange, input }: TextFieldProps): JSX.Element {
-  const id = useId();
-  return (
-    <div class="field">
-      <label for={id}>{label}</label>
-      <input
-        id={id}
-        class="input"
-        required
-        value={value}
-        aria-describedby={hint === undefined ? undefined : `${id}-hint`}
-        onInput={({ currentTarget }) => onChange(currentTarget.value)}
-        {...input}
-      />
-      {hint !== undefined && (
-        <span id={`${id}-hint`} class="soft hint">
-          {hint}
-        </span>
-      )}
-    </div>
-  );
+  return <Field label={label} hint={hint} value={value} onInput={({ currentTarget }) => onChange(currentTarget.value)} {...input} />;
 }
 
 /** Fields beside each other where there is room. */

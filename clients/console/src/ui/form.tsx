@@ -30,14 +30,14 @@ export function Form({ action, onSubmit, children }: FormProps): JSX.Element {
 }
 
 /** A labelled text field. */
-export function Field({ label, hint, ...attributes }: { label: string; hint?: string } & InputHTMLAttributes): JSX.Element {
+export function Field({ label, hint, ...attributes }: { label: string; hint?: ComponentChildren } & InputHTMLAttributes): JSX.Element {
   const id = useId();
   return (
     <div class="field">
       <label for={id}>{label}</label>
       <input id={id} class="input" required aria-describedby={hint === undefined ? undefined : `${id}-hint`} {...attributes} />
       {hint !== undefined && (
-        <span id={`${id}-hint`} class="soft">
+        <span id={`${id}-hint`} class="soft hint">
           {hint}
         </span>
       )}
@@ -45,11 +45,12 @@ export function Field({ label, hint, ...attributes }: { label: string; hint?: st
   );
 }
 
-export function Problem({ message }: { message: string | null }): JSX.Element | null {
+/** The reason for a failure, if there is one. @param class further classes */
+export function Problem({ message, class: className = "" }: { message: Error | string | null; class?: string }): JSX.Element | null {
   if (message === null) return null;
   return (
-    <p ref={revealInDialog} class="bad" role="alert">
-      {message}
+    <p ref={revealInDialog} class={`bad ${className}`} role="alert">
+      {typeof message === "string" ? message : message.message}
     </p>
   );
 }
@@ -77,4 +78,18 @@ export function useAction(): Action {
       .finally(() => setBusy(false));
   };
   return { run, isBusy, problem };
+}
+
+interface CheckboxProps extends Pick<InputHTMLAttributes, "name" | "value" | "checked" | "defaultChecked" | "disabled" | "children"> {
+  readonly onChange?: (isChecked: boolean) => void;
+}
+
+/** A checkbox, labelled by its children. */
+export function Checkbox({ children, onChange, ...attributes }: CheckboxProps): JSX.Element {
+  return (
+    <label class="check">
+      <input type="checkbox" {...attributes} onChange={({ currentTarget }) => onChange?.(currentTarget.checked)} />
+      {children}
+    </label>
+  );
 }

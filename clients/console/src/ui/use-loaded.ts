@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { useReloads } from "../page/reloading.ts";
 
 /** Result of loading something, or the reason why it failed. Both are null until then. */
 export interface Loaded<Value> {
@@ -6,11 +7,17 @@ export interface Loaded<Value> {
   readonly problem: Error | null;
 }
 
+/** A loaded value, with the function that loads it again. */
+export interface Reloadable<Value> extends Loaded<Value> {
+  readonly reload: () => void;
+}
+
 const NOTHING: Loaded<never> = { value: null, problem: null };
 
-/** Loads something when a component appears, and again when one of the values changes that it depends on. */
-export function useLoaded<Value>(load: () => Promise<Value>, dependencies: readonly unknown[]): Loaded<Value> {
+/** Loads something when a component appears, and again when one of the values changes that it depends on. See `useRecovery`. */
+export function useLoaded<Value>(load: () => Promise<Value>, dependencies: readonly unknown[]): Reloadable<Value> {
   const [state, setState] = useState<Loaded<Value>>(NOTHING);
+  const [reloads, reload] = useReloads(state.problem !== null);
   useEffect(() => {
     let isCurrent = true;
     const show = (next: Loaded<Value>) => {
@@ -23,6 +30,6 @@ export function useLoaded<Value>(load: () => Promise<Value>, dependencies: reado
     return () => {
       isCurrent = false;
     };
-  }, [...dependencies]);
-  return state;
+  }, [reloads, ...dependencies]);
+  return { ...state, reload };
 }

@@ -2,6 +2,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { FileLink, UploadedFile } from "#sdk";
 import { sizeText } from "#sdk/view/size-text";
+import { collect } from "../../../shared/collect.ts";
 import { OneTimeText } from "../content/one-time-text.tsx";
 import { identity, may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
@@ -132,12 +133,8 @@ async function changed(change: Promise<unknown>, outcome: string): Promise<void>
 }
 
 async function newestFiles(deleted: boolean, count: number): Promise<{ files: UploadedFile[]; hasMore: boolean }> {
-  const files: UploadedFile[] = [];
-  for await (const file of rest.files.list({ deleted, limit: PAGE })) {
-    if (files.length === count) return { files, hasMore: true };
-    files.push(file);
-  }
-  return { files, hasMore: false };
+  const files = await collect(rest.files.list({ deleted, limit: PAGE }), count + 1);
+  return { files: files.slice(0, count), hasMore: files.length > count };
 }
 
 /** Creates a link by which anybody can download a file. */

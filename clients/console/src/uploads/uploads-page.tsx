@@ -1,5 +1,5 @@
-import type { JSX, TargetedEvent } from "preact";
-import { useRef, useState } from "preact/hooks";
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
 import type { ResumableUpload } from "#sdk";
 import { sizeText } from "#sdk/view/size-text";
 import { identity, may } from "../gateway/client.ts";
@@ -12,10 +12,11 @@ import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { DropArea } from "../ui/drop-area.tsx";
 import { Failure } from "../ui/failure.tsx";
+import { FileButton } from "../ui/file-buttons.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
-import { all, PAGE } from "../ui/use-lists.ts";
+import { PAGE } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { FileList } from "./file-list.tsx";
 import { endTransfer, fileChanges, startTransfers, type Transfer, transfers } from "./transfers.ts";
@@ -36,26 +37,18 @@ function Uploads(): JSX.Element {
       <StorageCard />
       {mayWrite && <TransferList />}
       <DropArea isEnabled={mayWrite} onDrop={({ files }) => startTransfers(files)}>
-        <FileList deleted={false} action={mayWrite && <UploadButton />} />
+        <FileList
+          deleted={false}
+          action={
+            mayWrite && (
+              <FileButton variant="primary" input={{ multiple: true }} onFiles={startTransfers}>
+                Upload files
+              </FileButton>
+            )
+          }
+        />
       </DropArea>
       {mayWrite && <FileList deleted />}
-    </>
-  );
-}
-
-function UploadButton(): JSX.Element {
-  const input = useRef<HTMLInputElement>(null);
-  const chosen = ({ currentTarget }: TargetedEvent<HTMLInputElement>) => {
-    startTransfers(currentTarget.files ?? []);
-    // The same file can be chosen again.
-    currentTarget.value = "";
-  };
-  return (
-    <>
-      <Button variant="primary" onClick={() => input.current?.click()}>
-        Upload files
-      </Button>
-      <input ref={input} type="file" multiple hidden onChange={chosen} />
     </>
   );
 }
@@ -127,7 +120,7 @@ function TransferList(): JSX.Element | null {
   const current = transfers.value;
   const changes = fileChanges.value;
   const { value } = useLoaded(
-    async () => ({ changes, uploads: await all(rest.uploads.list({ limit: PAGE, all: may("file:manage") })) }),
+    async () => ({ changes, uploads: await Array.fromAsync(rest.uploads.list({ limit: PAGE, all: may("file:manage") })) }),
     [changes],
   );
   const isHere = ({ name, size }: ResumableUpload) => current.some(({ file }) => file.name.normalize() === name && file.size === size);

@@ -7,7 +7,7 @@ import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
-import { Form, Problem, useAction } from "../ui/form.tsx";
+import { Checkbox, Form, Problem, useAction } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { memberLabel, useMembers } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -25,11 +25,10 @@ const MEMBER = "member:";
 
 /** The budget of the tenant, as a form for those who may change it. */
 export function BudgetSection({ isCharged }: { isCharged: boolean }): JSX.Element {
-  const [version, setVersion] = useState(0);
   const [isSaved, setSaved] = useState(false);
   const [added, setAdded] = useState<readonly string[]>([]);
-  const { value, problem } = useLoaded(() => rest.billing.readBudget(), [version]);
-  if (problem !== null) return <Failure message={problem.message} onRetry={() => setVersion(version + 1)} />;
+  const { value, problem, reload } = useLoaded(() => rest.billing.readBudget(), []);
+  if (problem !== null) return <Failure message={problem.message} onRetry={reload} />;
   if (value === null) return <Skeleton lines={4} />;
   const { body: budget, etag } = value;
   const members = [...new Set([...Object.keys(budget.members ?? {}), ...added])];
@@ -57,7 +56,7 @@ export function BudgetSection({ isCharged }: { isCharged: boolean }): JSX.Elemen
     };
     await rest.billing.writeBudget({ body, ...(etag === null ? {} : { ifMatch: etag }) });
     setSaved(true);
-    setVersion(version + 1);
+    reload();
   };
   const isReadOnly = !may("billing:write");
   const rows = (
@@ -73,15 +72,9 @@ export function BudgetSection({ isCharged }: { isCharged: boolean }): JSX.Elemen
           <PriceFields agentType={agentType} price={prices.get(agentType)} isReadOnly={isReadOnly} />
         </fieldset>
       ))}
-      <label class="check">
-        <input
-          type="checkbox"
-          name="rejectUncovered"
-          disabled={isReadOnly}
-          defaultChecked={budget.rejectUncovered ?? !(hasLimits || isReadOnly)}
-        />{" "}
+      <Checkbox name="rejectUncovered" disabled={isReadOnly} defaultChecked={budget.rejectUncovered ?? !(hasLimits || isReadOnly)}>
         Reject the turns of agents without a price, for members with a limit
-      </label>
+      </Checkbox>
     </>
   );
   return (

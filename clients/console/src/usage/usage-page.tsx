@@ -4,12 +4,11 @@ import type { CreditBalance, UsageGroup, UsageItem } from "#sdk";
 import { roundedAmount, roundedBalance } from "../../../shared/cost-text.ts";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { attempt } from "../page/problems.ts";
-import { saveFile } from "../page/save-file.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Failure } from "../ui/failure.tsx";
+import { ExportButton } from "../ui/file-buttons.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -65,17 +64,19 @@ export function OwnUsagePage(): JSX.Element {
 }
 
 function Usage(): JSX.Element {
-  const [version, setVersion] = useState(0);
-  const balance = useLoaded(async () => (await rest.billing.balance()).body, [version]);
-  const reload = () => setVersion((before) => before + 1);
-  if (balance.problem !== null) return <Failure message={balance.problem.message} onRetry={reload} />;
+  const balance = useLoaded(async () => (await rest.billing.balance()).body, []);
+  if (balance.problem !== null) return <Failure message={balance.problem.message} onRetry={balance.reload} />;
   if (balance.value === null) return <Skeleton lines={6} />;
   const { charged: isCharged } = balance.value;
   return (
     <>
-      <Balance balance={balance.value} onGranted={reload} />
+      <Balance balance={balance.value} onGranted={balance.reload} />
       <Report isOwn={false} charged={isCharged} />
-      {isCharged && <LedgerExport />}
+      {isCharged && (
+        <div>
+          <ExportButton label="Export the ledger" name="ledger.csv" load={() => rest.billing.export()} />
+        </div>
+      )}
       <BudgetSection isCharged={isCharged} />
     </>
   );
@@ -83,12 +84,11 @@ function Usage(): JSX.Element {
 
 /** @param charged whether the tenant is charged. Default: whether these turns were */
 function Report({ isOwn, charged }: { isOwn: boolean; charged?: boolean }): JSX.Element {
-  const [version, setVersion] = useState(0);
   const [period, setPeriod] = useState("30");
   const days = lastDays(Number(period), Date.now());
   const from = days[0] ?? "";
-  const byDay = useLoaded(() => all("day", from, isOwn), [from, version]);
-  if (byDay.problem !== null) return <Failure message={byDay.problem.message} onRetry={() => setVersion(version + 1)} />;
+  const byDay = useLoaded(() => readUsage("day", from, isOwn), [from]);
+  if (byDay.problem !== null) return <Failure message={byDay.problem.message} onRetry={byDay.reload} />;
   const isCharged = charged ?? byDay.value?.some(({ credits }) => credits !== "0") ?? false;
   return (
     <>
@@ -119,7 +119,7 @@ function Report({ isOwn, charged }: { isOwn: boolean; charged?: boolean }): JSX.
 
 function GroupSection({ by, from, isOwn, isCharged }: GroupSectionProps): JSX.Element {
   const [isWhole, setWhole] = useState(false);
-  const { value, problem } = useLoaded(() => all(by, from, isOwn), [by, from]);
+  const { value, problem } = useLoaded(() => readUsage(by, from, isOwn), [by, from]);
   const names = useLoaded(() => (by === "project" ? projectNames() : Promise.resolve(new Map<string, string>())), [by]);
   return (
     <section>
@@ -146,30 +146,9 @@ function GroupSection({ by, from, isOwn, isCharged }: GroupSectionProps): JSX.El
   );
 }
 
-function LedgerExport(): JSX.Element {
-  const [isBusy, setBusy] = useState(false);
-  const save = async () => {
-    setBusy(true);
-    try {
-      saveFile(await (await rest.billing.export()).body.blob(), "ledger.csv");
-    } finally {
-      setBusy(false);
-    }
-  };
-  return (
-    <div>
-      <Button disabled={isBusy} onClick={() => attempt(save())}>
-        {isBusy ? "Exporting …" : "Export the ledger"}
-      </Button>
-    </div>
-  );
-}
-
 /** Returns the usage since a day, in all groups. */
-async function all(by: UsageGroup, from: string, isOwn: boolean): Promise<UsageItem[]> {
-  const items: UsageItem[] = [];
-  for await (const item of rest.billing[isOwn ? "ownUsage" : "usage"]({ by, from, limit: 200 })) items.push(item);
-  return items;
+async function readUsage(by: UsageGroup, from: string, isOwn: boolean): Promise<UsageItem[]> {
+  return Array.fromAsync(rest.billing[isOwn ? "ownUsage" : "usage"]({ by, from, limit: 200 }));
 }
 
 async function projectNames(): Promise<ReadonlyMap<string, string>> {

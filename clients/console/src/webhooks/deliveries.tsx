@@ -1,8 +1,9 @@
 import type { JSX } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import type { WebhookDelivery, WebhookDeliveryState } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { clockTime, duration } from "../page/format.ts";
+import { useInterval } from "../page/reloading.ts";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
@@ -28,15 +29,8 @@ const DOTS = { pending: "working", succeeded: "idle", failed: "failed", cancelle
 /** What was sent to a webhook, newest first. */
 export function Deliveries({ webhookId }: { webhookId: string }): JSX.Element {
   const [limit, setLimit] = useState(SHOWN);
-  const [reads, setReads] = useState(0);
-  const reload = () => setReads((count) => count + 1);
-  useEffect(() => {
-    const timer = setInterval(() => {
-      if (!document.hidden) reload();
-    }, REFRESH_MS);
-    return () => clearInterval(timer);
-  }, []);
-  const { value, problem } = useLoaded(async () => (await rest.webhooks.listDeliveries({ webhookId, limit })).body, [limit, reads]);
+  const { value, problem, reload } = useLoaded(async () => (await rest.webhooks.listDeliveries({ webhookId, limit })).body, [limit]);
+  useInterval(reload, REFRESH_MS);
   if (problem !== null) return <Failure message={problem.message} onRetry={reload} />;
   if (value === null) return <Skeleton lines={3} />;
   if (value.items.length === 0) return <p class="soft">Nothing was sent yet.</p>;

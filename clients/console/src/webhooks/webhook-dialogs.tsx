@@ -3,7 +3,7 @@ import type { Webhook, WebhookWithSecret } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
-import { Field, Form } from "../ui/form.tsx";
+import { Checkbox, Field, Form } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 
 /** Prefixes of the types of entries, and what they are about. */
@@ -72,10 +72,9 @@ export function WebhookDialog({ webhook, onDone, onClose }: EditProps): JSX.Elem
         <fieldset class="webhook-kinds">
           <legend>Send when</legend>
           {KIND_NAMES.map(([type, name]) => (
-            <label key={type} class="check">
-              <input type="checkbox" name="type" value={type} defaultChecked={chosen.includes(type)} />
+            <Checkbox key={type} name="type" value={type} defaultChecked={chosen.includes(type)}>
               <span>{name}</span>
-            </label>
+            </Checkbox>
           ))}
         </fieldset>
         <Field

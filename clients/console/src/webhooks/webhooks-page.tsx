@@ -9,7 +9,7 @@ import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
-import { all, PAGE, useListed } from "../ui/use-lists.ts";
+import { PAGE, useListed } from "../ui/use-lists.ts";
 import { DeleteWebhookDialog, RotateSecretDialog, WebhookDialog } from "./webhook-dialogs.tsx";
 import { WebhookRow } from "./webhook-row.tsx";
 
@@ -22,7 +22,7 @@ export function WebhooksPage(): JSX.Element {
 }
 
 function Webhooks(): JSX.Element {
-  const webhooks = useListed(() => all(rest.webhooks.list({ limit: PAGE })));
+  const webhooks = useListed(() => Array.fromAsync(rest.webhooks.list({ limit: PAGE })));
   const { task, show, close, done } = useDialog<Task>(webhooks.reload);
   const [created, setCreated] = useState<WebhookWithSecret | null>(null);
   const saved = (withSecret?: WebhookWithSecret) => {

@@ -1,3 +1,4 @@
+import { eventJson } from "../generated/event-json.ts";
 import { discard, foreignAnswer } from "../shared/foreign-answer.ts";
 import type { RestFiles, Route } from "./rest-caller.ts";
 
@@ -40,7 +41,9 @@ export function httpRequest(base: string, route: Route, input: object): HttpRequ
   if (takesFiles) return { url, method, headers: sent, body: formOf(body as RestFiles) };
   if (takesBytes) return { url, method, headers: { ...sent, "content-type": takesBytes }, body: body as Blob };
   rejectFunctions((body as { readonly outputSchema?: unknown } | null)?.outputSchema);
-  return { url, method, headers: { ...sent, "content-type": "application/json" }, body: JSON.stringify(body) };
+  // The gateway checks the size of a room's event, but cannot notice what JSON has lost.
+  const event = path.endsWith("/events") && eventJson(body, "The event", Number.POSITIVE_INFINITY, TypeError);
+  return { url, method, headers: { ...sent, "content-type": "application/json" }, body: event || JSON.stringify(body) };
 }
 
 /** Returns the size of a request body: characters of JSON, or bytes of files. */

@@ -279,6 +279,12 @@ test.each([class {}, { properties: { city: () => "string" } }])("an output schem
   expect(await rejection(rest.turns.run({ body: { text: "Go", outputSchema: schema as never } }))).toBeInstanceOf(TypeError);
 });
 
+test.each([Buffer.from("a"), { nested: new Map() }])("data for a room that JSON would lose is not sent: %#", async (data) => {
+  const rest = new RestClient({ url: "http://gateway.example", fetch: () => expect.fail("It was sent.") });
+  const error = await rejection(rest.rooms.trigger({ roomId: "lobby", body: { event: "message", data } }));
+  expect(String(error)).toMatch(/^TypeError: .* which is not JSON/);
+});
+
 test("what is no URL of a gateway is rejected at once", () => {
   for (const url of ["ws://gateway.example", "ftp://x", "gateway"]) expect(() => new RestClient({ url })).toThrow(TypeError);
 });

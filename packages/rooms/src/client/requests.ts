@@ -2,14 +2,13 @@ import type { Socket } from "socket.io-client";
 import { DATA_BYTES, MESSAGE_BYTES, META_BYTES, TRIGGER_RATE } from "../core/limits.ts";
 import { DropGate } from "../generated/drop-gate.ts";
 import { eventJson } from "../generated/event-json.ts";
+import { MAX_TIMER_MS } from "../generated/time-limit.ts";
 import type { Acknowledgement } from "../protocol.ts";
 import { DialogueError } from "./dialogue-error.ts";
 import { isTemporary, retryDelay } from "./retries.ts";
 
 /** Time limit of a request, in ms. */
 const REQUEST_MS = 5000;
-/** Longest delay of a timer, in ms. */
-const MAX_TIMER_MS = 2 ** 31 - 1;
 /** Part of a message that is reserved for the name and the number of its request, in bytes. */
 const ENVELOPE_BYTES = 100;
 
@@ -188,11 +187,14 @@ export class Requests {
 }
 
 /** Copies the fields of a request, which may be sent later. @throws DialogueError INVALID_REQUEST if they would not arrive intact */
-function checkedCopy(fields: { readonly data?: unknown; readonly meta?: unknown }): Request["payload"] {
+function checkedCopy({ data, meta, ...others }: { readonly data?: unknown; readonly meta?: unknown }): Request["payload"] {
   const invalid = (message: string) => new DialogueError({ code: "INVALID_REQUEST", message });
-  eventJson(fields.data, "data", DATA_BYTES, invalid);
-  eventJson(fields.meta, "meta", META_BYTES, invalid);
-  return JSON.parse(eventJson(fields, "The request", MESSAGE_BYTES - ENVELOPE_BYTES, invalid) ?? "{}");
+  const copy = (value: unknown, field: string, maxBytes: number) => {
+    const json = eventJson(value, field, maxBytes, invalid);
+    return json && JSON.parse(json);
+  };
+  const event = { data: copy(data, "data", DATA_BYTES), meta: copy(meta, "meta", META_BYTES) };
+  return { ...copy(others, "The request", MESSAGE_BYTES - DATA_BYTES - META_BYTES - ENVELOPE_BYTES), ...event };
 }
 
 export function disconnected(): DialogueError {

@@ -70,16 +70,16 @@ const GITHUB_POST_CHOICES: Record<GithubPostKind | "", string> = {
 export function AutomationEditorPage(): JSX.Element {
   const { value: page } = route;
   const automationId = "automationId" in page ? page.automationId : null;
-  const [attempts, setAttempts] = useState(0);
-  const { value: found, problem } = useLoaded(
-    async () => (automationId === null ? null : (await rest.automations.read({ automationId })).body),
-    [automationId, attempts],
-  );
+  const {
+    value: found,
+    problem,
+    reload,
+  } = useLoaded(async () => (automationId === null ? null : (await rest.automations.read({ automationId })).body), [automationId]);
   if (automationId === null) return <Editor automation={null} />;
   if (found !== null) return <Editor key={found.id} automation={found} />;
   return (
     <PageFrame title="Edit" back={{ page: "automation", automationId }}>
-      {problem === null ? <Skeleton lines={8} /> : <Failure message={problem.message} onRetry={() => setAttempts(attempts + 1)} />}
+      {problem === null ? <Skeleton lines={8} /> : <Failure message={problem.message} onRetry={reload} />}
     </PageFrame>
   );
 }

@@ -1,9 +1,11 @@
 import type { JSX } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import type { ActiveHours, AutomationTrigger, EventTrigger, IntervalTrigger, WebhookCondition, WebhookTrigger } from "#sdk";
 import { rest } from "../../gateway/rest.ts";
+import { useSettled } from "../../page/reloading.ts";
 import { Button } from "../../ui/button.tsx";
 import { Choice, FieldRow, TextField } from "../../ui/fields.tsx";
+import { Checkbox } from "../../ui/form.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { requested } from "../../ui/requested.ts";
 import { useLoaded } from "../../ui/use-loaded.ts";
@@ -120,14 +122,12 @@ function IntervalFields({ trigger, onChange }: { trigger: IntervalTrigger; onCha
           }}
         />
       </FieldRow>
-      <label class="check">
-        <input
-          type="checkbox"
-          checked={activeHours !== undefined}
-          onChange={({ currentTarget }) => (currentTarget.checked ? setHours({}) : onChange({ type: "interval", seconds }))}
-        />
+      <Checkbox
+        checked={activeHours !== undefined}
+        onChange={(isChecked) => (isChecked ? setHours({}) : onChange({ type: "interval", seconds }))}
+      >
         Only in some hours of the day
-      </label>
+      </Checkbox>
       {activeHours !== undefined && (
         <>
           <FieldRow>
@@ -264,7 +264,7 @@ function valuesIn(text: string): string[] {
 /** The times at which triggers would start runs, or the reason why they cannot. They follow each change. */
 export function NextRuns({ triggers }: { triggers: readonly AutomationTrigger[] }): JSX.Element | null {
   const timed = triggers.filter(({ type }) => type === "schedule" || type === "interval");
-  const wanted = useSettled(JSON.stringify(timed));
+  const wanted = useSettled(JSON.stringify(timed), NEXT_RUNS_DELAY_MS);
   const { value, problem } = useLoaded(async () => {
     const current = JSON.parse(wanted) as AutomationTrigger[];
     return current.length === 0 ? [] : requested(async () => (await rest.automations.preview({ body: { triggers: current } })).body.items);
@@ -277,14 +277,4 @@ export function NextRuns({ triggers }: { triggers: readonly AutomationTrigger[] 
       {problem === null && value !== null && (value.length === 0 ? <p class="soft">No run is planned.</p> : <PlannedTimes times={value} />)}
     </div>
   );
-}
-
-/** Returns a value once it has stopped changing. */
-function useSettled(value: string): string {
-  const [settled, setSettled] = useState(value);
-  useEffect(() => {
-    const timer = setTimeout(() => setSettled(value), NEXT_RUNS_DELAY_MS);
-    return () => clearTimeout(timer);
-  }, [value]);
-  return settled;
 }

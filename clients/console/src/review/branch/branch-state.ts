@@ -1,5 +1,5 @@
 import { type Signal, signal } from "@preact/signals";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import type { BranchState, NewBranchUpdate, RequestProgress, Session, UpdateMethod } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { type BranchSide, readMethod } from "../../../../shared/branch-text.ts";
@@ -7,6 +7,7 @@ import { rest } from "../../gateway/rest.ts";
 import { runTurn } from "../../gateway/run-turn.ts";
 import { announce } from "../../page/announce.ts";
 import { showProblem } from "../../page/problems.ts";
+import { useInterval, useRecovery, useWindowFocus } from "../../page/reloading.ts";
 import { lastChangeOf } from "../use-changes.ts";
 
 /** The branch of a session on this page. */
@@ -71,20 +72,10 @@ export function useBranchState(session: Session, view: SessionView): BranchState
   const state = branchOf(id).state.value;
   const renew = () => void loadBranch(id);
   useEffect(renew, [id, view.checkpoint?.checkpoint, view.rewoundTo, lastChangeOf(view), pullRequest?.base]);
-  const isFetching = useRef(false);
-  isFetching.current = state?.isFetching === true;
-  useEffect(() => {
-    if (archived) return undefined;
-    let ticks = 0;
-    const timer = setInterval(() => {
-      if (!document.hidden && (isFetching.current || ++ticks % (POLL_MS / FETCHING_MS) === 0)) renew();
-    }, FETCHING_MS);
-    addEventListener("focus", renew);
-    return () => {
-      clearInterval(timer);
-      removeEventListener("focus", renew);
-    };
-  }, [id, archived]);
+  const poll = () => archived || renew();
+  useInterval(poll, state?.isFetching ? FETCHING_MS : POLL_MS);
+  useWindowFocus(poll);
+  useRecovery(state === null || state.warning !== undefined, renew);
   return state;
 }
 

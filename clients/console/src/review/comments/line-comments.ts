@@ -1,4 +1,5 @@
 import { signal } from "@preact/signals";
+import { randomId } from "#sdk/shared/random-id";
 import { identity } from "../../gateway/client.ts";
 import { showProblem } from "../../page/problems.ts";
 import { type Stored, stored } from "../../page/stored.ts";
@@ -43,8 +44,7 @@ function hasText({ text }: LineComment): boolean {
 
 /** Begins a comment, and opens its text field. */
 export function beginComment(sessionId: string, anchor: LineAnchor): void {
-  // Pages without TLS have no `randomUUID`.
-  const id = crypto.getRandomValues(new Uint32Array(2)).join("-");
+  const id = randomId();
   change(sessionId, (comments) => [...comments.filter(hasText), { ...anchor, id, text: "" }]);
   editedComment.value = id;
 }

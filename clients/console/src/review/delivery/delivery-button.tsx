@@ -4,11 +4,11 @@ import type { ChangedFilePage, DeliveryWays, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { ACTIVITIES } from "../../../../shared/delivery.ts";
 import { hasWork, nextStep, possibleWays, readWays, type Step, usualWay, type Way } from "../../../../shared/next-step.ts";
-import { connection } from "../../gateway/client.ts";
 import { mayChange } from "../../gateway/may-change.ts";
 import { rest } from "../../gateway/rest.ts";
 import { announce } from "../../page/announce.ts";
 import { attempt, showProblem } from "../../page/problems.ts";
+import { recoveries, useReloads, useWindowFocus } from "../../page/reloading.ts";
 import { Button } from "../../ui/button.tsx";
 import { useAction } from "../../ui/form.tsx";
 import { Menu, MenuItem } from "../../ui/menu.tsx";
@@ -128,8 +128,7 @@ interface Work {
 /** Loads the changes of a session and its ways, and again when they may have changed. After a failure, the last ones stay. */
 function useWork(session: Session, view: SessionView, outcome: object | undefined): Work | null {
   const [work, setWork] = useState<(Omit<Work, "isBehind"> & { readonly moment: string }) | null>(null);
-  const [reloads, setReloads] = useState(0);
-  const reload = () => setReloads((earlier) => earlier + 1);
+  const [reloads, reload] = useReloads();
   const loading = useRef<object | null>(null);
   const isIdle = view.activeTurn === null;
   const isCloned = (originOf(session)?.state ?? "ready") === "ready";
@@ -153,16 +152,12 @@ function useWork(session: Session, view: SessionView, outcome: object | undefine
       ([changes, ways]) => finish({ changes, ways }),
       () => finish(null),
     );
-  }, [isCloned, isIdle, moment, lastChangeOf(view), outcome, reloads, isIdle && view.files, connection.value === "open"]);
+  }, [isCloned, isIdle, moment, lastChangeOf(view), outcome, reloads, isIdle && view.files, recoveries.value]);
   const checkpoint = view.checkpoint?.checkpoint;
   useEffect(() => {
     // Reading takes a checkpoint. Only the focused page follows those of others, so that two pages do not keep each other loading.
     if (loading.current === null && checkpoint !== work?.changes.checkpoint && document.hasFocus()) reload();
   }, [checkpoint, work === null]);
-  useEffect(() => {
-    // The person may return from an editor that has changed the files.
-    addEventListener("focus", reload);
-    return () => removeEventListener("focus", reload);
-  }, []);
+  useWindowFocus(reload);
   return work && { ...work, isBehind: work.moment !== moment };
 }

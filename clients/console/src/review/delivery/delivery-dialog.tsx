@@ -11,7 +11,7 @@ import { counted } from "../../page/format.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Failure } from "../../ui/failure.tsx";
-import { Field } from "../../ui/form.tsx";
+import { Checkbox, Field } from "../../ui/form.tsx";
 import { Link } from "../../ui/link.tsx";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { branchOf, showBranch } from "../branch/branch-state.ts";
@@ -49,7 +49,6 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
   const [way, setWay] = useState(chosen);
   const [reviewedTree] = useState(view.checkpoint?.tree ?? known.to);
   const [ticked, setTicked] = useState<readonly string[] | undefined>(run?.plan.commit?.paths);
-  const [reloads, setReloads] = useState(0);
   // These outlast the run, which the next attempt replaces.
   const kept = useRef({
     commit: run?.plan.commit || way === "apply" ? undefined : run?.plan.head,
@@ -57,11 +56,15 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
   }).current;
   kept.commit = committed?.commit ?? kept.commit;
   kept.login = ways.ownLogin ?? kept.login;
-  const { value: loaded, problem } = useLoaded(async () => {
+  const {
+    value: loaded,
+    problem,
+    reload,
+  } = useLoaded(async () => {
     if (isRunning) return null;
     const uncommitted = await readChanges(sessionId, "uncommitted", MAX_LISTED);
     return { uncommitted, branch: await readBranch(sessionId) };
-  }, [isRunning, view.activeTurn === null, reloads]);
+  }, [isRunning, view.activeTurn === null]);
   const changes = loaded?.branch ?? known;
   const paths = loaded === null ? undefined : chosenPaths(loaded.uncommitted, ticked);
   const hasFiles = way !== "apply" && kept.commit === undefined && (way === "commit" ? changes.hasUncommitted : hasWork(changes));
@@ -154,14 +157,13 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
             />
           )}
           {way === "push" && source?.head !== undefined && (
-            <label class="check">
-              <input type="checkbox" checked={pushBack} disabled={failure !== undefined} onChange={() => setPushBack(!pushBack)} />
+            <Checkbox checked={pushBack} disabled={failure !== undefined} onChange={setPushBack}>
               Push to {visibleText(source.head)}, which the session began from
-            </label>
+            </Checkbox>
           )}
         </fieldset>
         {committed?.expectedTree !== undefined && <HookChanges sessionId={sessionId} from={committed.expectedTree} to={committed.tree} />}
-        {problem !== null && <Failure message={problem.message} onRetry={() => setReloads(reloads + 1)} />}
+        {problem !== null && <Failure message={problem.message} onRetry={reload} />}
         <footer>
           {login !== undefined && (
             <Field

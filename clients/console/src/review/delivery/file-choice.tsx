@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import type { ChangedFile, ChangedFilePage } from "#sdk";
 import { visibleText } from "../../content/visible-text.tsx";
 import { counted } from "../../page/format.ts";
+import { Checkbox } from "../../ui/form.tsx";
 import { remarksOn } from "../file-remarks.ts";
 
 interface FileChoiceProps {
@@ -35,11 +36,10 @@ export function FileChoice({ uncommitted, ticked, onChange }: FileChoiceProps): 
       )}
       <fieldset class="paths" aria-label="Files to commit" disabled={items.length < totals.files}>
         {items.map(({ uncommitted: _, ...file }) => (
-          <label key={file.path} class="check">
-            <input type="checkbox" checked={chosen.has(file.path)} onChange={() => toggle(file.path)} />
+          <Checkbox key={file.path} checked={chosen.has(file.path)} onChange={() => toggle(file.path)}>
             <code>{visibleText(file.path)}</code>
             <span class="soft">{visibleText(remarksOn(file).join(" · "))}</span>
-          </label>
+          </Checkbox>
         ))}
         {items.length < totals.files && <p class="soft">and {totals.files - items.length} more</p>}
       </fieldset>

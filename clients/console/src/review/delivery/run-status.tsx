@@ -1,7 +1,8 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { type ChangedFilePage, GatewayError, type Session } from "#sdk";
-import { type Outcome, type Plan, type Remedy, remediesFor, replacedCommit } from "../../../../shared/delivery.ts";
+import { type Outcome, type Plan, type Remedy, remediesFor } from "../../../../shared/delivery.ts";
+import { replacedCommit } from "../../../../shared/error-details.ts";
 import type { Way } from "../../../../shared/next-step.ts";
 import { CodeBlock } from "../../content/code-block.tsx";
 import { client, may } from "../../gateway/client.ts";
@@ -21,14 +22,13 @@ import { outputOf, Reason, SKIP_LABELS, tokenPage } from "../step-status.tsx";
 
 /** Shows how a hook has changed a commit. @param from tree that was reviewed @param to tree of the commit */
 export function HookChanges(range: { sessionId: string; from: string; to: string }): JSX.Element {
-  const [attempt, setAttempt] = useState(0);
-  const { value: patch, problem } = useLoaded(async () => (await rest.sessionChanges.patch({ ...range })).body.text(), [attempt]);
+  const { value: patch, problem, reload } = useLoaded(async () => (await rest.sessionChanges.patch({ ...range })).body.text(), []);
   return (
     <>
       <p class="warning" role="alert">
         A hook changed the commit. It differs from what you reviewed:
       </p>
-      {problem !== null && <Failure message={problem.message} onRetry={() => setAttempt(attempt + 1)} />}
+      {problem !== null && <Failure message={problem.message} onRetry={reload} />}
       {patch !== null && <CodeBlock code={patch} language="diff" isComplete />}
     </>
   );

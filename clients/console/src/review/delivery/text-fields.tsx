@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import type { SessionPullRequest } from "#sdk";
 import type { Texts } from "../../../../shared/delivery.ts";
 import { Button } from "../../ui/button.tsx";
-import { Field } from "../../ui/form.tsx";
+import { Checkbox, Field } from "../../ui/form.tsx";
 import { Dot } from "../../ui/status.tsx";
 import type { DraftedTexts } from "./use-texts.ts";
 
@@ -46,9 +46,10 @@ export function ProposalFields({ existing, preset, texts }: ProposalFieldsProps)
       {existing !== undefined && <p class="soft">An empty description keeps the current one.</p>}
       <div class="delivery-target">
         <Field label="Into" name="base" maxLength={250} defaultValue={preset.base} autoComplete="off" autoCapitalize="none" />
-        <label class="check">
-          <input type="checkbox" name="draft" defaultChecked={preset.draft} /> Not ready for review
-        </label>
+        <Checkbox name="draft" defaultChecked={preset.draft}>
+          {" "}
+          Not ready for review
+        </Checkbox>
       </div>
     </fieldset>
   );

@@ -49,8 +49,11 @@ export const ChangedFileCard = memo(
     const isHeldBack = additions + deletions > MAX_LINES && !isAskedFor;
     if (isNeeded && !isHeldBack && !isFolded(sessionId, file)) trees.current = { from, to, ignoreWhitespace };
     const range = trees.current;
-    const [attempt, setAttempt] = useState(0);
-    const { value: diff, problem } = useLoaded(async () => {
+    const {
+      value: diff,
+      problem,
+      reload,
+    } = useLoaded(async () => {
       if (range === null || binary) return null;
       const query = { from: range.from, to: range.to, path, ...(oldPath === undefined ? {} : { oldPath }) };
       const request =
@@ -58,7 +61,7 @@ export const ChangedFileCard = memo(
           ? rest.sessionChanges.diff({ sessionId, ...range, ...query })
           : rest.comparisons.diff({ comparisonId, ...query });
       return { ...(await request).body, range };
-    }, [range?.from, range?.to, range?.ignoreWhitespace, binary, attempt]);
+    }, [range?.from, range?.to, range?.ignoreWhitespace, binary]);
     // Changes of other files leave its rows and colours as they are.
     const lines = useMemo(
       () =>
@@ -113,7 +116,7 @@ export const ChangedFileCard = memo(
         ) : lines !== null ? (
           <p class="soft padded">{reason}</p>
         ) : problem !== null ? (
-          <Failure message={problem.message} onRetry={() => setAttempt(attempt + 1)} />
+          <Failure message={problem.message} onRetry={reload} />
         ) : (
           <div class="unloaded" style={{ "--rows": expectedRows(file) }}>
             <Skeleton lines={Math.min(PLACEHOLDER_LINES, additions + deletions)} />

@@ -5,7 +5,7 @@ import { useRef, useState } from "preact/hooks";
 import { isPhone } from "../../page/layout.ts";
 import { prefer, preferences } from "../../page/preferences.ts";
 import { stored } from "../../page/stored.ts";
-import { Button } from "../../ui/button.tsx";
+import { IconButton } from "../../ui/button.tsx";
 import { Drawing } from "../../ui/icon.tsx";
 import { Switch } from "../../ui/switch.tsx";
 import { ListedFiles } from "../findings/finding-card.tsx";
@@ -66,15 +66,13 @@ export function ChangesFrame<File extends ListedFile>({
     <div class="changes">
       <div class="diff-tools">
         {files.length > 1 && (
-          <Button
-            variant="icon"
-            aria-label="Tree of changed files"
-            title="Tree of changed files"
+          <IconButton
+            label="Tree of changed files"
             aria-pressed={hasTree}
             onClick={() => (isPhone.value ? setChoosing : prefersTree.set)(!hasTree)}
           >
             <Drawing node={ListTree} size={16} />
-          </Button>
+          </IconButton>
         )}
         {scope}
         {!isPhone.value && (

@@ -6,7 +6,8 @@ import { downloadWorkspaceFile } from "../../gateway/workspace-files.ts";
 import { counted } from "../../page/format.ts";
 import { isPhone } from "../../page/layout.ts";
 import { attempt } from "../../page/problems.ts";
-import { Button } from "../../ui/button.tsx";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { Checkbox } from "../../ui/form.tsx";
 import { Drawing, Icon } from "../../ui/icon.tsx";
 import { Link } from "../../ui/link.tsx";
 import { DetachedComments } from "../comments/comment-card.tsx";
@@ -83,20 +84,14 @@ export function FileSection({ sessionId, file, element, lines, mayChange, isFile
           </Link>
         )}
         {isFile && (
-          <Button
-            variant="icon"
-            aria-label={`Download ${path}`}
-            title={`Download ${path}`}
-            onClick={() => attempt(downloadWorkspaceFile(sessionId, path))}
-          >
+          <IconButton label={`Download ${path}`} onClick={() => attempt(downloadWorkspaceFile(sessionId, path))}>
             <Drawing node={Download} size={14} />
-          </Button>
+          </IconButton>
         )}
         {shown.actions}
-        <label class="check">
-          <input type="checkbox" aria-label={`Viewed ${path}`} checked={isChecked} onChange={check} />
+        <Checkbox aria-label={`Viewed ${path}`} checked={isChecked} onChange={check}>
           Viewed
-        </label>
+        </Checkbox>
       </header>
       {shown.warning !== undefined && <p class="warning">{shown.warning}</p>}
       {isOpen && hasLines && (

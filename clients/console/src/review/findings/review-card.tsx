@@ -3,6 +3,7 @@ import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Finding, NewReview, Review, Session } from "#sdk";
 import { describeReview, isReviewRunning, needsFix, PROOF_CAVEAT, type SessionView } from "#sdk/view";
+import { usageCost } from "../../../../shared/cost-text.ts";
 import { isReviewer } from "../../../../shared/review-terms.ts";
 import { visibleText } from "../../content/visible-text.tsx";
 import { agentTitle } from "../../gateway/agents.ts";
@@ -17,8 +18,7 @@ import { Failure } from "../../ui/failure.tsx";
 import { Problem, useAction } from "../../ui/form.tsx";
 import { Link } from "../../ui/link.tsx";
 import { Dot } from "../../ui/status.tsx";
-import { all, PAGE, useListed } from "../../ui/use-lists.ts";
-import { usageCost } from "../../usage/usage-cost.ts";
+import { PAGE, useListed } from "../../ui/use-lists.ts";
 import { FindingCard, shownReview } from "./finding-card.tsx";
 import { ReviewOffer } from "./review-offer.tsx";
 
@@ -38,7 +38,7 @@ export function ReviewCard({ session, view, isBrief = false }: ReviewCardProps):
     problem: failure,
     reload,
   } = useListed(
-    () => connected().then(() => all(rest.reviews.list({ sessionId, limit: PAGE }))),
+    () => connected().then(() => Array.fromAsync(rest.reviews.list({ sessionId, limit: PAGE }))),
     `${view.review?.seq} ${view.turns.length} ${view.checkpoint?.checkpoint} ${connection.value === "open"}`,
   );
   const reviews = value ?? [];

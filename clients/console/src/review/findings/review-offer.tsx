@@ -5,12 +5,11 @@ import { SCALARS } from "../../../../../generated/gateway/scalars.ts";
 import { estimateText, rightsText } from "../../../../shared/review-terms.ts";
 import { SettingFields, settingsIn } from "../../composer/setting-fields.tsx";
 import { agentTitle } from "../../gateway/agents.ts";
-import { connection } from "../../gateway/client.ts";
 import { connected } from "../../gateway/reconnection.ts";
 import { rest } from "../../gateway/rest.ts";
 import { TestCommandHint } from "../../repositories/test-command-hint.tsx";
-import { offeredAgents } from "../../shell/features-in-use.ts";
-import { Button } from "../../ui/button.tsx";
+import { agentChoices } from "../../shell/features-in-use.ts";
+import { Button, IconButton } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Choice, entriesOf } from "../../ui/fields.tsx";
 import { Field, Form, Problem, useAction } from "../../ui/form.tsx";
@@ -30,12 +29,15 @@ interface ReviewOfferProps {
 export function ReviewOffer({ session, action, onStart }: ReviewOfferProps): JSX.Element {
   const [isChoosing, setChoosing] = useState(false);
   const [chosen, setChosen] = useState<Pick<NewReview, "agentType" | "permissions">>({});
-  const [edits, setEdits] = useState(0);
   const { run, isBusy, problem } = useAction();
-  const { value: estimate, problem: obstacle } = useLoaded(async () => {
+  const {
+    value: estimate,
+    problem: obstacle,
+    reload,
+  } = useLoaded(async () => {
     await connected();
     return (await rest.reviews.estimate({ sessionId: session.id, ...(chosen.agentType && { agentType: chosen.agentType }) })).body;
-  }, [chosen.agentType, JSON.stringify(session.changes), edits, connection.value === "open"]);
+  }, [chosen.agentType, JSON.stringify(session.changes)]);
   const { agentType = session.agentType, permissions = "ask" } = { ...estimate, ...chosen };
   const isEstimated = estimate?.agentType === agentType;
   const terms = (
@@ -58,16 +60,16 @@ export function ReviewOffer({ session, action, onStart }: ReviewOfferProps): JSX
         >
           {action}
         </Button>
-        <Button variant="icon" aria-label="Review options" title="Review options" aria-haspopup="dialog" onClick={() => setChoosing(true)}>
+        <IconButton label="Review options" aria-haspopup="dialog" onClick={() => setChoosing(true)}>
           <Icon name="options" size={14} />
-        </Button>
+        </IconButton>
       </div>
       {isEstimated && estimate.testCommand === undefined && (
         <TestCommandHint
           class="review-row soft"
           effect="findings stay unchecked"
           repositoryId={session.source?.repositoryId}
-          onSaved={() => setEdits(edits + 1)}
+          onSaved={reload}
         />
       )}
       <Problem message={problem} />
@@ -77,7 +79,7 @@ export function ReviewOffer({ session, action, onStart }: ReviewOfferProps): JSX
             <Choice
               label="Reviewer"
               value={agentType}
-              choices={offeredAgents(agentType).map((agent) => [agent.agentType, agent.title] as const)}
+              choices={agentChoices(agentType)}
               onChange={(other) => setChosen({ ...chosen, agentType: other })}
             />
             <SettingFields key={agentType} agentType={agentType} values={undefined} />

@@ -2,6 +2,7 @@ import { signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { PullRequestFeedback, PullRequestThread, Session } from "#sdk";
 import { rest } from "../../gateway/rest.ts";
+import { useRecovery } from "../../page/reloading.ts";
 
 /** The feedback that was last loaded, which the conversation, the review and its diffs share. */
 interface Loaded {
@@ -23,12 +24,14 @@ export function useFeedback({ id: sessionId, pullRequest }: Session): Pick<Loade
     else if (known?.sessionId !== sessionId || known.version !== version) void load(sessionId, version);
   }, [sessionId, version]);
   const { value = null, problem = null } = (version !== undefined && loaded.value?.sessionId === sessionId && loaded.value) || {};
+  const reload = () => void load(sessionId, version ?? "");
+  useRecovery(problem !== null, reload);
   // The checks of a replaced commit go at once, also while the new feedback loads.
   const isFailed = ({ name }: { name: string }) => pullRequest?.checks.some((check) => check.name === name && check.state === "failed");
   return {
     value: value && { ...value, checks: value.checks.filter(isFailed) },
     problem,
-    reload: () => void load(sessionId, version ?? ""),
+    reload,
   };
 }
 

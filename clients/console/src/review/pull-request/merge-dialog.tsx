@@ -9,7 +9,7 @@ import { counted } from "../../page/format.ts";
 import { attempt } from "../../page/problems.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { Form } from "../../ui/form.tsx";
+import { Checkbox, Form } from "../../ui/form.tsx";
 import { Link } from "../../ui/link.tsx";
 import { SelectField } from "../../ui/select-field.tsx";
 import { useLoaded } from "../../ui/use-loaded.ts";
@@ -95,9 +95,10 @@ export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogPro
             />
           )}
           {!usesQueue && mayArchive(session) && (
-            <label class="check">
-              <input type="checkbox" name="archive" defaultChecked={!hasUndelivered} /> Archive the session
-            </label>
+            <Checkbox name="archive" defaultChecked={!hasUndelivered}>
+              {" "}
+              Archive the session
+            </Checkbox>
           )}
           {isRunning && <Progress activity="Merging" progress={progress} />}
           {error !== undefined && <Reason error={error} />}

@@ -1,0 +1,21 @@
+import type { ErrorDetail } from "#sdk";
+
+/** Returns the name that an error, or its cause, offers in place of a branch's name that is taken. Pure. */
+export function freeBranchOf(error: unknown): string | undefined {
+  return error === undefined ? undefined : (detailOf(error, "freeBranch") ?? freeBranchOf(Object(error).cause));
+}
+
+/** Returns the web address for which an error asks the user to agree that pull requests use their own login. Pure. */
+export function requestedLogin(error: unknown): string | undefined {
+  return detailOf(error, "ownLogin", "INVALID_STATE")?.match(/^must be (http\S+)/)?.[1];
+}
+
+/** Returns the commit by which an error asks to confirm that a branch is replaced. Pure. */
+export function replacedCommit(error: unknown): string | undefined {
+  return detailOf(error, "replaces", "CONFLICT")?.match(/^must be (\w+)/)?.[1];
+}
+
+function detailOf(error: unknown, field: string, requiredCode?: string): string | undefined {
+  const { code, details } = Object(error) as { code?: unknown; details?: readonly ErrorDetail[] };
+  return code === (requiredCode ?? code) ? details?.find(({ path }) => path === `/body/${field}`)?.message : undefined;
+}
