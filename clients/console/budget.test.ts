@@ -16,7 +16,8 @@ async function loadedWith(name: string, found = new Map<string, string>()): Prom
 
 test("the first page loads at most 80 KiB of compressed JavaScript, without colours, settings and operations", async () => {
   const page = await readFile(new URL("../index.html", ASSETS), "utf8");
-  const scripts = await loadedWith(/src="\/assets\/([^"]+\.js)"/.exec(page)?.[1] ?? "");
+  const scripts = new Map<string, string>();
+  for (const [, name = ""] of page.matchAll(/src="\/assets\/([^"]+\.js)"/g)) await loadedWith(name, scripts);
   const size = [...scripts.values()].reduce((sum, code) => sum + gzipSync(code, { level: 9 }).length, 0);
   expect(size).toBeLessThanOrEqual(MAX_BYTES);
   expect(size).toBeGreaterThan(30 * 1024);

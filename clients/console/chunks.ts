@@ -2,7 +2,7 @@ import { join } from "node:path";
 
 /** Chunks in the order in which pages need them. Each has what its modules import, unless an earlier one has it. */
 const STAGES = Object.entries({
-  entry: ["main.tsx"],
+  console: ["main.tsx"],
   common: [
     "repositories/source-bar.tsx",
     "repositories/setup-card.tsx",
@@ -27,7 +27,7 @@ const imported = new Map<readonly string[], Set<string>>();
 /** Returns the chunk of a module; null leaves it to the bundler, which would split these into dozens of small files. */
 export function stageOf(id: string, graph: ModuleGraph): string | null {
   const [name] = STAGES.find(([, roots]) => importedBy(roots, graph).has(id)) ?? [];
-  if (name === undefined || name === "entry") return null;
+  if (name === undefined) return null;
   // The pages of an account must not start the console.
   return importedBy(ACCOUNT, graph).has(id) ? `${name}-shared` : name;
 }

@@ -214,7 +214,6 @@ export function RemoveMemberDialog({ member, members, roles, person, onRemoved, 
       )}
       {!isSelf && (
         <Checkbox checked={erases} onChange={setErases}>
-          {" "}
           Also erase their account and personal data. This cannot be undone.
         </Checkbox>
       )}

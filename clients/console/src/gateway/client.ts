@@ -32,11 +32,6 @@ let patience: ReturnType<typeof setTimeout> | undefined;
 client.on("authenticated", (event) => {
   identity.value = event.identity;
 });
-const joined = new Set<string>();
-client.on("session_synced", ({ sessionId }) => {
-  if (joined.has(sessionId)) recoveries.value++;
-  joined.add(sessionId);
-});
 
 client.on("state", (change) => {
   if (change.state === "open") {

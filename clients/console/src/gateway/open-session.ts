@@ -5,6 +5,7 @@ import { SessionWindow, type WindowObserver, type WindowState } from "#sdk/windo
 import { counted } from "../page/format.ts";
 import { oncePerFrame } from "../page/frames.ts";
 import { showProblem } from "../page/problems.ts";
+import { recoveries } from "../page/reloading.ts";
 import { client, closedBy } from "./client.ts";
 import { runTurn } from "./run-turn.ts";
 import { put, sessions } from "./sessions.ts";
@@ -76,6 +77,16 @@ export class OpenSession implements WindowObserver {
 
 /** Open sessions, the last one shown last. */
 const open = new Map<string, OpenSession>();
+
+/** Those that have received their events at least once. */
+const synced = new WeakSet<OpenSession>();
+
+client.on("session_synced", ({ sessionId }) => {
+  const session = open.get(sessionId);
+  if (session === undefined) return;
+  if (synced.has(session)) recoveries.value++;
+  synced.add(session);
+});
 
 /** Returns a session, and joins it if necessary. */
 export function openSession(id: string): OpenSession {

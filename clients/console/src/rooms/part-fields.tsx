@@ -62,11 +62,9 @@ export function EventsField({
             />
           </label>
           <Checkbox checked={backendOnly} onChange={() => change({ backendOnly: !backendOnly })}>
-            {" "}
             Backend only: sent by agents and by those who manage the room
           </Checkbox>
           <Checkbox checked={droppable} onChange={() => change({ droppable: !droppable })}>
-            {" "}
             Droppable: slow clients skip it, and it cannot be stored
           </Checkbox>
         </>

@@ -152,7 +152,6 @@ function Invitations({ draft: { members: invited }, onChange }: FieldsProps): JS
         .sort(([, left], [, right]) => left.localeCompare(right))
         .map(([userId, name]) => (
           <Checkbox key={userId} checked={invited.includes(userId)} onChange={() => toggle(userId)}>
-            {" "}
             {name}
           </Checkbox>
         ))}

@@ -47,7 +47,6 @@ export function ProposalFields({ existing, preset, texts }: ProposalFieldsProps)
       <div class="delivery-target">
         <Field label="Into" name="base" maxLength={250} defaultValue={preset.base} autoComplete="off" autoCapitalize="none" />
         <Checkbox name="draft" defaultChecked={preset.draft}>
-          {" "}
           Not ready for review
         </Checkbox>
       </div>

@@ -96,7 +96,6 @@ export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogPro
           )}
           {!usesQueue && mayArchive(session) && (
             <Checkbox name="archive" defaultChecked={!hasUndelivered}>
-              {" "}
               Archive the session
             </Checkbox>
           )}
