@@ -6,6 +6,7 @@ import { GatewayError } from "../core/request/gateway-error.ts";
 import type { Membership } from "../core/request/membership.ts";
 import { listed, pageByKey } from "../core/request/paging.ts";
 import { created, type Preconditions, versioned } from "../core/request/resource.ts";
+import { omitUndefined } from "../core/util/objects.ts";
 import type { AgentEnvironment } from "./agent-problems.ts";
 import type { AgentCatalogue, Catalogues } from "./catalogue.ts";
 import { startsPrograms } from "./entry-sandbox.ts";
@@ -58,12 +59,10 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
   async list(request: rest.AgentsListInput, { membership }: AgentsCall) {
     const sandboxes = await this.#options.sandboxes();
     const catalogue = await this.#options.catalogues.of(membership.tenantId);
-    const agents = catalogue.list().map((agent): Agent => {
-      const sandbox = sandboxes.get(agent.agentType);
-      return sandbox === undefined ? agent : { ...agent, sandbox };
-    });
-    const page = pageByKey(request, agents, ({ agentType }) => agentType);
-    return listed(page, (agent) => this.#view(agent, membership, catalogue));
+    const page = pageByKey(request, catalogue.list(), ({ agentType }) => agentType);
+    return listed(page, (agent) =>
+      this.#view({ ...agent, ...omitUndefined({ sandbox: sandboxes.get(agent.agentType) }) }, membership, catalogue),
+    );
   }
 
   async read({ agentType }: rest.AgentsReadInput, { membership }: AgentsCall) {

@@ -75,7 +75,7 @@ export class AgentCatalogue {
       const entry = extended.#entries.get(agentType);
       return entry === undefined ? [] : [[agentType, { pricing, ...entry }] as const];
     });
-    extended.#entries = new Map([...extended.#entries, ...priced]);
+    extended.add(Object.fromEntries(priced));
     return extended;
   }
 

@@ -3,15 +3,7 @@ import type { AgentConfig } from "../../generated/gateway/types.ts";
 import { pause } from "../core/util/time-slice.ts";
 import type { ModelClient } from "./model/requests/model-client.ts";
 import type { PodiumAccess } from "./podium/podium.ts";
-import {
-  type AgentContext,
-  AgentError,
-  type AgentInstance,
-  type AgentRuntime,
-  checkRuntime,
-  signInRuntime,
-} from "./runtime/agent-runtime.ts";
-import type { SignInContext } from "./runtime/sign-in-context.ts";
+import { AgentError, type AgentRuntime, checkRuntime, signInRuntime } from "./runtime/agent-runtime.ts";
 
 /** Runtime and time limits of a session's agent, from the catalogue. */
 export interface DrivenAgent {
@@ -93,20 +85,10 @@ const missing: AgentRuntime = {
 /** Loads a runtime when its first agent starts, so that the gateway starts faster. */
 function lazily(load: () => Promise<AgentRuntime>): AgentRuntime {
   return {
-    async start(context: AgentContext): Promise<AgentInstance> {
-      return (await load()).start(context);
-    },
-    async check(context: AgentContext): Promise<void> {
-      await checkRuntime(await load(), context);
-    },
-    async ask(question, context): Promise<void> {
-      await (await load()).ask?.(question, context);
-    },
-    async signIn(context: SignInContext): Promise<void> {
-      await signInRuntime(await load(), context);
-    },
-    async deleteCopies(copies, context): Promise<void> {
-      await (await load()).deleteCopies?.(copies, context);
-    },
+    start: async (context) => (await load()).start(context),
+    check: async (context) => checkRuntime(await load(), context),
+    ask: async (question, context) => (await load()).ask?.(question, context),
+    signIn: async (context) => signInRuntime(await load(), context),
+    deleteCopies: async (copies, context) => (await load()).deleteCopies?.(copies, context),
   };
 }

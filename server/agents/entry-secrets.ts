@@ -1,5 +1,5 @@
 import type { AgentConfig, EnsembleAgent } from "../../generated/gateway/types.ts";
-import { KNOWN_HOMES } from "./known-agents.ts";
+import { isModelKey } from "./known-agents.ts";
 
 /** Variables that say where requests go. With a value of their own, members would receive the keys of the tenant or the operator. */
 const ADDRESS_VARIABLE_NAME = /(?:BASE_URL|API_BASE|ENDPOINT|PROXY)$/i;
@@ -54,8 +54,7 @@ function variableValues(variables: Variables, names: readonly string[]): string[
 export function modelKeyNames(entry: AgentConfig | undefined): string[] {
   if (entry?.runtime !== "acp") return [];
   const { credentials = [], passEnv = [], env = {} } = entry;
-  const isKey = (name: string) => KNOWN_HOMES.some(({ keyVariables }) => keyVariables.includes(name));
-  return [...new Set([...credentials, ...passEnv, ...Object.keys(env)])].filter(isKey);
+  return [...new Set([...credentials, ...passEnv, ...Object.keys(env)])].filter(isModelKey);
 }
 
 /** Returns the names of the personal credentials that an agent uses. Pure. */

@@ -412,3 +412,8 @@ function programsIn(word: string): string[] {
   const owner = inModules < 0 ? [] : parts.slice(inModules + 1, inModules + 3);
   return [last, ...owner].map((name) => name.toLowerCase());
 }
+
+/** Whether a variable holds a key that a known agent would use in place of its sign-in. Pure. */
+export function isModelKey(variable: string): boolean {
+  return KNOWN_HOMES.some(({ keyVariables }) => keyVariables.includes(variable));
+}

@@ -65,15 +65,16 @@ export class BillingOperations implements rest.BillingOperations<Call> {
     return { status: 200, contentType: "text/csv", body: this.#ledger.exportCsv(tenantId, filter) };
   }
 
-  async usage({ limit, cursor, ...query }: rest.BillingUsageInput, { membership: { tenantId, userId: reader } }: Call) {
+  async usage(
+    { limit, cursor, ...query }: rest.BillingUsageInput & { userId?: string },
+    { membership: { tenantId, userId: reader } }: Call,
+  ) {
     const read = (offset: number, limit: number) => readUsage(this.#options.storage, tenantId, { ...query, reader, offset, limit });
     return { status: 200, body: await pageByOffset({ limit, cursor }, read) } as const;
   }
 
-  async ownUsage({ limit, cursor, ...query }: rest.BillingOwnUsageInput, { membership: { tenantId, userId } }: Call) {
-    const read = (offset: number, limit: number) =>
-      readUsage(this.#options.storage, tenantId, { ...query, userId, reader: userId, offset, limit });
-    return { status: 200, body: await pageByOffset({ limit, cursor }, read) } as const;
+  ownUsage(input: rest.BillingOwnUsageInput, call: Call) {
+    return this.usage({ ...input, userId: call.membership.userId }, call);
   }
 
   async grant({ body }: rest.BillingGrantInput, call: Call) {

@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { createHash, randomUUID } from "node:crypto";
+import { hash, randomUUID } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -45,7 +45,7 @@ const everyRole: readonly Role[] = options.bucket === undefined ? ["all", "all",
 /** A check that limits the agents means those of the whole server, so only one gateway runs any. */
 const roles: readonly Role[] = process.env["MAX_RUNNING_AGENTS"] === "1" ? ["front", "worker"] : everyRole;
 /** Name of the database, and prefix in the bucket. */
-const clusterName = `conformance_${createHash("sha256").update(folder).digest("hex").slice(0, 16)}`;
+const clusterName = `conformance_${hash("sha256", folder).slice(0, 16)}`;
 const exits: Promise<number>[] = [];
 let isEnding = false;
 

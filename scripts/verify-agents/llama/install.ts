@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, rename, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -48,7 +48,7 @@ async function download(name: keyof typeof SHA256): Promise<Buffer> {
   const response = await fetch(`https://huggingface.co/${MODEL}/resolve/main/${name}`);
   if (!response.ok) throw new Error(`Cannot download ${name}: HTTP ${response.status}.`);
   const content = Buffer.from(await response.arrayBuffer());
-  if (createHash("sha256").update(content).digest("hex") !== SHA256[name]) throw new Error(`${name} is not the expected file.`);
+  if (hash("sha256", content) !== SHA256[name]) throw new Error(`${name} is not the expected file.`);
   return content;
 }
 

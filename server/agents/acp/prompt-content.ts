@@ -4,6 +4,7 @@ import { pathToFileURL } from "node:url";
 import type { ContentBlock, PromptCapabilities } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { InlineAttachment } from "../../../generated/gateway/types.ts";
+import { tryDecode } from "../../../packages/text-files/decode-text.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { KnownAgent } from "../known-agents.ts";
 import { AgentError, type LocalAttachment, type TurnInput, type TurnOutput } from "../runtime/agent-runtime.ts";
@@ -87,12 +88,7 @@ async function attachmentBase64(attachment: InlineAttachment | LocalAttachment):
 /** Decodes text. Returns null if the data is binary. */
 function decodeText(base64: string): string | null {
   const bytes = Buffer.from(base64, "base64");
-  if (bytes.includes(0)) return null;
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    return null;
-  }
+  return bytes.includes(0) ? null : tryDecode(bytes, "utf-8");
 }
 
 /** Returns the name of the slash command with which a prompt starts; undefined if there is none. Pure. */

@@ -1,7 +1,7 @@
 import { basename, isAbsolute, join, relative, resolve } from "node:path";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
-import { type HomeFacts, homeFactsOf, KNOWN_HOMES, knownAgentOf } from "../known-agents.ts";
+import { type HomeFacts, homeFactsOf, isModelKey, KNOWN_HOMES, knownAgentOf } from "../known-agents.ts";
 import type { HomeFile } from "../process/isolation.ts";
 import type { Environment } from "../process/process-environment.ts";
 
@@ -98,10 +98,6 @@ export function sharesNamedFolder(entry: AgentConfig): boolean {
 /** Whether variables contain a key that a known agent would use in place of its sign-in. Pure. */
 export function hasModelKey(environment: Readonly<Environment>): boolean {
   return Object.keys(environment).some(isModelKey);
-}
-
-function isModelKey(variable: string): boolean {
-  return KNOWN_HOMES.some(({ keyVariables }) => keyVariables.includes(variable));
 }
 
 /**

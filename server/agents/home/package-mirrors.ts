@@ -2,11 +2,11 @@ import { isAbsolute, join, relative } from "node:path";
 import { endpointOf, formatEndpoint, parseEndpoint } from "../../../packages/network/endpoint.ts";
 import { isLoopbackHost } from "../../../packages/network/public-address.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
+import { isModelKey } from "../known-agents.ts";
 import type { HomeFile, Isolation } from "../process/isolation.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { AgentEvent } from "../runtime/agent-runtime.ts";
 import { readHomeFile } from "./home-files.ts";
-import { hasModelKey } from "./home-plan.ts";
 import { existingFiles } from "./home-sources.ts";
 
 /** Files that have only logins, and the names of the servers in them. They stay outside, because they also open other doors. */
@@ -94,7 +94,7 @@ export async function findPackageMirrors(
   const variables = Object.entries(gateway).flatMap(([name, value = ""]) => {
     // A path of the machine leads nowhere in a sandbox.
     const isWanted = VARIABLES.some((pattern) => pattern.test(name)) || (used.has(name) && !isAbsolute(value));
-    return isWanted && !(name in given) && !hasModelKey({ [name]: value }) ? [[name, value] as const] : [];
+    return isWanted && !(name in given) && !isModelKey(name) ? [[name, value] as const] : [];
   });
   const secrets = variables.flatMap(([name, value]) =>
     SECRET_NAME.test(name) ? value : (value.match(/(?<=\/\/[^\s/:]*:)[^\s/@]+(?=@)/g) ?? []),

@@ -30,12 +30,8 @@ const YES_OR_NO: readonly PermissionOption[] = [
   { optionId: "reject", name: "Reject", kind: "reject_once" },
 ];
 
-const nothing: Mapping = () => [];
-
-/** Effects by event type. Other types only count as activity. */
+/** Effects by event type. Other types only count as activity, such as `thinking_complete`, which repeats the text. */
 const MAPPINGS: Readonly<Record<string, Mapping>> = {
-  created: nothing,
-  stream_start: nothing,
   update: saidText,
   stream_update: saidText,
   text_delta: saidText,
@@ -46,11 +42,8 @@ const MAPPINGS: Readonly<Record<string, Mapping>> = {
     const message = safeMessage(firstText(content, "message", "error", "text") ?? "The agent has failed.");
     return [{ kind: "end", outcome: { kind: "failed", code: "AGENT_FAILED", message }, text: "" }];
   },
-  thinking_start: nothing,
   thinking_progress: thought,
   thinking_update: thought,
-  // Repeats the text of `thinking.progress`.
-  thinking_complete: nothing,
   tool_call_start: (content) => {
     const toolName = firstText(content, "tool_name", "name") ?? "";
     return event({ type: "tool_call_start", toolCallId: toolCallIdOf(content), toolName });

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { join } from "node:path";
 import { Backoff } from "../../../packages/async/backoff.ts";
 import { parsedRecord } from "../../core/util/json.ts";
@@ -168,6 +168,6 @@ export class InstanceRecords {
 
   /** Podium chooses the IDs, so they are no safe file names. */
   #fileOf(instanceId: string): string {
-    return join(this.#options.folder, `${createHash("sha256").update(instanceId).digest("hex").slice(0, 32)}.json`);
+    return join(this.#options.folder, `${hash("sha256", instanceId).slice(0, 32)}.json`);
   }
 }

@@ -1,6 +1,7 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import type { PodiumAgent } from "../../../generated/gateway/types.ts";
-import { isRecord } from "../../core/util/objects.ts";
+import { parsedJson } from "../../core/util/json.ts";
+import { fieldsOf } from "../../core/util/objects.ts";
 import type { AgentContext, AgentMemory } from "../runtime/agent-runtime.ts";
 import type { MirroredFile } from "./file-mirror.ts";
 import type { PodiumAccess } from "./podium.ts";
@@ -30,7 +31,7 @@ export async function openInstance(
   const secrets = launchSettings.environment;
   const deploymentId = agent.includes(":") ? agent : `${agent}:${DEFAULT_VERSION}`;
   const identity = JSON.stringify([deploymentId, config, credentials.map((name) => secrets[name])]);
-  const fingerprint = createHash("sha256").update(identity).digest("hex").slice(0, FINGERPRINT_LENGTH);
+  const fingerprint = hash("sha256", identity).slice(0, FINGERPRINT_LENGTH);
   const stored = await readStoredInstance(memory);
   if (stored?.fingerprint === fingerprint && (await client.isAlive(stored.instanceId, signal))) return { ...stored, isNew: false };
   await records.deleteFormer(sessionId);
@@ -60,11 +61,6 @@ export async function markAsWorking(memory: AgentMemory): Promise<void> {
 
 /** Reads the stored instance. Returns null if there is none. */
 async function readStoredInstance(memory: AgentMemory): Promise<StoredInstance | null> {
-  try {
-    const stored: unknown = JSON.parse((await memory.read()) ?? "null");
-    const isStored = isRecord(stored) && typeof stored["instanceId"] === "string" && Array.isArray(stored["files"]);
-    return isStored ? (stored as unknown as StoredInstance) : null;
-  } catch {
-    return null;
-  }
+  const stored = fieldsOf(parsedJson((await memory.read().catch(() => null)) ?? ""));
+  return typeof stored["instanceId"] === "string" && Array.isArray(stored["files"]) ? (stored as unknown as StoredInstance) : null;
 }

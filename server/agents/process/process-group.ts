@@ -2,6 +2,7 @@ import type { ChildProcess } from "node:child_process";
 import type { Socket } from "node:net";
 import type { Readable, Writable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
+import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { whenNotHeld, workGuard } from "../../core/util/work-guard.ts";
 import type { Environment } from "./process-environment.ts";
 import { isGroupRunning } from "./process-table.ts";
@@ -55,14 +56,14 @@ export class ProcessGroup implements RunningProcess {
   readonly stderr: Readable;
   readonly ended: Promise<ExitStatus>;
   readonly #child: ChildProcess;
-  readonly #pid: number;
+  readonly pid: number;
   #live = true;
 
   private constructor(child: ChildProcess, pid: number) {
     const { stdin, stdout, stderr } = child;
     if (stdin === null || stdout === null || stderr === null) throw new Error("The process has no pipes.");
     this.#child = child;
-    this.#pid = pid;
+    this.pid = pid;
     this.stdin = stdin;
     this.stdout = stdout;
     this.stderr = stderr;
@@ -112,29 +113,18 @@ export class ProcessGroup implements RunningProcess {
     });
   }
 
-  get pid(): number {
-    return this.#pid;
-  }
-
   /** Decides whether this process waits for the program before it exits, as it does by default. */
   keepAlive(isKept: boolean): void {
     for (const handle of [this.#child, ...([this.stdin, this.stdout, this.stderr] as Socket[])]) isKept ? handle.ref() : handle.unref();
   }
 
   async end(graceMs: number): Promise<void> {
-    if (this.#live) signalGroup(this.#pid, "SIGTERM");
-    const waited = new AbortController();
-    const timeout = delay(graceMs, undefined, { signal: waited.signal }).then(
-      () => this.kill(),
-      () => undefined,
-    );
-    await this.ended;
-    waited.abort();
-    await timeout;
+    if (this.#live) signalGroup(this.pid, "SIGTERM");
+    if ((await waitAtMost(this.ended, graceMs)) === undefined) await this.kill();
   }
 
   async kill(): Promise<void> {
-    if (this.#live) signalGroup(this.#pid, "SIGKILL");
+    if (this.#live) signalGroup(this.pid, "SIGKILL");
     await this.ended;
   }
 }

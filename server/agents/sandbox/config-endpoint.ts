@@ -1,12 +1,12 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { unescape as percentDecoded } from "node:querystring";
-import type { Duplex } from "node:stream";
 import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
 import { isSameSecret, newToken } from "../../core/security/tokens.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import type { LoopbackService } from "../process/no-sandbox.ts";
 import type { Command } from "../process/process-group.ts";
 import type { ConfigAnswer, ReadConfig } from "../runtime/agent-runtime.ts";
+import { OpenConnections } from "./network/connections.ts";
 import type { OpenSandbox, SandboxPart } from "./sandbox-part.ts";
 
 /** Maximum number of requests that wait for the store, or whose answer the program has not taken. */
@@ -18,7 +18,7 @@ export class ConfigEndpoint implements SandboxPart, LoopbackService {
   readonly #read: ReadConfig;
   readonly #secret = newToken();
   readonly #server = createServer((request, response) => void this.#serve(request, response));
-  readonly #connections = new Set<Duplex>();
+  readonly #connections = new OpenConnections();
   /** One read at a time, because all tenants share the connection to the store. */
   readonly #reads = new SerialQueue();
   #port = 0;
@@ -29,11 +29,7 @@ export class ConfigEndpoint implements SandboxPart, LoopbackService {
   }
 
   async open(sandbox: Pick<OpenSandbox, "listen">): Promise<void> {
-    this.#port = await sandbox.listen(0, (connection) => {
-      connection.on("error", () => undefined).once("close", () => this.#connections.delete(connection));
-      this.#connections.add(connection);
-      this.#server.emit("connection", connection);
-    });
+    this.#port = await sandbox.listen(0, (connection) => this.#server.emit("connection", this.#connections.add(connection)));
   }
 
   adapt(command: Command): Command {
@@ -41,7 +37,7 @@ export class ConfigEndpoint implements SandboxPart, LoopbackService {
   }
 
   async close(): Promise<void> {
-    for (const connection of this.#connections) connection.destroy();
+    this.#connections.close();
   }
 
   async #serve({ method, url = "", socket }: IncomingMessage, response: ServerResponse): Promise<void> {

@@ -4,6 +4,7 @@ import { type Fields, fieldsOf, isRecord } from "../../core/util/objects.ts";
 import { readHomeFile } from "../home/home-files.ts";
 import type { HomeFile } from "../process/isolation.ts";
 import type { Environment } from "../process/process-environment.ts";
+import { orElse } from "../process/process-table.ts";
 import { merge, parseConfig, valueAt } from "../sandbox/keys/config-fields.ts";
 import { SCRIPT } from "../sandbox/mounts/installations.ts";
 import type { ResolvedPath } from "../sandbox/mounts/resolve-path.ts";
@@ -279,11 +280,7 @@ function hookLabel(references: readonly Reference[]): string {
 
 /** Returns the names in a folder; none if it cannot be listed. */
 export function namesIn(folder: string): string[] {
-  try {
-    return readdirSync(folder);
-  } catch {
-    return [];
-  }
+  return orElse(() => readdirSync(folder), []);
 }
 
 /** Reads settings that sessions can write. Whatever they contain must not keep a terminal from opening. */

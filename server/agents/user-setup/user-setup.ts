@@ -4,6 +4,7 @@ import { delimiter, dirname, isAbsolute, join, relative, resolve } from "node:pa
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { endpointOf } from "../../../packages/network/endpoint.ts";
 import { isLoopbackHost } from "../../../packages/network/public-address.ts";
+import { schemeOf } from "../../../packages/network/route.ts";
 import { isWithin, withEntry, withFolder } from "../../files/workspace/workspace-path.ts";
 import { operatorFile } from "../home/home-plan.ts";
 import { type HomeFacts, homeFactsOf, knownAgentOf } from "../known-agents.ts";
@@ -177,7 +178,7 @@ async function unreachableHosts(hooks: readonly Hook[], isolation: Isolation, { 
       const endpoint = endpointOf(url);
       // The session shows other hosts when its proxy rejects them, so that those of a workspace or a server need no look-up here.
       if (!endpoint || !((isTrusted && usedVariables === undefined) || isLoopbackHost(endpoint.host))) continue;
-      const error = await policy.route(endpoint, url.protocol === "http:" ? "http" : "https").catch((thrown: unknown) => thrown);
+      const error = await policy.route(endpoint, schemeOf(url)).catch((thrown: unknown) => thrown);
       if (error instanceof HostRejectedError)
         needs.push({
           hook: name,

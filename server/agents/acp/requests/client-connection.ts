@@ -16,6 +16,8 @@ import type { TerminalRequests } from "./terminal-requests.ts";
 import { type TerminalHandler, unknownTerminal } from "./terminal-requests.ts";
 import { elicit, type PermissionContext, requestPermission } from "./user-requests.ts";
 
+const { session, elicitation, fs, terminal } = methods.client;
+
 /** State of an agent that is needed to answer its requests. */
 export interface RequestContext extends PermissionContext {
   /** Absolute path of the workspace. */
@@ -34,7 +36,6 @@ export interface RequestContext extends PermissionContext {
 
 /** Connects to an agent and answers its requests. */
 export function connectToAgent(stream: Stream, context: RequestContext): ClientConnection {
-  const { fs, terminal, session, elicitation } = methods.client;
   const checked = <T extends { sessionId: string }>(params: T): T => {
     const isKnown = context.sessionId === null || params.sessionId === context.sessionId || context.subagents.has(params.sessionId);
     if (!isKnown) throw RequestError.sessionNotFound(params.sessionId);
@@ -88,8 +89,6 @@ function terminalHandler({ turn, terminals }: RequestContext, { terminalId }: { 
   if (turn === null) throw unknownTerminal(terminalId);
   return turn.hosted;
 }
-
-const { session, elicitation, fs, terminal } = methods.client;
 
 /** Requests that wait for a user or a command. */
 const SLOW_METHODS: ReadonlySet<string> = new Set([session.requestPermission, elicitation.create, terminal.waitForExit]);

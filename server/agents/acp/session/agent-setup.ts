@@ -1,6 +1,6 @@
 import { methods } from "@agentclientprotocol/sdk";
 import type { AgentAccount, SessionModes, SessionOption } from "../../../../generated/gateway/types.ts";
-import { type Fields, fieldsOf, isRecord, textField } from "../../../core/util/objects.ts";
+import { fieldsOf, isRecord, textField } from "../../../core/util/objects.ts";
 import { type KnownAgent, knownAgentNamed } from "../../known-agents.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 import { modeOptionOf } from "../../runtime/agent-settings.ts";
@@ -74,7 +74,7 @@ export class AgentSetup {
 
   /** Handles the result of a request. Must be called before later messages of the agent are handled. */
   answered({ method, params }: { method: string; params: unknown }, result: unknown): void {
-    const answer: Fields = fieldsOf(result);
+    const answer = fieldsOf(result);
     switch (method) {
       case initialize:
         if (!isRecord(answer["agentInfo"])) break;

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import type { ContentBlock } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import type { AgentContext, AgentEvent, MessageHistory } from "../../runtime/agent-runtime.ts";
 import { emptyContext } from "../../runtime/agent-runtime.ts";
 import type { SessionWriter, StoredSession } from "./agent-memory.ts";
@@ -167,7 +168,6 @@ export class ContextRestorer {
   }
 
   #store(state: Pick<StoredSession, "attempts"> = {}): void {
-    const known = this.#knownInstructions === undefined ? {} : { instructions: this.#knownInstructions };
-    this.#writer.setContext({ ...state, ...known });
+    this.#writer.setContext({ ...state, ...omitUndefined({ instructions: this.#knownInstructions }) });
   }
 }

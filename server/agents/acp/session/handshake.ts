@@ -10,7 +10,7 @@ import {
   type PromptCapabilities,
   RequestError,
 } from "@agentclientprotocol/sdk";
-import { fieldsOf, isRecord, objectsIn, omitUndefined, textField } from "../../../core/util/objects.ts";
+import { fieldsAt, fieldsOf, isRecord, objectsIn, omitUndefined, textField } from "../../../core/util/objects.ts";
 import { ownVersion } from "../../../core/util/own-version.ts";
 import type { ForkFacts, KnownAgent } from "../../known-agents.ts";
 import { sessionMcpServers } from "../../mcp/agent-servers.ts";
@@ -138,10 +138,9 @@ function deletionFields(
 ): Pick<StoredSession, "copies" | "program"> {
   if (!announcesSessionMethod(initialized, "delete") && (known?.projectFolders ?? known?.deleteCommand) === undefined)
     return { copies: [] };
-  const { agentInfo } = initialized;
   return {
     copies: [...new Set(sessionIds)],
-    ...omitUndefined({ program: textField(agentInfo, "name") }),
+    ...omitUndefined({ program: textField(initialized.agentInfo, "name") }),
   };
 }
 
@@ -192,9 +191,9 @@ function usableServers(
   context: Pick<AgentContext, "launchSettings" | "mcpServers" | "warn">,
   { agentCapabilities }: InitializeResponse,
 ): McpServer[] {
-  const capabilities: unknown = fieldsOf(agentCapabilities)["mcpCapabilities"];
+  const capabilities = fieldsAt(agentCapabilities, "mcpCapabilities");
   return sessionMcpServers(context).filter((server) => {
-    if (!("type" in server) || (isRecord(capabilities) && capabilities[server.type] === true)) return true;
+    if (!("type" in server) || capabilities[server.type] === true) return true;
     if (!context.mcpServers.includes(server)) {
       const message = `The agent does not support the transport ${server.type} of the MCP server ${server.name}. Change or remove the server.`;
       throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
@@ -206,8 +205,7 @@ function usableServers(
 
 /** Whether an agent announces a method of its sessions. */
 export function announcesSessionMethod({ agentCapabilities }: InitializeResponse, method: "fork" | "delete"): boolean {
-  const announced: unknown = agentCapabilities?.sessionCapabilities;
-  return isRecord(announced) && isRecord(announced[method]);
+  return isRecord(fieldsAt(agentCapabilities, "sessionCapabilities")[method]);
 }
 
 /** A session that an agent has created by `session/fork`. */

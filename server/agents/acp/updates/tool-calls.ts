@@ -1,9 +1,9 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { ToolContent, ToolKind, ToolLocation } from "../../../../generated/gateway/types.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { type Fields, fieldsAt, isRecord, objectsIn, textField } from "../../../core/util/objects.ts";
+import { type Fields, fieldsAt, isRecord, objectsIn, omitUndefined, textField } from "../../../core/util/objects.ts";
 import type { AgentEvent, AgentPermission, TurnOutput } from "../../runtime/agent-runtime.ts";
 import { toolContent, toolContentText } from "./content-blocks.ts";
 import { InterruptedWork } from "./interrupted-work.ts";
@@ -208,7 +208,7 @@ export class ToolCalls {
     this.#end(call, failure);
     const { toolCallId, toolName, parent, known } = call;
     if (this.#unfinished.size < MAX_OPEN_CALLS)
-      this.#unfinished.set(toolCallId, { toolName, ...parent, ...toolLabel(known.title, known.kind) });
+      this.#unfinished.set(toolCallId, { toolName, ...parent, ...omitUndefined({ title: known.title, kind: known.kind }) });
   }
 
   #start(toolCallId: string, fields: Fields): OpenCall | undefined {
@@ -216,7 +216,7 @@ export class ToolCalls {
     const earlier = this.#unfinished.get(toolCallId);
     this.#unfinished.delete(toolCallId);
     const kind = toolKind(fields["kind"]) ?? earlier?.kind;
-    const label = toolLabel(titleField(fields) ?? earlier?.title, kind);
+    const label = omitUndefined({ title: titleField(fields) ?? earlier?.title, kind });
     const toolName = truncate(textField(fields, "name") ?? earlier?.toolName ?? kind ?? "other", NAME_LENGTH);
     const parentToolCallId = parentCallId(fields) ?? earlier?.parentToolCallId;
     const parent = parentToolCallId === undefined ? {} : { parentToolCallId };
@@ -239,10 +239,7 @@ export class ToolCalls {
     if (Array.isArray(content)) known.content = toolContent(this.#root, content);
     if (Array.isArray(locations)) known.locations = objectsIn(locations).flatMap((place) => this.#location(place));
     if (status === "pending" || status === "in_progress") known.status = status;
-    const title = titleField(fields);
-    if (title !== undefined) known.title = title;
-    const kind = toolKind(fields["kind"]);
-    if (kind !== undefined) known.kind = kind;
+    Object.assign(known, omitUndefined({ title: titleField(fields), kind: toolKind(fields["kind"]) }));
   }
 
   #location({ path, line }: Fields): ToolLocation[] {
@@ -332,16 +329,12 @@ export function withParent(update: Fields, parentToolUseId: string | undefined):
 function toolCallIdField(fields: Fields, name = "toolCallId"): string | undefined {
   const given = textField(fields, name);
   if (given === undefined || given.length <= ID_LENGTH) return given;
-  return createHash("sha256").update(given).digest("hex");
+  return hash("sha256", given);
 }
 
 function titleField(fields: Fields): string | undefined {
   const title = textField(fields, "title");
   return title === undefined ? undefined : truncate(title, TITLE_LENGTH);
-}
-
-function toolLabel(title: string | undefined, kind: ToolKind | undefined): Omit<ToolLabel, "toolName"> {
-  return { ...(title === undefined ? {} : { title }), ...(kind === undefined ? {} : { kind }) };
 }
 
 function toolKind(kind: unknown): ToolKind | undefined {

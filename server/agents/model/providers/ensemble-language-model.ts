@@ -60,7 +60,7 @@ export class EnsembleLanguageModel implements Model {
     const functions = tools.flatMap((tool) => (tool.type === "function" ? [tool] : []));
     const body = {
       model: this.modelId,
-      messages: toEnsembleMessages(prompt),
+      messages: prompt.flatMap(toMessages),
       stream: true,
       ...(maxOutputTokens === undefined ? {} : { max_tokens: maxOutputTokens }),
       ...(functions.length === 0
@@ -154,8 +154,7 @@ class EventConverter {
   }
 }
 
-type Prompt = Parameters<Model["doStream"]>[0]["prompt"];
-type Message = Prompt[number];
+type Message = CallOptions["prompt"][number];
 type Content<Role extends Message["role"]> = Extract<Message, { role: Role }>["content"][number];
 
 /** A message as an Ensemble gateway expects it. */
@@ -165,11 +164,6 @@ interface EnsembleMessage {
   readonly tool_calls?: readonly object[];
   /** The call whose result the message is. */
   readonly tool_call_id?: string;
-}
-
-/** Converts a conversation for an Ensemble gateway. Pure. */
-function toEnsembleMessages(prompt: Prompt): EnsembleMessage[] {
-  return prompt.flatMap(toMessages);
 }
 
 function toMessages(message: Message): EnsembleMessage[] {

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { fieldsOf, isRecord } from "../../../core/util/objects.ts";
 import type { TurnInput, TurnOutput } from "../../runtime/agent-runtime.ts";
 import type { ToolSource } from "./agent-tools.ts";
-import { textPrefix, withNote } from "./result-text.ts";
+import { fittedResult } from "./result-text.ts";
 import { type Tool, ToolFailure, type ToolOutcome, type ToolRun } from "./tool.ts";
 
 /** Time for which a turn waits for a result, in ms. A page may be closed, or keep a result until the next prompt. */
@@ -88,8 +88,7 @@ export class FrontEndTools implements ToolSource {
     const whole = [result || "The tool returned no text.", context === this.#context ? "" : context].filter(Boolean).join("\n\n");
     this.#context = context;
     this.#offer(tools, run.output);
-    const start = textPrefix(whole, run.resultUnits);
-    const text = withNote(start, start.length < whole.length ? "The result was too long. Only its start is shown." : "");
+    const text = fittedResult(whole, run.resultUnits);
     if (answer.isError) throw new ToolFailure(text);
     return { text, images };
   }

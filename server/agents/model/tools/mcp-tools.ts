@@ -8,7 +8,7 @@ import type { McpFailure } from "../../mcp/mcp-failure.ts";
 import { ReconnectingServer } from "../../mcp/reconnecting-server.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 import type { ToolSource } from "./agent-tools.ts";
-import { textPrefix, withNote } from "./result-text.ts";
+import { fittedResult } from "./result-text.ts";
 import { type Tool, type ToolAction, ToolFailure, type ToolOutcome, type ToolRun } from "./tool.ts";
 import type { ToolDescription, ToolImage } from "./tool-set.ts";
 
@@ -93,13 +93,8 @@ export class McpTools implements ToolSource {
     await keepLargeMedia({ content: items }, keepFile);
     const content = toolContent(root, items);
     const complete = toolContentText(content) || (structuredContent === undefined ? "" : JSON.stringify(structuredContent));
-    const text = textPrefix(complete, resultUnits);
     const images = blocks.flatMap((block): ToolImage[] => (block.type === "image" ? [{ mimeType: block.mimeType, data: block.data }] : []));
-    return {
-      text: withNote(text, text.length < complete.length ? "The result was too long. Only its start is shown." : ""),
-      images,
-      content,
-    };
+    return { text: fittedResult(complete, resultUnits), images, content };
   }
 }
 

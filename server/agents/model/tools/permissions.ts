@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import type { PermissionOption, SessionModes } from "../../../../generated/gateway/types.ts";
 import { AgentError, type AgentPermission } from "../../runtime/agent-runtime.ts";
 import type { AgentState } from "../agent-state.ts";
@@ -66,7 +66,7 @@ export class Permissions {
 
 /** Returns a hash, because a command may contain secrets. */
 function permissionKey({ group, subject }: NeededPermission): string {
-  return createHash("sha256").update(`${group}\0${subject}`).digest("base64url");
+  return hash("sha256", `${group}\0${subject}`, "base64url");
 }
 
 type ModeId = keyof typeof MODES;

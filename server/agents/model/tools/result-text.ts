@@ -45,6 +45,12 @@ export function withNote(text: string, note: string): string {
   return text === "" ? `[${note}]` : `${text.endsWith("\n") ? text : `${text}\n`}\n[${note}]`;
 }
 
+/** Cuts a result that is too long, with a note. */
+export function fittedResult(text: string, units: number): string {
+  const start = textPrefix(text, units);
+  return withNote(start, start.length < text.length ? "The result was too long. Only its start is shown." : "");
+}
+
 /** Returns the start of a text, without splitting a character. */
 export function textPrefix(text: string, units: number): string {
   return text.slice(0, units).replace(/[\ud800-\udbff]$/, "");

@@ -67,17 +67,17 @@ function originalOffsets(original: string, ...offsets: readonly [number, number]
   return [from, to];
 }
 
-function commonStart(left: string, right: string): number {
+function commonStart(left: ArrayLike<string>, right: ArrayLike<string>): number {
   const max = Math.min(left.length, right.length);
   let length = 0;
-  while (length < max && left.charCodeAt(length) === right.charCodeAt(length)) length++;
+  while (length < max && left[length] === right[length]) length++;
   return length;
 }
 
-function commonEnd(left: string, right: string): number {
+function commonEnd(left: ArrayLike<string>, right: ArrayLike<string>): number {
   const max = Math.min(left.length, right.length);
   let length = 0;
-  while (length < max && left.charCodeAt(left.length - 1 - length) === right.charCodeAt(right.length - 1 - length)) length++;
+  while (length < max && left[left.length - 1 - length] === right[right.length - 1 - length]) length++;
   return length;
 }
 
@@ -99,11 +99,8 @@ interface TextChange {
 export function textChange(oldText: string | null, newText: string): TextChange {
   if (oldText === null) return { oldText, newText };
   const [before, after] = [splitLines(oldText), splitLines(newText)];
-  const max = Math.min(before.length, after.length);
-  let start = 0;
-  while (start < max && before[start] === after[start]) start++;
-  let end = 0;
-  while (end < max - start && before.at(-1 - end) === after.at(-1 - end)) end++;
+  const start = commonStart(before, after);
+  const end = commonEnd(before.slice(start), after.slice(start));
   const from = Math.max(0, start - CONTEXT_LINES);
   const left = Math.max(0, end - CONTEXT_LINES);
   const part = (lines: readonly string[]) => lines.slice(from, lines.length - left).join("");

@@ -10,6 +10,7 @@ import type { Duplex } from "node:stream";
 import type { RequestOptions } from "../../../../packages/network/route.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
 import { isSameSecret } from "../../../core/security/tokens.ts";
+import { OpenConnections } from "../network/connections.ts";
 import { Exchange } from "./exchange.ts";
 import type { KeyPlan, Upstream } from "./key-plan.ts";
 import { MAX_BODY_BYTES, readBody } from "./message-body.ts";
@@ -43,7 +44,7 @@ export class KeyServer {
   readonly #options: KeyServerOptions;
   readonly #keys: SecretValues;
   readonly #server = createServer({ keepAliveTimeout: 0 }, (request, response) => void this.#serve(request, response));
-  readonly #connections = new Set<Duplex>();
+  readonly #connections = new OpenConnections();
   /** Functions that end each open request. */
   readonly #open = new Set<() => void>();
   #bodyBytes = 0;
@@ -55,15 +56,13 @@ export class KeyServer {
   }
 
   accept(connection: Duplex): void {
-    this.#connections.add(connection);
-    connection.on("error", () => undefined).once("close", () => this.#connections.delete(connection));
-    this.#server.emit("connection", connection);
+    this.#server.emit("connection", this.#connections.add(connection));
   }
 
   /** Closes all connections, and charges what their requests have used. */
   close(): void {
     for (const end of this.#open) end();
-    for (const connection of this.#connections) connection.destroy();
+    this.#connections.close();
   }
 
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {

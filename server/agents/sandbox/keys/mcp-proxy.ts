@@ -1,5 +1,4 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
-import type { Duplex } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import type { StreamingFetch } from "../../../../packages/network/fetch.ts";
@@ -7,6 +6,7 @@ import { isSameSecret, newToken } from "../../../core/security/tokens.ts";
 import { authorizedFetch, McpTokenError, type TokenContext, usesOAuth } from "../../mcp/authorized-fetch.ts";
 import { type McpFailure, mcpFailureOf } from "../../mcp/mcp-failure.ts";
 import type { LoopbackService } from "../../process/no-sandbox.ts";
+import { OpenConnections } from "../network/connections.ts";
 import type { OpenSandbox, SandboxPart } from "../sandbox-part.ts";
 import { MAX_REQUESTS } from "./key-server.ts";
 import { MAX_BODY_BYTES, readBody } from "./message-body.ts";
@@ -27,7 +27,7 @@ export class McpProxy implements SandboxPart, LoopbackService {
   readonly #options: McpProxyOptions;
   readonly #placeholder = `Bearer ${newToken()}`;
   readonly #server = createServer({ keepAliveTimeout: 0 }, (request, response) => void this.#serve(request, response));
-  readonly #connections = new Set<Duplex>();
+  readonly #connections = new OpenConnections();
   /** Names of the servers whose missing token was reported since their last response. */
   readonly #reported = new Set<string>();
   #port = 0;
@@ -39,11 +39,7 @@ export class McpProxy implements SandboxPart, LoopbackService {
   }
 
   async open(sandbox: Pick<OpenSandbox, "listen">): Promise<void> {
-    this.#port = await sandbox.listen(0, (connection) => {
-      this.#connections.add(connection);
-      connection.on("error", () => undefined).once("close", () => this.#connections.delete(connection));
-      this.#server.emit("connection", connection);
-    });
+    this.#port = await sandbox.listen(0, (connection) => this.#server.emit("connection", this.#connections.add(connection)));
   }
 
   adaptServer(server: McpServer): McpServer {
@@ -56,7 +52,7 @@ export class McpProxy implements SandboxPart, LoopbackService {
   }
 
   async close(): Promise<void> {
-    for (const connection of this.#connections) connection.destroy();
+    this.#connections.close();
   }
 
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {

@@ -1,6 +1,6 @@
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
 import type { Isolation } from "../../process/isolation.ts";
-import type { MountStep } from "../mounts/bubblewrap-mounts.ts";
+import type { MountStep } from "../mounts/mount-plan.ts";
 import { kernelProtection } from "./root-gateway.ts";
 
 /** Descriptor of the first input. */

@@ -22,8 +22,6 @@ import { ownSettings, SYSTEM_FOLDERS, scratchLinks, systemSettings } from "./sys
 const SOFTWARE_VARIABLE =
   /^((NODE|MODULE|GEM|LD_LIBRARY|PKG_CONFIG)_PATH|PYTHONPATH|CLASSPATH|(JAVA|MAVEN|GRADLE|ANDROID|RUSTUP|GEM)_HOME|(GO|DOTNET_|PYENV_)ROOT|VIRTUAL_ENV|SSL_CERT_DIR|PLAYWRIGHT_BROWSERS_PATH)$/;
 
-export type { MountStep };
-
 /** Folders that many programs or users share. */
 const SHARED_FOLDER = /^\/(tmp|var(\/(tmp|lib|log|cache))?|etc|run|home(\/[^/]+)?|root|srv|mnt|media)$/;
 /** Folders of a home in which programs store sign-ins and conversations. */

@@ -25,3 +25,18 @@ export function splice(inner: Duplex, outer: Socket): void {
   pipeline(inner, outer, closeOnError);
   pipeline(outer, inner, closeOnError);
 }
+
+/** The connections of a sandbox's programs to one service. */
+export class OpenConnections {
+  readonly #open = new Set<Duplex>();
+
+  /** Keeps a connection until it closes, and ignores its errors. */
+  add(connection: Duplex): Duplex {
+    this.#open.add(connection);
+    return connection.on("error", () => undefined).once("close", () => this.#open.delete(connection));
+  }
+
+  close(): void {
+    for (const connection of this.#open) connection.destroy();
+  }
+}

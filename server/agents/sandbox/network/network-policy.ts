@@ -76,11 +76,16 @@ export class NetworkPolicy {
       const { endpoints, bound } = await this.#readGrants();
       if (!endpoints.some((endpoint) => endpoint.host === host && bound.permitsName(endpoint))) return undefined;
     }
-    const { proxySources } = this.#options;
-    const proxy =
-      operatorProxyFor(proxySources, "https", { host, port: 443 }) ?? operatorProxyFor(proxySources, "http", { host, port: 80 });
-    const found = await waitAtMost(this.#lookup.addressesOf(host), proxy === null ? LOOKUP_MS : PROXIED_LOOKUP_MS);
-    return proxy !== null && found?.length === 0 ? undefined : found;
+    const hasProxy = this.hasOperatorProxy({ host });
+    const found = await waitAtMost(this.#lookup.addressesOf(host), hasProxy ? PROXIED_LOOKUP_MS : LOOKUP_MS);
+    return hasProxy && found?.length === 0 ? undefined : found;
+  }
+
+  /** Whether the operator has a proxy for a destination, with either scheme. Without a port, the usual one of each counts. */
+  hasOperatorProxy(destination: { readonly host: string; readonly port?: number }): boolean {
+    const proxyFor = (scheme: "http" | "https", port: number) =>
+      operatorProxyFor(this.#options.proxySources, scheme, { port, ...destination });
+    return (proxyFor("https", 443) ?? proxyFor("http", 80)) !== null;
   }
 
   /**

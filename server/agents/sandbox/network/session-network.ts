@@ -2,7 +2,7 @@ import type { Duplex } from "node:stream";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { type Endpoint, formatEndpoint } from "../../../../packages/network/endpoint.ts";
-import { OperatorProxyError, operatorProxyFor } from "../../../../packages/network/operator-proxy.ts";
+import { OperatorProxyError } from "../../../../packages/network/operator-proxy.ts";
 import { connectBy, type Route } from "../../../../packages/network/route.ts";
 import { certificateVariables, type Variables } from "../../../../packages/network/variables.ts";
 import type { Resolve } from "../../../core/security/proxied-lookup.ts";
@@ -14,7 +14,7 @@ import type { Command } from "../../process/process-group.ts";
 import type { AgentContext, AgentEvent, AgentLaunchSettings } from "../../runtime/agent-runtime.ts";
 import type { OpenSandbox, SandboxPart } from "../sandbox-part.ts";
 import type { SandboxShare } from "../sandbox-sharing.ts";
-import { closeSignal, splice } from "./connections.ts";
+import { closeSignal, OpenConnections, splice } from "./connections.ts";
 import { namedEndpoints } from "./named-endpoints.ts";
 import { NetworkPolicy } from "./network-policy.ts";
 import { ProxyServer } from "./proxy-server.ts";
@@ -53,9 +53,9 @@ export class SessionNetwork implements SandboxPart {
   readonly #policy: NetworkPolicy;
   readonly #proxy = new ProxyServer(
     (endpoint, scheme) => this.#route(endpoint, scheme),
-    (endpoint) => this.#hasOperatorProxy(endpoint),
+    (endpoint) => this.#policy.hasOperatorProxy(endpoint),
   );
-  readonly #connections = new Set<Duplex>();
+  readonly #connections = new OpenConnections();
   readonly #logged = new Set<string>();
   /** Port of the proxy; undefined if the network is transparent. */
   #port: number | undefined;
@@ -83,13 +83,14 @@ export class SessionNetwork implements SandboxPart {
     await Promise.all([...relays].map(([port, route]) => this.#relay(sandbox, port, route)));
     const { network } = sandbox;
     if (typeof network === "string") {
-      this.#port = await sandbox.listen(0, (inner) => this.#proxy.accept(this.#track(inner)));
+      this.#port = await sandbox.listen(0, (inner) => this.#proxy.accept(this.#connections.add(inner)));
       return;
     }
     const egress: Egress = {
       isForTerminals: this.#options.share?.role === "terminals",
       lookup: (name) => this.#policy.addressesOf(name),
-      accept: (inner, destination) => void this.#proxy.intercept(this.#track(inner), destination).catch((error) => this.#failed(error)),
+      accept: (inner, destination) =>
+        void this.#proxy.intercept(this.#connections.add(inner), destination).catch((error) => this.#failed(error)),
     };
     this.#port = undefined;
     network.egresses.add(egress);
@@ -105,24 +106,19 @@ export class SessionNetwork implements SandboxPart {
 
   async close(): Promise<void> {
     this.#leave?.();
-    for (const connection of this.#connections) connection.destroy();
+    this.#connections.close();
   }
 
   async #relay(sandbox: OpenSandbox, port: number, route: () => Promise<Route>): Promise<void> {
     const pass = async (inner: Duplex) => splice(inner, await connectBy(await route(), closeSignal(inner)));
     try {
-      await sandbox.listen(port, (inner) => void pass(this.#track(inner)).catch(() => inner.destroy()));
+      await sandbox.listen(port, (inner) => void pass(this.#connections.add(inner)).catch(() => inner.destroy()));
     } catch (error) {
       this.#options.warn("relaying a port into a sandbox failed", { port, error });
       const description = "This sandbox cannot listen below port 1024. The operator can move the service, or set SANDBOX_HOSTS=host.";
       const title = `Port ${port} of the gateway's machine is not available in the sandbox.`;
       this.#options.report({ type: "agent.notice", severity: "warning", title, ...(port < 1024 && { description }) });
     }
-  }
-
-  #track(connection: Duplex): Duplex {
-    this.#connections.add(connection);
-    return connection.on("error", () => undefined).once("close", () => this.#connections.delete(connection));
   }
 
   async #route(endpoint: Endpoint, scheme: "http" | "https"): Promise<Route> {
@@ -132,11 +128,6 @@ export class SessionNetwork implements SandboxPart {
       if (error instanceof HostRejectedError) this.#rejected(error);
       throw error;
     }
-  }
-
-  #hasOperatorProxy(endpoint: Endpoint): boolean {
-    const sources = proxySources(this.#options.entry, this.#gateway);
-    return (operatorProxyFor(sources, "http", endpoint) ?? operatorProxyFor(sources, "https", endpoint)) !== null;
   }
 
   /** The program only sees that its connection has closed. */

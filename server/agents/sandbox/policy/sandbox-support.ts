@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { withTimeout } from "../../../../packages/async/timeout.ts";
@@ -8,6 +8,7 @@ import { sharesNetwork } from "../../../core/security/host-rules.ts";
 import { findProgram } from "../../agent-problems.ts";
 import type { Isolation, Launcher } from "../../process/isolation.ts";
 import { minimalEnvironment } from "../../process/process-environment.ts";
+import { readProc } from "../../process/process-table.ts";
 import { NO_LAUNCH_SETTINGS } from "../../runtime/agent-runtime.ts";
 import { createSandbox } from "../create-sandbox.ts";
 import { SandboxOpenError } from "../sandbox-run.ts";
@@ -59,7 +60,8 @@ export async function testSandboxSupport(config: SandboxConfig, { platform, env 
     return { launcher, failure: null, proxyReason };
   } catch (error) {
     const detail = error instanceof SandboxOpenError ? error.detail : (error as Error).message;
-    return failed(launcher.kind === "command" ? FAILURES.command : explainBubblewrap(detail, await hasSeccomp()), detail);
+    const hasSeccomp = /^Seccomp:\s*2$/m.test(readProc("self/status"));
+    return failed(launcher.kind === "command" ? FAILURES.command : explainBubblewrap(detail, hasSeccomp), detail);
   }
 }
 
@@ -100,8 +102,4 @@ async function runProgram(isolation: Isolation): Promise<string | undefined> {
     await sandbox.close();
     await rm(workspace, { recursive: true, force: true });
   }
-}
-
-async function hasSeccomp(): Promise<boolean> {
-  return /^Seccomp:\s*2$/m.test(await readFile("/proc/self/status", "utf8").catch(() => ""));
 }
