@@ -3,16 +3,16 @@
  *
  * The agent is that of the conformance suite, which writes the text of its prompt. Everything else is what a terminal shows.
  */
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { startBrowser } from "./bench/browser.ts";
 import { startGateway } from "./bench/gateway-process.ts";
 import { inTemporaryFolder } from "./bench/processes.ts";
+import { ROOT } from "./build/bundles.ts";
 
-const ROOT = fileURLToPath(new URL("../", import.meta.url));
 const PROMPT = "Explain how rain forms";
 const ANSWER =
   `Water evaporates from seas, lakes and soil, and rises as vapour with warm air. Higher up the air is colder, and cold air holds

@@ -1,5 +1,4 @@
 import { readFileSync } from "node:fs";
-import { readFile } from "node:fs/promises";
 import { readProc, statFields } from "../../server/agents/process/process-table.ts";
 
 /** Unit of the times in `/proc`, in µs. */
@@ -15,15 +14,9 @@ export function cpuTimeOfChildren(): number {
   return millisecondsIn(statFields(readProc("self/stat")).slice(13, 15));
 }
 
-/** Returns the CPU time that processes have used so far, in µs. Only on Linux. */
-export async function cpuTime(pids: readonly number[]): Promise<number> {
-  const times = await Promise.all(
-    pids.map(async (pid) => {
-      const fields = statFields(await readFile(`/proc/${pid}/stat`, "utf8"));
-      return (Number(fields[11]) + Number(fields[12])) * TICK_US;
-    }),
-  );
-  return times.reduce((sum, time) => sum + time, 0);
+/** Returns the CPU time of a process alone, in µs; 0 if it has exited. Only on Linux. */
+export function cpuTime(pid: number): number {
+  return millisecondsIn(statFields(readProc(`${pid}/stat`)).slice(11, 13)) * 1000;
 }
 
 /** Returns the CPU time that the main thread of a process has used so far, in µs. Only on Linux. */

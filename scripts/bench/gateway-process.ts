@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { ALLOCATOR, HEAP_FLAGS } from "../../server/core/config/memory.ts";
-import { killAfterFailure } from "./processes.ts";
+import { endProcess, killAfterFailure } from "./processes.ts";
 
 /** Root of this repository. */
 export const CHECKOUT = fileURLToPath(new URL("../../", import.meta.url));
@@ -28,16 +28,10 @@ export async function startGateway(
     stdio: ["ignore", "pipe", "inherit"],
   });
   killAfterFailure(child);
-  const end = async (signal: NodeJS.Signals = "SIGKILL") => {
-    if (child.exitCode !== null || child.signalCode !== null) return;
-    const ended = new Promise((resolve) => child.once("exit", resolve));
-    child.kill(signal);
-    await ended;
-  };
   let line = "";
   for await (line of createInterface({ input: child.stdout })) {
     const address = /listens on (http:\/\/\S+)/.exec(line)?.[1];
-    if (address !== undefined) return { child, port: Number(new URL(address).port), end };
+    if (address !== undefined) return { child, port: Number(new URL(address).port), end: (signal) => endProcess(child, signal) };
   }
   throw new Error(`The gateway exited before it was ready. ${line}`);
 }

@@ -1,10 +1,12 @@
 import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
 import { readFileSync, rmSync } from "node:fs";
 import { mkdtemp } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
+import { withTimeout } from "../../packages/async/timeout.ts";
 
 const PROGRAMS = fileURLToPath(new URL("programs/", import.meta.url));
 
@@ -14,6 +16,11 @@ const started = new Set<ChildProcess>();
 export function killAfterFailure(child: ChildProcess): void {
   started.add(child);
   child.once("exit", () => started.delete(child));
+}
+
+/** Sends a signal to a process, unless it has exited, and waits for its exit. */
+export async function endProcess(child: ChildProcess, signal: NodeJS.Signals = "SIGKILL"): Promise<void> {
+  if (child.kill(signal)) await once(child, "exit");
 }
 
 /** A program started for a measurement. It writes JSON values to standard output, one per line. */
@@ -67,11 +74,8 @@ export class Program {
   }
 
   /** Kills the program. */
-  async end(): Promise<void> {
-    if (this.child.exitCode !== null || this.child.signalCode !== null) return;
-    const ended = new Promise((resolve) => this.child.once("exit", resolve));
-    this.child.kill("SIGKILL");
-    await ended;
+  end(): Promise<void> {
+    return endProcess(this.child);
   }
 }
 
@@ -83,18 +87,13 @@ export class Program {
  */
 export async function inTemporaryFolder<T>(run: (folder: string) => Promise<T>, limitMs?: number): Promise<T> {
   const folder = await mkdtemp(join(tmpdir(), "diminuendo-bench-"));
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<never>((_, reject) => {
-    if (limitMs === undefined) return;
-    timer = setTimeout(() => reject(new Error(`The measurement did not end within ${limitMs / 60_000} minutes.`)), limitMs);
-  });
   try {
-    return await Promise.race([run(folder), late]);
+    if (limitMs === undefined) return await run(folder);
+    return await withTimeout(run(folder), limitMs, () => new Error(`The measurement did not end within ${limitMs / 60_000} minutes.`));
   } catch (error) {
     for (const child of started) child.kill("SIGKILL");
     throw error;
   } finally {
-    clearTimeout(timer);
     // Several times as fast as `rm` for large checkouts.
     rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   }

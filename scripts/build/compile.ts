@@ -2,10 +2,9 @@ import { execFile } from "node:child_process";
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { basename, dirname, extname, join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { ROOT } from "./bundles.ts";
 
-const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const TSC = join(dirname(createRequire(import.meta.url).resolve("typescript/package.json")), "bin/tsc");
 /** Matches strings that contain a relative path of a TypeScript file: imports, and modules started as threads or processes. */
 const RELATIVE_SOURCE = /(["'`])(\.\.?\/[^"'`\s]*)\.ts\1/g;

@@ -1,6 +1,7 @@
 import { appendFile, readFile, rm, writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { GENERATED_FOLDERS, generatedFiles, RepositoryCopy, ROOT } from "./test/repository-copy.ts";
+import { GENERATED_FOLDERS } from "./output.ts";
+import { generatedFiles, RepositoryCopy, ROOT } from "./test/repository-copy.ts";
 
 const MESSAGE = `
 /** Counts the files of the session's workspace. */

@@ -2,7 +2,7 @@ import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import { emitMethodCalls } from "../../spec/protocol/src/emit/methods.ts";
 import { emitCloseCodes, emitLimits, emitVersions } from "../../spec/protocol/src/emit/tables.ts";
 import { emitTypes } from "../../spec/protocol/src/emit/types.ts";
-import { reachableDefinitions, selectLimits } from "./client-parts.ts";
+import { protocolNamed, reachableDefinitions, selectLimits, socketTypes } from "./client-parts.ts";
 import { emitRpcErrorCodes } from "./emit/rpc-error-codes.ts";
 import { copiedFile, underBanner } from "./emit/source-file.ts";
 
@@ -30,13 +30,8 @@ const ENVELOPES = ["StreamCall", "StreamAnswer", "StreamNotification"];
 
 /** Emits the typed layer of Concordance's TypeScript client. */
 export function emitConcordanceClient(document: ProtocolDocument): Map<string, string> {
-  const protocol = document.protocols.find(({ name }) => name === "concordance");
-  if (protocol === undefined) throw new Error('The spec declares no protocol "concordance".');
-  const spoken = [
-    ...protocol.methods.flatMap(({ params, result }) => [params, result]),
-    ...protocol.notifications.map(({ params }) => params),
-    ...ENVELOPES,
-  ];
+  const protocol = protocolNamed(document, "concordance");
+  const spoken = [...socketTypes(protocol), ...ENVELOPES];
   const under = (code: string) => underBanner("spec/concordance/*.tsp", code);
   return new Map(
     Object.entries({

@@ -6,6 +6,7 @@ import { emitCloseCodes, emitLimits, emitScalars, emitSockets, emitVersions } fr
 import { emitTypes } from "../../spec/protocol/src/emit/types.ts";
 import { emitValidatorTypes, type NamedSchemas, schemasOf } from "../../spec/protocol/src/emit/validators.ts";
 import type { StepRunner } from "./cache.ts";
+import { protocolNamed } from "./client-parts.ts";
 import { bodySchemas, emitOperationHandlers, emitPaths, parameterSchemas } from "./emit/operations.ts";
 import { emitRoutes } from "./emit/routes.ts";
 import { emitRpcErrorCodes } from "./emit/rpc-error-codes.ts";
@@ -22,8 +23,7 @@ const WRITTEN_TYPES = ["StreamError", "PeerMessage"];
 
 /** Emits the modules that Concordance is built on. */
 export async function emitConcordance(document: ProtocolDocument, runStep: StepRunner): Promise<Map<string, string>> {
-  const protocol = document.protocols.find(({ name }) => name === "concordance");
-  if (protocol === undefined) throw new Error('The spec declares no protocol "concordance".');
+  const protocol = protocolNamed(document, "concordance");
   const files = new Map<string, string>();
   const put = (name: string, content: string) => files.set(`generated/concordance/${name}`, content);
   const add = (name: string, code: string) => put(name, underBanner(SOURCE, code));

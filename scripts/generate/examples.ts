@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import type { JsonSchema, ParameterModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { referencedName } from "../../spec/protocol/src/schema-parts.ts";
 import { ROOT } from "./files.ts";
 
 /** Example values by type name. */
@@ -76,7 +77,7 @@ function fieldsByType($defs: ProtocolModel["$defs"], full: Examples): ExampleFie
 /** Lists the values of a type in the objects and arrays of an example. */
 function valuesWithin(schema: JsonSchema, value: unknown, $ref: string, $defs: ProtocolModel["$defs"]): unknown[] {
   if (schema.$ref === $ref) return [value];
-  const target = schema.$ref === undefined ? schema : ($defs[schema.$ref.slice("#/$defs/".length)] ?? {});
+  const target = schema.$ref === undefined ? schema : ($defs[referencedName(schema.$ref)] ?? {});
   if (Array.isArray(value)) return value.flatMap((item) => valuesWithin(target.items ?? {}, item, $ref, $defs));
   if (!isObject(value)) return [];
   return Object.keys(value).flatMap((key) => valuesWithin(target.properties?.[key] ?? {}, value[key], $ref, $defs));

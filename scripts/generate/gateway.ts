@@ -1,4 +1,3 @@
-import { readdir, readFile } from "node:fs/promises";
 import { basename } from "node:path";
 import type { JsonSchema, ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import { emitDispatch, emitEvents, emitHandlers } from "../../spec/protocol/src/emit/messages.ts";
@@ -18,20 +17,21 @@ import { emitTypes } from "../../spec/protocol/src/emit/types.ts";
 import { emitValidatorTypes, type NamedSchemas, schemasOf } from "../../spec/protocol/src/emit/validators.ts";
 import { referencedName } from "../../spec/protocol/src/schema-parts.ts";
 import type { StepRunner } from "./cache.ts";
+import { protocolNamed } from "./client-parts.ts";
 import { emitCustomRoutes } from "./emit/custom-routes.ts";
 import { emitEntryTypes } from "./emit/entry-types.ts";
 import { emitLogSerializers } from "./emit/log-serializers.ts";
 import { emitMcpTools } from "./emit/mcp-tools.ts";
 import { bodySchemas, emitOperationHandlers, emitPaths, parameterSchemas } from "./emit/operations.ts";
 import { emitRoutes } from "./emit/routes.ts";
-import { banner, underBanner } from "./emit/source-file.ts";
+import { banner, copiedFile, underBanner } from "./emit/source-file.ts";
+import { filesBelow, ROOT } from "./files.ts";
 import { validatorCode } from "./validators.ts";
 
 /** Folders with the runtime functions called by generated code. */
-const RUNTIMES = ["spec/protocol/runtime/", "scripts/generate/runtime/"];
+const RUNTIMES = ["spec/protocol/runtime", "scripts/generate/runtime"];
 /** Runtime functions that the gateway has its own versions of. */
 const UNUSED_RUNTIMES = new Set(["connections.ts", "frames.ts", "replies.ts", "rpc-peer.ts"]);
-const ROOT = new URL("../../", import.meta.url);
 
 const ALL = "spec/main.tsp";
 const MESSAGES = "spec/gateway/client-messages.tsp";
@@ -49,8 +49,7 @@ export async function emitGateway(
   withoutContent: readonly string[],
   runStep: StepRunner,
 ): Promise<Map<string, string>> {
-  const protocol = document.protocols.find(({ name }) => name === "gateway");
-  if (protocol === undefined) throw new Error('The spec declares no protocol "gateway".');
+  const protocol = protocolNamed(document, "gateway");
   const files = new Map<string, string>();
   const put = (name: string, content: string) => files.set(`generated/gateway/${name}`, content);
   const add = (name: string, source: string, code: string) => put(name, underBanner(source, code));
@@ -102,20 +101,13 @@ export async function emitGateway(
     false,
     true,
   );
-  for (const [name, content] of await runtime()) files.set(`generated/runtime/${name}`, content);
+  for (const path of RUNTIMES.flatMap((folder) => filesBelow(ROOT, folder))) {
+    if (path.endsWith(".ts") && !UNUSED_RUNTIMES.has(basename(path))) files.set(`generated/runtime/${basename(path)}`, copiedFile(path));
+  }
   return files;
 }
 
 /** Returns the names of the types of a model's fields, and of the items of its lists. */
 function fieldTypeNames(model: JsonSchema | undefined): string[] {
   return Object.values(model?.properties ?? {}).map((field) => referencedName((field.items ?? field).$ref ?? ""));
-}
-
-/** Reads the runtime functions, which are copied unchanged. */
-async function runtime(): Promise<[string, string][]> {
-  const folders = await Promise.all(RUNTIMES.map(async (folder) => (await readdir(new URL(folder, ROOT))).map((name) => folder + name)));
-  const paths = folders.flat().filter((path) => path.endsWith(".ts") && !UNUSED_RUNTIMES.has(basename(path)));
-  return Promise.all(
-    paths.map(async (path): Promise<[string, string]> => [basename(path), underBanner(path, await readFile(new URL(path, ROOT), "utf8"))]),
-  );
 }

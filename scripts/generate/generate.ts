@@ -1,12 +1,12 @@
 import { readFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import type { ProtocolDocument, ProtocolModel, RequirementModel, SocketModel } from "@diminuendo/typespec-protocol/model";
+import type { ProtocolDocument, RequirementModel } from "@diminuendo/typespec-protocol/model";
 import * as declaredPages from "../../clients/console/src/pages.ts";
 import { asyncApi } from "../../spec/protocol/src/emit/asyncapi.ts";
 import { openRpc } from "../../spec/protocol/src/emit/openrpc.ts";
 import { emitAcp } from "./acp.ts";
 import type { StepRunner } from "./cache.ts";
-import { documented } from "./client-parts.ts";
+import { documented, protocolNamed, socketOf } from "./client-parts.ts";
 import { compileProtocol, compileSpec } from "./compile-spec.ts";
 import { emitConcordance } from "./concordance.ts";
 import { emitConcordanceClient } from "./concordance-client.ts";
@@ -102,24 +102,21 @@ export async function generate(runStep: StepRunner): Promise<Map<string, string>
   generated.set("generated/protocol.json", json({ protocols: [...document.protocols, socketIo] }));
   const documents = [...generated.keys()].filter((path) => DOCUMENTS.test(path));
   const firstCalls = await readFile(join(ROOT, "spec/rest/first-calls.md"), "utf8");
-  for (const [path, content] of emitReference(references, firstCalls, documents)) generated.set(path, content);
-  for (const [path, content] of await emitGateway(document, withoutContent, runStep)) generated.set(path, content);
-  for (const [path, content] of await emitAcp(document)) generated.set(path, content);
-  for (const [path, content] of await emitConcordance(document, runStep)) generated.set(path, content);
-  for (const [path, content] of emitSdk(document)) generated.set(path, content);
-  for (const [path, content] of emitConcordanceClient(document)) generated.set(path, content);
-  for (const [path, content] of emitPython(document)) generated.set(path, content);
-  for (const protocol of document.protocols.filter(({ name }) => name === "gateway")) {
-    for (const [path, content] of [...emitGo(protocol), ...emitJava(protocol)]) generated.set(path, content);
-  }
+  const gateway = protocolNamed(document, "gateway");
+  const emitted = [
+    ...emitReference(references, firstCalls, documents),
+    ...(await emitGateway(document, withoutContent, runStep)),
+    ...(await emitAcp(document)),
+    ...(await emitConcordance(document, runStep)),
+    ...emitSdk(document),
+    ...emitConcordanceClient(document),
+    ...emitPython(document),
+    ...emitGo(gateway),
+    ...emitJava(gateway),
+  ];
+  for (const [path, content] of emitted) generated.set(path, content);
   generated.set("generated/gateway/console-paths.ts", consolePaths());
   return generated.set("generated/manifest.json", json(buildManifest(ROOT, generated)));
-}
-
-function socketOf(protocol: ProtocolModel, name: string): SocketModel {
-  const socket = protocol.sockets.find((candidate) => candidate.name === name);
-  if (socket === undefined) throw new Error(`The spec declares no socket "${name}" in the protocol "${protocol.name}".`);
-  return socket;
 }
 
 /** Converts the positions reported by the compiler, which are relative to the program's folder, to paths in the repository. */

@@ -3,6 +3,7 @@ import { COMMANDS } from "../../clients/cli/commands.ts";
 import { EXIT_MEANINGS } from "../../clients/cli/exit-codes.ts";
 import { helpOf } from "../../clients/cli/help.ts";
 import { VARIABLE_GROUPS, type VariableDefinition } from "../../server/core/config/variable-definitions.ts";
+import { pascalCase } from "../../spec/protocol/src/emit/source-code.ts";
 import { anchor, block, code, heading, link, page, table } from "./reference/markdown.ts";
 
 /** Columns of the help texts on the page of commands. */
@@ -67,7 +68,7 @@ function limits({ protocols }: ProtocolDocument): string[] {
     ...protocols
       .filter((protocol) => protocol.limits.length > 0)
       .flatMap((protocol) => [
-        heading(2, protocol.name.charAt(0).toUpperCase() + protocol.name.slice(1)),
+        heading(2, pascalCase(protocol.name)),
         table(
           ["limit", "value", "meaning"],
           protocol.limits.map((limit) => [code(limit.name), readable(limit), limit.doc]),

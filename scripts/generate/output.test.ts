@@ -2,8 +2,8 @@ import { appendFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
-import { differences, removeStrays, strayDifferences, writeFiles } from "./output.ts";
-import { GENERATED_FOLDERS, generatedFiles } from "./test/repository-copy.ts";
+import { differences, GENERATED_FOLDERS, removeStrays, strayDifferences, writeFiles } from "./output.ts";
+import { generatedFiles } from "./test/repository-copy.ts";
 
 const inEachFolder = (name: string) => GENERATED_FOLDERS.map((folder) => `${folder}/${name}`);
 const [EDITED, MISSING] = [inEachFolder("edited.ts"), inEachFolder("deep/missing.ts")];

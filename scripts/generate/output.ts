@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { filesBelow, readOrNull } from "./files.ts";
 
 /** Folders that contain only generated files. Other files in them are removed. */
-const OWNED = [
+export const GENERATED_FOLDERS = [
   "generated",
   "clients/typescript/src/generated",
   "clients/concordance/src/generated",
@@ -46,5 +46,5 @@ export function strayDifferences(root: string, files: ReadonlyMap<string, string
 }
 
 function strays(root: string, files: ReadonlyMap<string, string>): string[] {
-  return OWNED.flatMap((folder) => filesBelow(root, folder)).filter((path) => !files.has(path));
+  return GENERATED_FOLDERS.flatMap((folder) => filesBelow(root, folder)).filter((path) => !files.has(path));
 }

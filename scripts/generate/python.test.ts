@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 import type { ProtocolDocument, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { expect, test } from "vitest";
+import { reachableDefinitions } from "./client-parts.ts";
 import { docString, importFrom, pythonLiteral, pythonModule, snakeCase } from "./emit/python/source.ts";
-import { emitPythonTypes, isNullable, pythonType, reachedFrom } from "./emit/python/types.ts";
+import { emitPythonTypes, isNullable, pythonType } from "./emit/python/types.ts";
 import { emitPython } from "./python.ts";
 
 const document = JSON.parse(readFileSync(new URL("../../generated/protocol.json", import.meta.url), "utf8")) as ProtocolDocument;
@@ -82,7 +83,7 @@ test("types that refer to each other are there before they are used, or stand in
   expect(text).toContain('left: NotRequired["Tree"]');
   expect(text.indexOf("Leaf: TypeAlias")).toBeLessThan(text.indexOf("class Tree(TypedDict)"));
   expect(text).toContain('Odd = TypedDict(\n    "Odd",\n    {\n        "from": str,\n    },\n)');
-  expect(Object.keys(reachedFrom({ ...gateway, $defs }, ["Tree"]))).toEqual(["Tree", "Leaf"]);
+  expect(Object.keys(reachableDefinitions({ ...gateway, $defs }, ["Tree"]))).toEqual(["Tree", "Leaf"]);
 });
 
 test("a module says where it comes from, and imports are in the order that formatters want", () => {

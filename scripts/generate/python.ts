@@ -1,4 +1,5 @@
 import type { ProtocolDocument, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { protocolNamed, reachableDefinitions, referencesOf, socketTypes } from "./client-parts.ts";
 import { emitGatewayCalls, emitGatewayMethods } from "./emit/python/gateway.ts";
 import { emitRpcMethods } from "./emit/python/methods.ts";
 import { emitPythonOperations, SYNCHRONOUS } from "./emit/python/operations.ts";
@@ -10,7 +11,7 @@ import {
   emitPythonPermissions,
   emitPythonSockets,
 } from "./emit/python/tables.ts";
-import { emitPythonTypes, reachedFrom, referencesOf } from "./emit/python/types.ts";
+import { emitPythonTypes } from "./emit/python/types.ts";
 
 const FOLDER = "clients/python/src/diminuendo/_generated";
 
@@ -38,7 +39,7 @@ export function emitPython(document: ProtocolDocument): Map<string, string> {
     "concordance/operations.py": emitPythonOperations(concordance, "ConcordanceOperations"),
   };
   for (const protocol of [gateway, concordance]) {
-    files[`${protocol.name}/types.py`] = emitPythonTypes({ ...protocol, $defs: reachedFrom(protocol, spokenTypes(protocol)) });
+    files[`${protocol.name}/types.py`] = emitPythonTypes({ ...protocol, $defs: reachableDefinitions(protocol, spokenTypes(protocol)) });
     files[`${protocol.name}/error_codes.py`] = emitPythonErrorCodes(protocol);
     files[`${protocol.name}/close_codes.py`] = emitPythonCloseCodes(protocol);
     files[`${protocol.name}/limits.py`] = emitPythonLimits(protocol);
@@ -50,17 +51,9 @@ export function emitPython(document: ProtocolDocument): Map<string, string> {
 /** Returns the types that clients use. Excludes types of files and of messages between servers. */
 function spokenTypes(protocol: ProtocolModel): string[] {
   return [
-    ...[...protocol.messages, ...protocol.events].map(({ model }) => model),
-    ...protocol.methods.flatMap(({ params, result }) => [params, result]),
-    ...protocol.notifications.map(({ params }) => params),
+    ...socketTypes(protocol),
     ...referencesOf(protocol.operations),
     ...(FURTHER_TYPES[protocol.name] ?? []),
     ...(protocol.roles.length > 0 ? ["Role", "Permission"] : []),
   ];
-}
-
-function protocolNamed(document: ProtocolDocument, name: string): ProtocolModel {
-  const protocol = document.protocols.find((candidate) => candidate.name === name);
-  if (protocol === undefined) throw new Error(`The spec declares no protocol "${name}".`);
-  return protocol;
 }

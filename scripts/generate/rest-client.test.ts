@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 import type { OperationModel, ProtocolDocument, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { expect, test } from "vitest";
-import { emitRestClient, restTypes } from "./emit/rest-client.ts";
+import { referencesOf } from "./client-parts.ts";
+import { emitRestClient } from "./emit/rest-client.ts";
 
 const document = JSON.parse(readFileSync(new URL("../../generated/protocol.json", import.meta.url), "utf8")) as ProtocolDocument;
 const [gateway] = document.protocols as [ProtocolModel];
@@ -93,7 +94,9 @@ test("every stream of events has its route", () => {
 test("every type that requests, answers and items of pages name is part of the client", () => {
   const code = emitRestClient(gateway);
   const imported = /import type \{([^}]*)\} from "\.\/types\.ts"/.exec(code)?.[1]?.match(/\w+/g) ?? [];
+  const direct = gateway.operations.map(({ parameters, body, responses }) => [parameters, body, responses.map(({ content }) => content)]);
+  const items = code.match(/(?<=RestPages<\w+, )[A-Z]\w+/g) ?? [];
   // The transport reads the progress of slow requests.
-  expect(imported).toEqual(restTypes(gateway).filter((name) => name !== "RequestProgress"));
+  expect(new Set([...imported, "RequestProgress"])).toEqual(new Set([...referencesOf(direct), ...items]));
   for (const name of imported) expect(Object.keys(gateway.$defs)).toContain(name);
 });

@@ -2,9 +2,8 @@ import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import { emitMethodCalls } from "../../spec/protocol/src/emit/methods.ts";
 import { emitCloseCodes, emitErrorCodes, emitLimits, emitSockets, emitVersions } from "../../spec/protocol/src/emit/tables.ts";
 import { emitTypes } from "../../spec/protocol/src/emit/types.ts";
-import { referencedName } from "../../spec/protocol/src/schema-parts.ts";
-import { reachableDefinitions, selectLimits } from "./client-parts.ts";
-import { emitRestClient, restTypes } from "./emit/rest-client.ts";
+import { protocolNamed, reachableDefinitions, referencesOf, selectLimits, socketTypes } from "./client-parts.ts";
+import { emitRestClient } from "./emit/rest-client.ts";
 import { emitCalls, emitClientMethods, emitEventMap } from "./emit/sdk.ts";
 import { copiedFile, underBanner } from "./emit/source-file.ts";
 
@@ -30,16 +29,8 @@ const DATA_TYPES = ["AcpErrorData", "ProblemDetails", "JournalData", "PushMessag
 
 /** Emits the typed layer of the TypeScript SDK. */
 export function emitSdk(document: ProtocolDocument): Map<string, string> {
-  const protocol = document.protocols.find(({ name }) => name === "gateway");
-  if (protocol === undefined) throw new Error('The spec declares no protocol "gateway".');
-  const spoken = [
-    ...[...protocol.messages, ...protocol.events].map(({ model }) => model),
-    ...protocol.methods.flatMap(({ params, result }) => [params, result]),
-    ...protocol.notifications.map(({ params }) => params),
-    ...restTypes(protocol),
-    ...protocol.operations.flatMap(({ responses }) => responses.flatMap(({ events }) => (events?.$ref ? referencedName(events.$ref) : []))),
-    ...DATA_TYPES,
-  ];
+  const protocol = protocolNamed(document, "gateway");
+  const spoken = [...socketTypes(protocol), ...referencesOf(protocol.operations), ...DATA_TYPES];
   return new Map(
     Object.entries({
       "types.ts": underBanner("spec/main.tsp", emitTypes({ ...protocol, $defs: reachableDefinitions(protocol, spoken) })),

@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { ROOT } from "../generate/files.ts";
 import { Evaluator } from "./evaluator.ts";
 import { identifierName, type Node, type SourceFile, Sources } from "./source-file.ts";
 
@@ -13,7 +13,6 @@ export interface SourceStatement {
   readonly texts: readonly string[];
 }
 
-const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const KEYWORD = /\b(SELECT|INSERT|UPDATE|DELETE|WHERE|JOIN|ORDER BY|LIMIT|RETURNING)\b/;
 /** Files that define tables. Their triggers are checked with the statements that fire them. */
 const SCHEMA = /\/tables\/|-(migration|schema)\.ts$|\/provider\/store\/\w+-tables\.ts$/;

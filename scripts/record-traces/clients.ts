@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { DiminuendoClient } from "../../clients/typescript/src/index.ts";
 import { startBrowser } from "../bench/browser.ts";
-import { packageName, ROOT } from "./conversation.ts";
+import { ROOT } from "../build/bundles.ts";
+import { packageName } from "./conversation.ts";
 
 /* Conversations of real clients. Each function returns the names and versions of its programs. */
 

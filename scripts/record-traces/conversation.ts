@@ -1,11 +1,10 @@
 import { readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import type { Observed } from "../../conformance/record/relay/recording.ts";
 import type { JsonObject } from "../../conformance/trace/format.ts";
+import { ROOT } from "../build/bundles.ts";
 import type { AgentName } from "../verify-agents/rig/agents.ts";
 import type { Rig } from "../verify-agents/rig/rig.ts";
-
-export const ROOT = resolve(import.meta.dirname, "../..");
 
 /** A conversation of real programs that becomes a trace. */
 export interface Conversation {

@@ -2,9 +2,9 @@ import { once } from "node:events";
 import { mkdtemp, realpath, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { ROOT } from "../build/bundles.ts";
 import { isolationProblem, spawnIsolated } from "../verify-agents/rig/isolation.ts";
 import { installPrograms } from "../verify-agents/rig/programs.ts";
-import { ROOT } from "./conversation.ts";
 import { CONVERSATIONS } from "./conversations.ts";
 
 /* `npm run conformance:record -- [ID…]`: records traces of the conformance suite again, without a network. */

@@ -6,8 +6,9 @@ import { Recording } from "../../conformance/record/relay/recording.ts";
 import { traceText } from "../../conformance/record/trace-text.ts";
 import { TRACES } from "../../conformance/runner/load-traces.ts";
 import { readSpec } from "../../conformance/spec/spec.ts";
+import { ROOT } from "../build/bundles.ts";
 import { Rig } from "../verify-agents/rig/rig.ts";
-import { type Conversation, ROOT } from "./conversation.ts";
+import type { Conversation } from "./conversation.ts";
 import { CONVERSATIONS } from "./conversations.ts";
 
 /* The isolated process of `main.ts`. Its exit ends all processes of its namespace. */

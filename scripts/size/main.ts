@@ -1,13 +1,11 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { ROOT } from "../build/bundles.ts";
 import { CannotCompare, commitOf, lastRelease } from "../spec-diff/spec-version.ts";
 import { isCounted, sizesOf, sizeTable } from "./sizes.ts";
 
 /* `npm run size [-- GIT-REF]`: prints the size of the hand-written code, and its change since the last release or a commit. */
-
-const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 
 function git(args: readonly string[], input = ""): Buffer {
   return execFileSync("git", args, { cwd: ROOT, input, maxBuffer: 2 ** 30 });

@@ -1,4 +1,5 @@
 import type { OperationModel, ParameterModel, ProtocolModel, ResponseModel } from "@diminuendo/typespec-protocol/model";
+import { documented } from "../generate/client-parts.ts";
 import { compareAccess, compareCheck, comparePermission, compareRaised } from "./access.ts";
 import type { Changes } from "./change.ts";
 import { differences, paired } from "./change.ts";
@@ -6,8 +7,7 @@ import type { SchemaComparison } from "./schemas.ts";
 
 /** Compares the HTTP endpoints. They are matched by method and path, ignoring the names of path parameters. */
 export function compareOperations(changes: Changes, schemas: SchemaComparison, before: ProtocolModel, after: ProtocolModel): void {
-  const endpointsOf = ({ operations, customOperations = [] }: ProtocolModel) => [...operations, ...customOperations];
-  const { removed, added, both } = paired(endpointsOf(before), endpointsOf(after), endpointKey);
+  const { removed, added, both } = paired(documented(before).operations, documented(after).operations, endpointKey);
   for (const one of removed) changes.breaks("endpoint-removed", endpointName(one), endpointName(one), undefined, "clients still call it");
   for (const one of added) changes.keeps("endpoint-added", endpointName(one), undefined, endpointName(one), "no client calls it yet");
   for (const [old, now] of both) new OperationComparison(changes, schemas, old, now).compare();

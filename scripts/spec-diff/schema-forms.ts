@@ -1,4 +1,5 @@
 import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { referencedName } from "../../spec/protocol/src/schema-parts.ts";
 
 /** Keywords of JSON Schema that the TypeSpec library does not write, but other emitters do. */
 export interface OtherKeywords {
@@ -44,14 +45,9 @@ function withRange(schema: JsonSchema): JsonSchema {
 }
 
 function named(protocol: ProtocolModel, { $ref = "", ...beside }: JsonSchema): JsonSchema {
-  const found = protocol.$defs[typeName($ref)];
+  const found = protocol.$defs[referencedName($ref)];
   if (found === undefined) throw new Error(`${protocol.name} has no type for ${$ref}.`);
   return Object.keys(beside).length === 0 ? found : ({ ...beside, allOf: [found] } as JsonSchema);
-}
-
-/** Returns the name of the type that a reference points to. */
-export function typeName(reference: string): string {
-  return decodeURIComponent(reference.replace("#/$defs/", "")).replaceAll("~1", "/").replaceAll("~0", "~");
 }
 
 /** Returns a schema for the values that satisfy two schemas. */

@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { referencedName } from "../../spec/protocol/src/schema-parts.ts";
 import { type ChangeKind, type Changes, type Pairs, paired } from "./change.ts";
-import { resolved, typeName } from "./schema-forms.ts";
+import { resolved } from "./schema-forms.ts";
 import { boundEffects, type Effect, isHeldBy, setEffect, typesOf, valuesOf } from "./schema-sets.ts";
 
 /**
@@ -233,7 +234,7 @@ export function reference(name: string): JsonSchema {
 
 /** Returns the name of a referenced type; undefined if the schema has further constraints. */
 function nameIn(schema: JsonSchema): string | undefined {
-  return Object.keys(schema).every((keyword) => BESIDE_THE_REFERENCE.has(keyword)) && schema.$ref ? typeName(schema.$ref) : undefined;
+  return Object.keys(schema).every((keyword) => BESIDE_THE_REFERENCE.has(keyword)) && schema.$ref ? referencedName(schema.$ref) : undefined;
 }
 
 /** Returns a constraint; undefined if every value satisfies it. */
@@ -257,7 +258,7 @@ function isHeldByAny(variant: Variant, others: readonly Variant[]): boolean {
 
 /** Summarizes a schema in one word. */
 function shown(schema: JsonSchema): unknown {
-  if (schema.$ref !== undefined) return typeName(schema.$ref);
+  if (schema.$ref !== undefined) return referencedName(schema.$ref);
   return "const" in schema ? schema.const : (schema.type ?? "any");
 }
 

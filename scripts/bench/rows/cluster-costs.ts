@@ -33,10 +33,9 @@ async function measure(cluster: Cluster): Promise<Figure[]> {
       ({ pid }) => pid,
     );
     // A pool closes connections that were idle.
-    const used = () => Promise.all(pids.map((pid) => cpuTime([pid]).catch(() => 0)));
-    const before = await used();
+    const before = pids.map(cpuTime);
     for (let time = 0; time < times; time++) await run();
-    return (await used()).reduce((sum, time, index) => sum + Math.max(0, time - (before[index] ?? 0)), 0) / times;
+    return pids.map(cpuTime).reduce((sum, time, index) => sum + Math.max(0, time - (before[index] ?? 0)), 0) / times;
   };
 
   const logs = await runningSessions(cluster, 101);
@@ -56,14 +55,14 @@ async function measure(cluster: Cluster): Promise<Figure[]> {
   await cluster.sync();
   const rows = (await query<StoredChange>(READ_CHANGES, [cluster.id, first])).slice(1);
   const read = await costOf(TIMES, () => query(READ_CHANGES, [cluster.id, cluster.changes.position]));
-  const beforeSyncs = await cpuTime([process.pid]);
+  const beforeSyncs = cpuTime(process.pid);
   for (let time = 0; time < TIMES; time++) await cluster.sync();
-  const sync = ((await cpuTime([process.pid])) - beforeSyncs) / TIMES;
+  const sync = (cpuTime(process.pid) - beforeSyncs) / TIMES;
   const readRow = ((await costOf(TIMES / 5, () => query(READ_CHANGES, [cluster.id, first]))) - read) / rows.length;
-  const used = await cpuTime([process.pid]);
+  const used = cpuTime(process.pid);
   await query(REPEAT_CHANGES, [randomUUID(), first]);
   await cluster.sync();
-  const apply = ((await cpuTime([process.pid])) - used) / (REPEATS * rows.length);
+  const apply = (cpuTime(process.pid) - used) / (REPEATS * rows.length);
 
   const heartbeat = await costOf(TIMES, () => query(HEARTBEAT, [cluster.id, 0, null]));
   for (let count = 0; count < 1000; count++) await query(JOIN, [randomUUID(), "http://10.0.0.7:8081", "bench", 3_600_000]);

@@ -12,7 +12,7 @@ export function permissionsSentence(call: MessageModel | OperationModel, format 
 }
 
 /** Like `permissionsText`, but also for permissions that depend on a property. */
-export function messagePermissionsText(message: MessageModel): string {
+function messagePermissionsText(message: MessageModel): string {
   const { permissionWhen, furtherPermissions = [] } = message;
   if (permissionWhen === null) return permissionsText(message);
   const conditional = Object.entries(permissionWhen.byValue).map(([value, name]) => `${asCode(name)} to ${value.replaceAll("_", " ")}`);
@@ -21,4 +21,17 @@ export function messagePermissionsText(message: MessageModel): string {
 
 function asCode(permission: string): string {
   return `\`${permission}\``;
+}
+
+/** Describes the method of an SDK that sends a message. */
+export function messageDoc(message: MessageModel): string {
+  const { doc, reply } = message;
+  const needed = messagePermissionsText(message);
+  return `${doc}\n\n${needed ? `Requires ${needed}. ` : ""}The reply is \`${reply}\`.`;
+}
+
+/** Describes the method of an SDK that calls an endpoint. */
+export function operationDoc(operation: OperationModel): string {
+  const { doc, permission, method, path } = operation;
+  return `${doc}\n\n\`${method} ${path}\`.${permission === null ? "" : ` Requires ${permissionsText(operation)}.`}`;
 }

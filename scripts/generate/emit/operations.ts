@@ -1,9 +1,11 @@
 import type { JsonSchema, OperationModel, ParameterModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
-import { docComment, literal, lowerFirst, pascalCase, propertyName } from "../../../spec/protocol/src/emit/source-code.ts";
+import { docComment, importTypes, literal, lowerFirst, pascalCase, propertyName } from "../../../spec/protocol/src/emit/source-code.ts";
 import { storedName, storedTypes } from "../../../spec/protocol/src/emit/stored.ts";
 import { asStored } from "../../../spec/protocol/src/emit/stored-types.ts";
 import { receivedType, typeOf } from "../../../spec/protocol/src/emit/types.ts";
 import type { NamedSchemas } from "../../../spec/protocol/src/emit/validators.ts";
+import { referencedName } from "../../../spec/protocol/src/schema-parts.ts";
+import { referencesOf } from "../client-parts.ts";
 import { sourceFile, specFiles } from "./source-file.ts";
 
 export const PLACES = ["path", "query", "header"] as const;
@@ -13,6 +15,9 @@ type ParameterLocation = (typeof PLACES)[number];
 export function operationName(operation: OperationModel): string {
   return `${operation.resource}${pascalCase(operation.name)}`;
 }
+
+/** Media type of event streams, which clients follow with GET. Other methods return them as bytes. */
+export const EVENT_STREAM = "text/event-stream";
 
 /** Media type of the response `InProgress`. */
 const PROGRESS_TYPE = "application/vnd.diminuendo.progress+json";
@@ -81,12 +86,12 @@ ${operationsOf(protocol, resource)
   );
   const stored = storedTypes(protocol);
   const server = protocol.name === "gateway" ? "gateway" : "server";
-  const used = referencedTypes(protocol.operations).sort();
+  const used = referencedTypes(protocol.operations);
   return sourceFile(
     specFiles(protocol, "spec/rest/*.tsp"),
     `import type { ${runtimeTypes(protocol).join(", ")} } from "../runtime/operation-types.ts";\nimport type { WithDefaults } from "../runtime/handler-types.ts";`,
-    importedTypes(used.filter((name) => stored.has(name)).map(storedName), "./stored-types.ts"),
-    importedTypes(
+    importTypes(used.filter((name) => stored.has(name)).map(storedName), "./stored-types.ts"),
+    importTypes(
       used.filter((name) => !stored.has(name)),
       "./types.ts",
     ),
@@ -118,15 +123,11 @@ function runtimeTypes({ operations }: ProtocolModel): string[] {
   ];
 }
 
-function importedTypes(names: string[], module: string): string {
-  return names.length === 0 ? "" : `import type {\n${names.map((name) => `  ${name},\n`).join("")}} from ${literal(module)};`;
-}
-
-function resourcesOf(protocol: ProtocolModel): string[] {
+export function resourcesOf(protocol: ProtocolModel): string[] {
   return [...new Set(protocol.operations.map(({ resource }) => resource))];
 }
 
-function operationsOf(protocol: ProtocolModel, resource: string): OperationModel[] {
+export function operationsOf(protocol: ProtocolModel, resource: string): OperationModel[] {
   return protocol.operations.filter((operation) => operation.resource === resource);
 }
 
@@ -136,7 +137,7 @@ function inputType(protocol: ProtocolModel, operation: OperationModel): string {
       `${docComment(parameter.doc, "  ")}  ${propertyName(parameter.name)}${isThere(parameter) ? "" : "?"}: ${typeOf(parameter.schema, "  ")};\n`,
   );
   if (operation.body?.$ref) {
-    const name = operation.body.$ref.slice("#/$defs/".length);
+    const name = referencedName(operation.body.$ref);
     fields.push(`  body: ${receivedType(name, protocol.$defs[name] ?? {})};\n`);
   }
   if (operation.takesFiles) fields.push("  /** The files of the form. */\n  body: readonly ReceivedFile[];\n");
@@ -166,14 +167,11 @@ function resultType(operation: OperationModel, stored: Set<string>): string {
 }
 
 /** Returns the names of the types used by inputs and results. */
-function referencedTypes(operations: OperationModel[]): string[] {
-  const names = operations.flatMap((operation) => {
-    const schemas = [
-      ...operation.parameters.map(({ schema }) => schema),
-      operation.body,
-      ...finalResponses(operation).flatMap(({ content }) => Object.values(content)),
-    ];
-    return schemas.flatMap((schema) => [...JSON.stringify(schema ?? {}).matchAll(/"#\/\$defs\/(\w+)"/g)].map((match) => match[1] ?? ""));
-  });
-  return [...new Set(names)];
+export function referencedTypes(operations: OperationModel[]): string[] {
+  const schemas = operations.map((operation) => [
+    operation.parameters,
+    operation.body,
+    finalResponses(operation).map(({ content }) => content),
+  ]);
+  return referencesOf(schemas);
 }

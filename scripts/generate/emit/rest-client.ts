@@ -1,13 +1,20 @@
 import type { JsonSchema, OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
-import { docComment, literal, lowerFirst, propertyName } from "../../../spec/protocol/src/emit/source-code.ts";
+import { docComment, importTypes, literal, lowerFirst, propertyName } from "../../../spec/protocol/src/emit/source-code.ts";
 import { typeOf } from "../../../spec/protocol/src/emit/types.ts";
+import { referencesOf } from "../client-parts.ts";
 import { operationError, SpecError } from "../spec-error.ts";
 import { permissionsText } from "./needed-permissions.ts";
-import { finalResponses, isSlow, operationName, ownParameters } from "./operations.ts";
+import {
+  EVENT_STREAM,
+  finalResponses,
+  isSlow,
+  operationName,
+  operationsOf,
+  ownParameters,
+  referencedTypes,
+  resourcesOf,
+} from "./operations.ts";
 import { sourceFile } from "./source-file.ts";
-
-/** Media type of event streams, which a separate part of the client follows with GET. Other methods return them as bytes. */
-const EVENT_STREAM = "text/event-stream";
 
 /** Body of a successful response. */
 type Body = { readonly kind: "json"; readonly type: string } | { readonly kind: "bytes" } | { readonly kind: "none" };
@@ -15,15 +22,12 @@ type Body = { readonly kind: "json"; readonly type: string } | { readonly kind: 
 /** Emits a class per resource with a method per endpoint, and the types of their parameters. */
 export function emitRestClient(protocol: ProtocolModel): string {
   const { operations } = protocol;
-  const resources = [...new Set(operations.map(({ resource }) => resource))];
-  const final = operations.map((operation) => ({ ...operation, responses: finalResponses(operation) }));
-  const importedTypes = `import type {\n${restTypes({ ...protocol, operations: final })
-    .map((name) => `  ${name},\n`)
-    .join("")}} from "./types.ts";`;
+  const resources = resourcesOf(protocol);
+  const items = operations.filter(isPage).map((operation) => itemSchema(protocol.$defs, pageOf(operation)));
   return sourceFile(
     "spec/rest/*.tsp",
     'import type { Answer, RequestOptions, RestCaller, RestFiles, RestPages } from "../rest/rest-caller.ts";',
-    importedTypes,
+    importTypes([...referencedTypes(operations), ...referencesOf(items)], "./types.ts"),
     ...operations.map((operation) => inputType(operation)),
     ...resources.map((resource) => resourceClass(protocol, resource)),
     `/** Endpoints that stream events. */
@@ -48,22 +52,6 @@ function eventStreams({ operations }: ProtocolModel): OperationModel[] {
   return operations.filter(({ method: verb, responses }) => verb === "GET" && responses.some(({ content }) => EVENT_STREAM in content));
 }
 
-/** Returns the names of the types used by inputs and responses. */
-export function restTypes({ operations, $defs }: ProtocolModel): string[] {
-  const pages = operations.filter(isPage).map((operation) => pageOf(operation));
-  const schemas = operations.flatMap((operation) => [
-    ...operation.parameters.map(({ schema }) => schema),
-    operation.body,
-    ...operation.responses.flatMap(({ content }) => Object.values(content)),
-  ]);
-  const items = pages.map((page) => itemSchema($defs, page));
-  return [...new Set([...schemas, ...items].flatMap((schema) => namesIn(schema)))].sort();
-}
-
-function namesIn(schema: JsonSchema | null): string[] {
-  return [...JSON.stringify(schema ?? {}).matchAll(/"#\/\$defs\/(\w+)"/g)].map(([, name]) => name ?? "");
-}
-
 function inputType(operation: OperationModel): string {
   const fields = ownParameters(operation).map(
     ({ name, required, schema, doc }) =>
@@ -80,9 +68,7 @@ function inputType(operation: OperationModel): string {
 }
 
 function resourceClass(protocol: ProtocolModel, resource: string): string {
-  const methods = protocol.operations
-    .filter((operation) => operation.resource === resource)
-    .map((operation) => method(protocol, operation));
+  const methods = operationsOf(protocol, resource).map((operation) => method(protocol, operation));
   return `export class ${resource}Rest {
   readonly #rest: RestCaller;
 

@@ -1,5 +1,6 @@
 import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { docComment, literal, lowerFirst } from "../../../spec/protocol/src/emit/source-code.ts";
+import { referencedName } from "../../../spec/protocol/src/schema-parts.ts";
 import { operationError } from "../spec-error.ts";
 import { finalResponses, isSlow, operationName, PLACES, parameterSchema } from "./operations.ts";
 import { sourceFile, specFiles } from "./source-file.ts";
@@ -12,12 +13,15 @@ interface RouteFact {
   of: (operation: OperationModel) => string;
 }
 
+function flag(name: string, doc: string, holds: (operation: OperationModel) => boolean | undefined): RouteFact {
+  return { name, type: "boolean", doc, of: (operation) => String(holds(operation) === true) };
+}
+
 /** Returns the columns for a protocol: permissions if callers have roles, otherwise the access level of their key. */
 function routeFacts({ permissions }: ProtocolModel): RouteFact[] {
-  const authenticated: RouteFact = { name: "authenticated", type: "boolean", of: (operation) => String(operation.authenticated) };
   if (permissions.length === 0) return [ACCESS, FORWARDABLE];
   return [
-    authenticated,
+    flag("authenticated", "", ({ authenticated }) => authenticated),
     { name: "permission", type: "Permission | null", of: ({ permission }) => literal(permission) },
     {
       name: "furtherPermissions",
@@ -25,72 +29,32 @@ function routeFacts({ permissions }: ProtocolModel): RouteFact[] {
       doc: "Permissions that the caller needs in addition.",
       of: ({ furtherPermissions = [] }) => `[${furtherPermissions.map(literal).join(", ")}]`,
     },
-    {
-      name: "isPublic",
-      type: "boolean",
-      doc: "The spec states that it requires no permission.",
-      of: (operation) => String(operation.publicAccess === true || !operation.authenticated),
-    },
-    {
-      name: "stepUp",
-      type: "boolean",
-      doc: "Only people can call it, and only after a recent sign-in.",
-      of: ({ stepUp = false }) => String(stepUp),
-    },
-    {
-      name: "forOperators",
-      type: "boolean",
-      doc: "Only the operators of the gateway can call it.",
-      of: ({ forOperators = false }) => String(forOperators),
-    },
-    {
-      name: "forVisitors",
-      type: "boolean",
-      doc: "It also accepts a room token.",
-      of: ({ forVisitors = false }) => String(forVisitors),
-    },
+    flag(
+      "isPublic",
+      "The spec states that it requires no permission.",
+      (operation) => operation.publicAccess === true || !operation.authenticated,
+    ),
+    flag("stepUp", "Only people can call it, and only after a recent sign-in.", ({ stepUp }) => stepUp),
+    flag("forOperators", "Only the operators of the gateway can call it.", ({ forOperators }) => forOperators),
+    flag("forVisitors", "It also accepts a room token.", ({ forVisitors }) => forVisitors),
     {
       name: "requestClass",
       type: '"read" | "write" | "expensive"',
       doc: "Class of the request for rate limits.",
       of: ({ expensive, countsAsRead, method }) => literal(expensive ? "expensive" : method === "GET" || countsAsRead ? "read" : "write"),
     },
-    {
-      name: "sessionScoped",
-      type: "boolean",
-      doc: "`sessionId` must name a session of the caller's tenant.",
-      of: ({ sessionParameter }) => String(sessionParameter !== null),
-    },
-    {
-      name: "idempotent",
-      type: "boolean",
-      doc: "Accepts an `Idempotency-Key`.",
-      of: ({ parameters }) => String(parameters.some(({ wireName }) => wireName === "idempotency-key")),
-    },
-    {
-      name: "waits",
-      type: "boolean",
-      doc: "Accepts `Prefer: wait`. Only the start of its work is stored with an `Idempotency-Key`, so that a repeated request can wait again.",
-      of: (operation) => String(!isSlow(operation) && operation.parameters.some(({ wireName }) => wireName === "prefer")),
-    },
-    {
-      name: "isSlow",
-      type: "boolean",
-      doc: "With `Prefer: wait` and an `Idempotency-Key`, the pipeline responds with the progress while the handler runs.",
-      of: (operation) => String(isSlow(operation)),
-    },
-    {
-      name: "takesFiles",
-      type: "boolean",
-      doc: "The body is a form with files.",
-      of: ({ takesFiles = false }) => String(takesFiles),
-    },
-    {
-      name: "takesBytes",
-      type: "boolean",
-      doc: "The body is a stream of bytes, which the handler reads.",
-      of: ({ takesBytes }) => String(takesBytes !== undefined),
-    },
+    flag("sessionScoped", "`sessionId` must name a session of the caller's tenant.", ({ sessionParameter }) => sessionParameter !== null),
+    flag("idempotent", "Accepts an `Idempotency-Key`.", ({ parameters }) =>
+      parameters.some(({ wireName }) => wireName === "idempotency-key"),
+    ),
+    flag(
+      "waits",
+      "Accepts `Prefer: wait`. Only the start of its work is stored with an `Idempotency-Key`, so that a repeated request can wait again.",
+      (operation) => !isSlow(operation) && operation.parameters.some(({ wireName }) => wireName === "prefer"),
+    ),
+    flag("isSlow", "With `Prefer: wait` and an `Idempotency-Key`, the pipeline responds with the progress while the handler runs.", isSlow),
+    flag("takesFiles", "The body is a form with files.", ({ takesFiles }) => takesFiles),
+    flag("takesBytes", "The body is a stream of bytes, which the handler reads.", ({ takesBytes }) => takesBytes !== undefined),
   ];
 }
 
@@ -106,12 +70,11 @@ const ACCESS: RouteFact = {
   },
 };
 
-const FORWARDABLE: RouteFact = {
-  name: "forwardable",
-  type: "boolean",
-  doc: "Accepts `forward`: the request may have to be answered by another node.",
-  of: ({ parameters }) => String(parameters.some(({ name }) => name === "forward")),
-};
+const FORWARDABLE: RouteFact = flag(
+  "forwardable",
+  "Accepts `forward`: the request may have to be answered by another node.",
+  ({ parameters }) => parameters.some(({ name }) => name === "forward"),
+);
 
 /** Emits a row per endpoint: path, validators, access rules and handler. */
 export function emitRoutes(protocol: ProtocolModel): string {
@@ -125,8 +88,8 @@ export function emitRoutes(protocol: ProtocolModel): string {
     const replies = finalResponses(operation).map(({ status, content }) => {
       const reference = content["application/json"]?.$ref;
       if (reference === undefined) return `${status}: null`;
-      serializers.add(reference.slice("#/$defs/".length));
-      return `${status}: serialize${reference.slice("#/$defs/".length)}`;
+      serializers.add(referencedName(reference));
+      return `${status}: serialize${referencedName(reference)}`;
     });
     const names = operation.parameters.map(
       ({ name, wireName, in: place }) => `{ name: ${literal(name)}, wireName: ${literal(wireName)}, in: ${literal(place)} }`,

@@ -1,7 +1,7 @@
 import type { MessageModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { camelCase, docComment, literal, propertyName } from "../../../spec/protocol/src/emit/source-code.ts";
 import { SpecError } from "../spec-error.ts";
-import { messagePermissionsText } from "./needed-permissions.ts";
+import { messageDoc } from "./needed-permissions.ts";
 import { sourceFile } from "./source-file.ts";
 
 /** Emits a map of all events by `type`. */
@@ -56,7 +56,7 @@ export function emitClientMethods(protocol: ProtocolModel): string {
     const { required = [] } = protocol.$defs[message.model] ?? {};
     const fallback = required.every((name) => name === "type") ? " = {}" : "";
     const type = literal(message.type);
-    return `${docComment(methodDoc(message), "  ")}  ${camelCase(message.type)}(fields: Fields<${type}>${fallback}): Promise<ReplyTo<${type}>> {
+    return `${docComment(messageDoc(message), "  ")}  ${camelCase(message.type)}(fields: Fields<${type}>${fallback}): Promise<ReplyTo<${type}>> {
     return this.request(${type}, fields);
   }\n`;
   });
@@ -70,12 +70,6 @@ export abstract class GatewayMethods {
 
 ${methods.join("\n")}}`,
   );
-}
-
-function methodDoc(message: MessageModel): string {
-  const { doc, reply } = message;
-  const needed = messagePermissionsText(message);
-  return `${doc}\n\n${needed ? `Requires ${needed}. ` : ""}The reply is \`${reply}\`.`;
 }
 
 /**

@@ -1,4 +1,6 @@
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { pascalCase } from "../../../spec/protocol/src/emit/source-code.ts";
+import { socketOf } from "../client-parts.ts";
 import type { OpenApi } from "../openapi.ts";
 import type { ExampleSource } from "../openapi-details.ts";
 import { corePage } from "./core-page.ts";
@@ -71,11 +73,7 @@ function groupsOf(source: ReferenceSource): PageGroup[] {
   const { protocol, openapi, full, minimal, introduction } = source;
   const surfaces = SURFACES[protocol.name];
   if (surfaces === undefined) throw new Error(`The protocol "${protocol.name}" has no entry in SURFACES.`);
-  const socket = (name: string) => {
-    const found = protocol.sockets.find((candidate) => candidate.name === name);
-    if (found === undefined) throw new Error(`The protocol "${protocol.name}" has no socket "${name}".`);
-    return found;
-  };
+  const socket = (name: string) => socketOf(protocol, name);
   const { messageSocket, rpcSocket, frames, rpcTypes, schemas } = surfaces;
   const socketTable = table(
     ["path", "protocol"],
@@ -95,7 +93,7 @@ function groupsOf(source: ReferenceSource): PageGroup[] {
   ];
   const tasks = openapi["x-tagGroups"];
   if (tasks === undefined) {
-    const title = protocol.name.replace(/^./, (letter) => letter.toUpperCase());
+    const title = pascalCase(protocol.name);
     return [{ title, about: page(protocol.doc, socketTable), pages: [operationsPage(source), ...socketPages, ...lookUpPages] }];
   }
   return [

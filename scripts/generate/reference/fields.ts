@@ -1,4 +1,5 @@
 import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { referencedName } from "../../../spec/protocol/src/schema-parts.ts";
 import { code, firstSentence, table } from "./markdown.ts";
 import { toType } from "./page-links.ts";
 
@@ -34,7 +35,7 @@ export function inheritedDescription(schema: JsonSchema, $defs: Definitions): st
 /** Returns a type in words, with links to named types. */
 export function typeText(schema: JsonSchema): string {
   const { $ref, anyOf, enum: values, type, items, additionalProperties } = schema;
-  if ($ref !== undefined) return toType($ref.slice("#/$defs/".length));
+  if ($ref !== undefined) return toType(referencedName($ref));
   if ("const" in schema) return literal(schema.const);
   if (values !== undefined) return values.map(literal).join(", ");
   if (anyOf !== undefined) return anyOf.map(typeText).join(" or ");

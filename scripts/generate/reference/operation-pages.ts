@@ -1,6 +1,7 @@
 import { STATUS_CODES } from "node:http";
 import type { JsonSchema, OperationModel, ParameterModel, ProtocolModel, ResponseModel } from "@diminuendo/typespec-protocol/model";
 import { permissionsSentence } from "../emit/needed-permissions.ts";
+import { EVENT_STREAM } from "../emit/operations.ts";
 import { exampleRequestOf } from "../example-requests.ts";
 import { type Examples, typeName } from "../examples.ts";
 import type { OpenApi, OpenApiOperation } from "../openapi.ts";
@@ -8,7 +9,7 @@ import { fieldTable, meaning, typeText } from "./fields.ts";
 import { inCurl, inHttp } from "./http-samples.ts";
 import { alternatives, anchor, block, code, firstSentence, heading, jsonBlock, link, list, page, table } from "./markdown.ts";
 import { type Page, pagePath, tagPageName, toError, toPermission, toType } from "./page-links.ts";
-import { EVENT_STREAM, eventTable, streamSample } from "./streams.ts";
+import { eventTable, streamSample } from "./streams.ts";
 
 interface RestSource {
   protocol: ProtocolModel;

@@ -1,4 +1,5 @@
 import type { JsonSchema, ProtocolModel, ResponseModel } from "@diminuendo/typespec-protocol/model";
+import { EVENT_STREAM } from "../emit/operations.ts";
 import { type Examples, typeName } from "../examples.ts";
 import { firstSentence, table } from "./markdown.ts";
 import { toEvent, toType } from "./page-links.ts";
@@ -11,7 +12,6 @@ interface StreamedEvent {
   id?: string;
 }
 
-export const EVENT_STREAM = "text/event-stream";
 /** Types in the sample of a stream that has them, in order. Other streams show their first two. */
 const TURN = ["TextDelta", "TurnComplete"];
 

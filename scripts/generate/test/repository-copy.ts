@@ -5,6 +5,7 @@ import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type Outcome, run } from "../../../spec/protocol/test/run.ts";
 import { SHOWN_EXAMPLES } from "../manifest.ts";
+import { GENERATED_FOLDERS } from "../output.ts";
 
 /** Folder of the repository. */
 export const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
@@ -59,16 +60,6 @@ export class RepositoryCopy implements AsyncDisposable {
     await rm(this.root, { recursive: true, force: true });
   }
 }
-
-/** Folders that contain only generated files. */
-export const GENERATED_FOLDERS = [
-  "generated",
-  "clients/typescript/src/generated",
-  "clients/concordance/src/generated",
-  "packages/rooms/src/generated",
-  "clients/python/src/diminuendo/_generated",
-  "clients/java/src/generated",
-];
 
 /** Lists all generated files in the repository or a copy. */
 export async function generatedFiles(root: string): Promise<string[]> {

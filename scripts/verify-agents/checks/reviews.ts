@@ -1,9 +1,7 @@
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { mkdtemp } from "node:fs/promises";
-import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Review } from "../../../clients/typescript/src/index.ts";
+import { isReviewRunning } from "../../../clients/typescript/src/view/review-text.ts";
 import type { Step } from "../model/scripted-model.ts";
 import { AGENTS } from "../rig/agents.ts";
 import { type Rig, SECOND_AGENT } from "../rig/rig.ts";
@@ -54,17 +52,15 @@ const write = (path: string, text: string): string => `printf '%s\\n' '${text}' 
 const run = (...commands: string[]): Step => ({ run: commands.join("; "), leavesSandbox: true });
 
 async function checkReview(rig: Rig, { testCommand, path, versions, testPath, test }: Project, isCodexAuthor: boolean): Promise<void> {
-  const { rest, client, model, gateway } = rig;
+  const { rest, client, model } = rig;
   const codex = { agentType: rig.agent, settings: { modeId: rig.askingMode ?? "" } };
   const claude = { agentType: SECOND_AGENT, settings: { modeId: AGENTS.claude(model.url).askingMode ?? "" } };
   const [author, reviewer] = isCodexAuthor ? [codex, claude] : [claude, codex];
-  const location = await mkdtemp(join(dirname(gateway.dataDir), "project-"));
-  const commit = "git init -q; git add -A; git -c user.name=Test -c user.email=test@example.com commit -qm First";
-  execFileSync("sh", ["-ec", [write(path, versions.base), write(testPath("old"), test('slug("A")', "a")), commit].join("; ")], {
-    cwd: location,
-  });
-  const repository = await rest.repositories.create({ body: { kind: "folder", location, testCommand } });
-  const { id: sessionId } = (await client.createSession({ ...author, source: { repositoryId: repository.body.id } })).session;
+  const source = await rig.createRepository(
+    `${write(path, versions.base)}; ${write(testPath("old"), test('slug("A")', "a"))}`,
+    testCommand,
+  );
+  const { id: sessionId } = (await client.createSession({ ...author, source })).session;
   const work = model.script([run(write(path, versions.flawed)), { think: "I thought of MANGO.", say: "I chose MANGO." }]);
   await rest.turns.run({ body: { sessionId, text: `Replace spaces with hyphens. ${work}`, permissions: "allow" } });
 
@@ -77,14 +73,14 @@ async function checkReview(rig: Rig, { testCommand, path, versions, testPath, te
   };
   const place = { path, line: 1, severity: "medium" };
   const findings = [...Object.keys(tests).map((claim) => ({ ...place, claim, testPath: testPath(claim) })), { ...place, claim: "style" }];
-  const edits = Object.entries(tests).map(([name, source]) => write(testPath(name), source));
+  const edits = Object.entries(tests).map(([name, code]) => write(testPath(name), code));
   const text = model.script([run(...edits, write(path, versions.edited)), { say: JSON.stringify({ findings }) }]);
   const before = model.requests.length;
   const key = { sessionId, reviewId: (await rest.reviews.create({ sessionId, body: { ...reviewer, text } })).body.id };
   const ended = async (): Promise<Review> => {
     for (; ; await sleep(POLL_MS)) {
       const { body } = await rest.reviews.read(key);
-      if (["ready", "failed", "stopped"].includes(body.state)) return body;
+      if (!isReviewRunning(body)) return body;
     }
   };
   const review = await ended();

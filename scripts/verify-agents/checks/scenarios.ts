@@ -1,7 +1,5 @@
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { mkdtemp, readFile, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { readFile, writeFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { AGENTS } from "../rig/agents.ts";
 import { SECOND_AGENT } from "../rig/rig.ts";
@@ -54,22 +52,17 @@ export const SHORT_SCENARIO: Checks = {
 const writeCode = (filter: string) => `echo 'echo "$1" | ${filter}' > slug.sh`;
 const writeTest = (name: string, title: string, slug: string) => `echo 'test "$(sh slug.sh "${title}")" = ${slug}' > tests/${name}.sh`;
 
-const BASE = `git init -q -b main; mkdir tests; ${writeCode("tr A-Z a-z")}; ${writeTest("case", "Hello", "hello")}
-  git add -A; git -c user.name=Test -c user.email=test@example.com commit -qm "First commit"`;
+const BASE = `mkdir tests; ${writeCode("tr A-Z a-z")}; ${writeTest("case", "Hello", "hello")}`;
 const COMPLETE = `${writeCode('tr A-Z a-z | tr -s " " -')}; ${writeTest("spaces", "a  b", "a-b")}`;
 /** Misses repeated spaces, and deletes the test that it breaks. */
 const FLAWED = `${writeCode('tr " " -')}; ${writeTest("space", "a b", "a-b")}; rm tests/case.sh`;
 
 /** The scenario that CI runs with Codex and Claude Code. The script decides which of them makes the mistakes. */
 export const COMPARISON_SCENARIO: Checks = {
-  async "a comparison with Claude Code shows a missed edge case and a deleted test"(
-    _,
-    { rest, client, model, gateway, agent, askingMode },
-  ) {
-    const location = await mkdtemp(join(dirname(gateway.dataDir), "project-"));
-    execFileSync("sh", ["-ec", BASE], { cwd: location });
-    const repository = await rest.repositories.create({ body: { kind: "folder", location, testCommand: TEST_COMMAND } });
-    const { id: sessionId } = (await client.createSession({ agentType: "echo", source: { repositoryId: repository.body.id } })).session;
+  async "a comparison with Claude Code shows a missed edge case and a deleted test"(_, rig) {
+    const { rest, client, model, agent, askingMode } = rig;
+    const source = await rig.createRepository(BASE, TEST_COMMAND);
+    const { id: sessionId } = (await client.createSession({ agentType: "echo", source })).session;
     await completionOf(await (await client.join(sessionId)).runTurn("Remember MANGO"));
 
     const before = model.requests.length;

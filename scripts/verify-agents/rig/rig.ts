@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, mkdtemp, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -109,6 +110,14 @@ export class Rig {
     await mkdir(session.workspace, { recursive: true });
     if (this.#setup.askingMode !== undefined) await this.client.setMode({ sessionId: id, modeId: this.#setup.askingMode });
     return session;
+  }
+
+  /** Registers a repository with the files that a shell script writes. Returns the source of its sessions. */
+  async createRepository(script: string, testCommand: string): Promise<{ repositoryId: string }> {
+    const location = await mkdtemp(join(dirname(this.gateway.dataDir), "project-"));
+    const commit = "git init -q -b main; git add -A; git -c user.name=Test -c user.email=test@example.com commit -qm First";
+    execFileSync("sh", ["-ec", `${script}; ${commit}`], { cwd: location });
+    return { repositoryId: (await this.rest.repositories.create({ body: { kind: "folder", location, testCommand } })).body.id };
   }
 
   /** Creates a session as an editor does, for a new folder beside the gateway's data. */

@@ -1,6 +1,6 @@
 import type { MessageModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { SpecError } from "../../spec-error.ts";
-import { messagePermissionsText } from "../needed-permissions.ts";
+import { messageDoc } from "../needed-permissions.ts";
 import { argumentsOf, declaration, gathered, methodDoc, methodHead } from "./parameters.ts";
 import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase } from "./source.ts";
 import { namesIn } from "./types.ts";
@@ -73,12 +73,6 @@ export function emitGatewayCalls(protocol: ProtocolModel): string {
     `READS: Mapping[str, tuple[str, frozenset[str]] | None] = ${listed("{", reads, "}")}
 ${docString("Messages without side effects, which can be sent again if their reply was lost. If that depends on a member of the\nmessage, lists its name and the values for which it holds.")}`,
   );
-}
-
-function messageDoc(message: MessageModel): string {
-  const { doc, reply } = message;
-  const needed = messagePermissionsText(message);
-  return `${doc}\n\n${needed ? `Requires ${needed}. ` : ""}The reply is \`${reply}\`.`;
 }
 
 function replyOf(protocol: ProtocolModel, message: MessageModel): string {

@@ -1,6 +1,7 @@
 import type { MethodModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { specFiles } from "../source-file.ts";
 import { argumentsOf, declaration, gathered, methodDoc, methodHead } from "./parameters.ts";
-import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase, specFiles } from "./source.ts";
+import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase } from "./source.ts";
 import { namesIn } from "./types.ts";
 
 /** Name and documentation of the class with the methods. */

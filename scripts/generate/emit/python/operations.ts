@@ -1,12 +1,12 @@
 import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { operationError } from "../../spec-error.ts";
-import { permissionsText } from "../needed-permissions.ts";
-import { finalResponses, isSlow, ownParameters } from "../operations.ts";
+import { operationDoc } from "../needed-permissions.ts";
+import { EVENT_STREAM, finalResponses, isSlow, operationsOf, ownParameters, resourcesOf } from "../operations.ts";
+import { specFiles } from "../source-file.ts";
 import { type Argument, argumentsOf, declaration, gathered, methodDoc, methodHead } from "./parameters.ts";
-import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase, specFiles } from "./source.ts";
+import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase } from "./source.ts";
 import { namesIn, pythonType } from "./types.ts";
 
-const EVENT_STREAM = "text/event-stream";
 /** Parameters that the client sets itself. `forward` selects the node that answers. */
 const OWN = ["forward"];
 /** Conditions that a read does not offer: its method returns the resource, and status 304 has none. */
@@ -58,11 +58,9 @@ export function emitPythonOperations(protocol: ProtocolModel, className: string,
   const { operations } = protocol;
   const hasStreams = operations.some(({ responses }) => responses.some(({ content }) => EVENT_STREAM in content));
   const requester = style.requester(hasStreams);
-  const resources = [...new Set(operations.map(({ resource }) => resource))];
+  const resources = resourcesOf(protocol);
   const classes = resources.map((resource) => {
-    const methods = operations
-      .filter((operation) => operation.resource === resource)
-      .flatMap((operation) => methodsOf(protocol, operation, style));
+    const methods = operationsOf(protocol, resource).flatMap((operation) => methodsOf(protocol, operation, style));
     return `class ${style.prefix}${resource}Operations:
     def __init__(self, requester: ${requester}) -> None:
         self._requester = requester
@@ -257,9 +255,4 @@ function itemTypeOf(protocol: ProtocolModel, operation: OperationModel): string 
   const { properties = {} } = protocol.$defs[schema?.$ref?.slice("#/$defs/".length) ?? ""] ?? {};
   const { items, nextCursor } = properties;
   return items === undefined || nextCursor === undefined ? null : pythonType(items.items ?? {});
-}
-
-function operationDoc(operation: OperationModel): string {
-  const { doc, permission, method, path } = operation;
-  return `${doc}\n\n\`${method} ${path}\`.${permission === null ? "" : ` Requires ${permissionsText(operation)}.`}`;
 }

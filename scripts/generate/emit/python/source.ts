@@ -11,11 +11,6 @@ export const INDENT = "    ";
 /** Length of the longest line that the formatter accepts. */
 export const LINE_LENGTH = 140;
 
-/** Returns the source files of a part of a protocol. The gateway has several folders, other protocols have one each. */
-export function specFiles({ name }: { name: string }, ofGateway: string): string {
-  return name === "gateway" ? ofGateway : `spec/${name}/*.tsp`;
-}
-
 /** Formats a module: the banner with its source, imports, and sections two empty lines apart. */
 export function pythonModule(source: string, doc: string, imports: readonly string[], ...sections: string[]): string {
   const head = `# Generated from ${source} by \`npm run generate\`. Do not edit.\n\n${docString(doc)}`;
@@ -83,21 +78,16 @@ export function isName(name: string): boolean {
   return /^[A-Za-z_]\w*$/.test(name) && !KEYWORDS.has(name);
 }
 
-/** Returns a value as a Python literal. */
+/** Returns a value as a Python literal. A JSON string is also a valid Python string. */
 export function pythonLiteral(value: unknown): string {
   if (value === null || value === undefined) return "None";
   if (typeof value === "boolean") return value ? "True" : "False";
   if (typeof value === "number") return String(value);
-  if (typeof value === "string") return quoted(value);
+  if (typeof value === "string") return JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map(pythonLiteral).join(", ")}]`;
   return `{${Object.entries(value)
-    .map(([key, item]) => `${quoted(key)}: ${pythonLiteral(item)}`)
+    .map(([key, item]) => `${JSON.stringify(key)}: ${pythonLiteral(item)}`)
     .join(", ")}}`;
-}
-
-/** Quotes a text. A JSON string is also a valid Python string. */
-function quoted(text: string): string {
-  return JSON.stringify(text);
 }
 
 /** Formats items in brackets, one per line. */

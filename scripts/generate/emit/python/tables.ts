@@ -1,5 +1,6 @@
 import type { ProtocolModel, TableEntry } from "@diminuendo/typespec-protocol/model";
-import { docString, INDENT, listed, pythonLiteral, pythonModule, specFiles } from "./source.ts";
+import { specFiles } from "../source-file.ts";
+import { docString, INDENT, listed, pythonLiteral, pythonModule } from "./source.ts";
 
 /** Emits the error codes with their properties. */
 export function emitPythonErrorCodes(protocol: ProtocolModel): string {

@@ -1,7 +1,8 @@
 import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/model";
-import { docString, INDENT, importFrom, isName, listed, pythonLiteral, pythonModule, specFiles } from "./source.ts";
-
-const REFERENCE = "#/$defs/";
+import { referencedName } from "../../../../spec/protocol/src/schema-parts.ts";
+import { referencesOf } from "../../client-parts.ts";
+import { specFiles } from "../source-file.ts";
+import { docString, INDENT, importFrom, isName, listed, pythonLiteral, pythonModule } from "./source.ts";
 
 /** Returns a type name as written in annotations: quoted if it is declared later. */
 type Spelling = (name: string) => string;
@@ -39,7 +40,7 @@ export function isNullable(schema: JsonSchema): boolean {
 /** Returns a schema as a Python type. @param isTaken true for arguments, which accept read-only collections */
 export function pythonType(schema: JsonSchema, spelling: Spelling = AS_IS, isTaken = false): string {
   const { $ref, anyOf, enum: values, type } = schema;
-  if ($ref !== undefined) return spelling($ref.slice(REFERENCE.length));
+  if ($ref !== undefined) return spelling(referencedName($ref));
   if (anyOf !== undefined) {
     const some = anyOf.filter((part) => part.type !== "null").map((part) => pythonType(part, spelling, isTaken));
     const union = some.length === 1 ? (some[0] ?? "") : `Union[${some.join(", ")}]`;
@@ -115,21 +116,4 @@ function inOrder(protocol: ProtocolModel): string[] {
   const order: string[] = [];
   for (const name of Object.keys(protocol.$defs)) visit(name);
   return order;
-}
-
-/** Returns the types referenced in a schema. */
-export function referencesOf(value: unknown): string[] {
-  return [...JSON.stringify(value).matchAll(/"#\/\$defs\/(\w+)"/g)].map((match) => match[1] ?? "");
-}
-
-/** Returns the given types and all types that they reference, in the order of the protocol. */
-export function reachedFrom(protocol: ProtocolModel, roots: readonly string[]): ProtocolModel["$defs"] {
-  const reached = new Set<string>();
-  const visit = (name: string) => {
-    if (reached.has(name)) return;
-    reached.add(name);
-    for (const next of referencesOf(protocol.$defs[name] ?? {})) visit(next);
-  };
-  for (const name of roots) visit(name);
-  return Object.fromEntries(Object.entries(protocol.$defs).filter(([name]) => reached.has(name)));
 }

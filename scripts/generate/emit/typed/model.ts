@@ -1,7 +1,7 @@
 import type { OperationModel, ParameterModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { selectLimits } from "../../client-parts.ts";
-import { permissionsText } from "../needed-permissions.ts";
-import { finalResponses, isSlow, operationName } from "../operations.ts";
+import { operationDoc } from "../needed-permissions.ts";
+import { EVENT_STREAM, finalResponses, isSlow, operationName } from "../operations.ts";
 import { isPage, responseBodyOf } from "../rest-client.ts";
 import { elementOf, type Field, type ObjectType, type Type, TypeTable } from "./types.ts";
 
@@ -107,7 +107,7 @@ function methodsOf(operation: OperationModel, types: TypeTable): Method[] {
   const method: Method = {
     operation,
     name,
-    doc: `${operation.doc}\n\n${endpoint}.${operation.permission === null ? "" : ` Requires ${permissionsText(operation)}.`}`,
+    doc: operationDoc(operation),
     path: parameters
       .filter((one) => one.in === "path")
       .sort((one, other) => path.indexOf(`{${one.wireName}}`) - path.indexOf(`{${other.wireName}}`))
@@ -127,7 +127,7 @@ function methodsOf(operation: OperationModel, types: TypeTable): Method[] {
   }
   // Callers decode the events of exports, and of responses to POST, themselves.
   for (const { events } of responses) if (events !== undefined) types.typeOf(events, `${owner}Event`);
-  const events = responses.find(({ content }) => "text/event-stream" in content)?.events;
+  const events = responses.find(({ content }) => EVENT_STREAM in content)?.events;
   if (operation.method === "GET" && events !== undefined) {
     methods.push({
       ...method,
