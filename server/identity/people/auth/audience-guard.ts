@@ -2,6 +2,7 @@ import { join } from "node:path";
 import type { AuthenticationConfig } from "../../../core/config/authentication.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { ALONE, type Gateways } from "../../../core/util/gateways.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { ON_DISK, type SmallFiles } from "../../../core/util/small-files.ts";
 import { authFailed } from "./token-claims.ts";
@@ -62,7 +63,13 @@ export class AudienceGuard {
     return guard;
   }
 
-  accepts(audiences: readonly string[]): boolean {
+  /** Whether a token is for a resource instead of the whole gateway. Such a token must not decide the audience. */
+  isOnlyFor(resource: string, audiences: readonly string[]): boolean {
+    if (!audiences.includes(resource)) return false;
+    return this.#expected === null ? audiences.every((one) => one === resource || COMMON.test(one)) : !this.#accepts(audiences);
+  }
+
+  #accepts(audiences: readonly string[]): boolean {
     const expected = this.#expected;
     if (expected === null || expected === "*") return true;
     // Tokens without an audience are compared like one with its own audience.
@@ -71,7 +78,7 @@ export class AudienceGuard {
 
   /** @throws GatewayError AUTH_FAILED when a token is for someone else */
   check(audiences: readonly string[]): void {
-    if (this.accepts(audiences)) return;
+    if (this.#accepts(audiences)) return;
     this.#warn(audiences);
     throw authFailed("The token's aud does not match the expected audience.");
   }
@@ -182,6 +189,5 @@ export async function readAudiences(path: string, files: SmallFiles = ON_DISK): 
 }
 
 function isRemembered(value: unknown): value is RememberedAudiences {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
-  return Object.values(value).every((list) => Array.isArray(list) && list.every((one) => typeof one === "string"));
+  return isRecord(value) && Object.values(value).every((list) => Array.isArray(list) && list.every((one) => typeof one === "string"));
 }

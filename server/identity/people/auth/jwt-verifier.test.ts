@@ -228,3 +228,17 @@ test("an issuer that is not there is noticed, one that has answered lately is no
   expect(await verdict(verifier, await issuer.token({}))).toBe("ok");
   expect(issuer.fetches).toBe(fetches);
 });
+
+test("a token for the MCP endpoint has only its scopes, and does not decide the audience, even if it is the first", async () => {
+  const issuer = await TestIssuer.start();
+  const verifier = await testVerifier(issuer.url, { env: { PUBLIC_URL: "https://agents.example.com" } });
+  const scopesFor = async (...aud: string[]) => {
+    const claims = await verifier.verify(await issuer.token({ aud, scope: "session:read" }), "192.0.2.1");
+    return verifier.admit?.(claims, async () => claims.scopes ?? "all");
+  };
+  const resource = "https://agents.example.com/api/v1/mcp";
+  expect(await scopesFor(resource, "account")).toEqual(["session:read"]);
+  expect(await scopesFor("gateway", "account")).toBe("all");
+  expect(await scopesFor(resource)).toEqual(["session:read"]);
+  expect(await scopesFor(resource, "gateway")).toBe("all");
+});

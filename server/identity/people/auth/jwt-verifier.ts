@@ -68,7 +68,7 @@ export class JwtVerifier implements TokenVerifier {
       const { audience, resource, claimNames, tenant, binding = UNBOUND, hasSignIn = false, now } = this.#options;
       const payload = await this.#payload(token);
       const audiences = audiencesOf(payload);
-      const isApplication = resource !== undefined && audiences.includes(resource) && !audience.accepts(audiences);
+      const isApplication = resource !== undefined && audience.isOnlyFor(resource, audiences);
       if (!isApplication) audience.check(audiences);
       const claims = {
         ...bindClaims(readClaims(payload, claimNames, tenant), binding),
