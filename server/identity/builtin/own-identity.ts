@@ -1,19 +1,21 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { PendingCalls } from "../../../packages/async/pending-calls.ts";
-import { startTimeout } from "../../../packages/async/timeout.ts";
+import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { networkVariables } from "../../../packages/network/variables.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
+import { newToken } from "../../core/security/tokens.ts";
 import { parsedRecord } from "../../core/util/json.ts";
 import type { SmallFiles } from "../../core/util/small-files.ts";
 import { SupervisedProcess } from "../../core/util/supervised-process.ts";
 import type {
   AccountCommand,
+  Answers,
   FromIdentity,
+  IdentityCalls,
   IdentityQuestion,
   IdentityQuestions,
   IdentitySettings,
@@ -22,18 +24,9 @@ import type {
 import { newSecrets, SECRETS_FILE } from "../provider/secrets.ts";
 
 /** Answers the questions of the identity process. */
-export type IdentityAnswers = {
-  readonly [Kind in Exclude<keyof IdentityQuestions, "secrets">]: (
-    question: IdentityQuestions[Kind]["question"],
-  ) => Promise<IdentityQuestions[Kind]["answer"]>;
-};
+export type IdentityAnswers = Answers<Exclude<keyof IdentityQuestions, "secrets">>;
 
-export interface OwnIdentityOptions
-  extends Pick<
-      IdentitySettings,
-      "publicUrl" | "folder" | "databaseUrl" | "smtpUrl" | "mailFrom" | "isOpen" | "providerNetworks" | "socialClients"
-    >,
-    Pick<ModuleContext, "logger"> {
+export interface OwnIdentityOptions extends Omit<IdentitySettings, "type" | "asksForSecrets" | "proxyKey">, Pick<ModuleContext, "logger"> {
   readonly answers: IdentityAnswers;
   /** Store of the file with the secrets. Without it, the process uses the disk. */
   readonly files?: SmallFiles | undefined;
@@ -52,7 +45,7 @@ const CALL_MS = 20_000;
  */
 export class OwnIdentity {
   /** Proves to the process that a request comes from the gateway. */
-  readonly proxyKey = randomBytes(32).toString("base64url");
+  readonly proxyKey = newToken();
   readonly #options: OwnIdentityOptions;
   readonly #process: SupervisedProcess;
   readonly #calls = new PendingCalls();
@@ -60,8 +53,6 @@ export class OwnIdentity {
   #url: string | null = null;
   #failure: string | null = null;
   #hasStarted = false;
-  /** Called with the outcome of `erase`. */
-  #onErased: (failure: string | null) => void = () => undefined;
 
   /** Starts the process. */
   constructor(options: OwnIdentityOptions) {
@@ -70,7 +61,7 @@ export class OwnIdentity {
       start: () => this.#start(),
       onExit: (how) => {
         this.#url = null;
-        this.#onErased("The identity process exited.");
+        this.#calls.rejectAll(() => new Error("The identity process exited."));
         options.logger.warn({ how }, "identity process exited, restarting it");
       },
     });
@@ -103,45 +94,36 @@ export class OwnIdentity {
 
   /** Lets the process read the single sign-on providers again. */
   companiesChanged(): void {
-    const { child } = this.#process;
-    if (child) sendTo(child, { type: "companies-changed" });
+    // A process that starts reads them by itself.
+    this.#call("companiesChanged").catch(() => undefined);
   }
 
   /** Returns the name of an account; null if there is none, or the process does not answer in time. */
   nameOf(userId: string): Promise<string | null> {
-    return this.#call<string>((id) => ({ type: "find-name", id, userId }));
+    return orNull(this.#call("nameOf", userId));
   }
 
   /** Runs a command for a directory. Returns null if it fails, or the process does not answer in time. */
   command(command: AccountCommand): Promise<boolean | null> {
-    return this.#call<boolean>((id) => ({ type: "command", id, command }));
+    return orNull(this.#call("command", command));
   }
 
-  async #call<Result>(message: (id: number) => ToIdentity): Promise<Result | null> {
-    const { child } = this.#process;
-    if (child === null || this.#url === null) return null;
-    let cancel: (() => void) | undefined;
-    const result = await this.#calls.call<Result | null>(null, (id) => {
-      cancel = startTimeout(CALL_MS, () => this.#calls.take(id)?.resolve(null));
-      sendTo(child, message(id));
-    });
-    cancel?.();
-    return result;
-  }
-
-  /** Removes accounts, and what is stored about providers that are gone. The process must be ready. Calls must not overlap. */
+  /** Removes accounts. With a tenant, which is being purged, also what is stored about its providers. Calls must not overlap. */
   erase(tenantId: string | null, userIds: readonly string[]): Promise<void> {
-    return new Promise((resolve, reject) => {
-      this.#onErased = (failure) => (failure === null ? resolve() : reject(new Error(failure)));
+    return this.#call("erase", tenantId, userIds);
+  }
+
+  #call<Name extends keyof IdentityCalls>(name: Name, ...parameters: Parameters<IdentityCalls[Name]>) {
+    return this.#calls.call<Awaited<ReturnType<IdentityCalls[Name]>>>(null, (id) => {
       const { child } = this.#process;
-      if (child === null) this.#onErased("The identity process is not running.");
-      else sendTo(child, { type: "erase", tenantId, userIds });
+      if (child === null || this.#url === null) throw new Error("The identity process is not running.");
+      sendTo(child, { type: "call", id, name, parameters });
     });
   }
 
   async close(): Promise<void> {
     this.#url = null;
-    this.#onErased("The identity process was closed.");
+    this.#calls.rejectAll(() => new Error("The identity process was closed."));
     await this.#process.close();
   }
 
@@ -183,12 +165,10 @@ export class OwnIdentity {
       this.#settled.resolve();
     } else if (message.type === "ended") {
       for (const sessionId of message.sessionIds) onEnded(sessionId);
-    } else if (message.type === "name") {
-      this.#calls.take(message.id)?.resolve(message.name);
-    } else if (message.type === "commanded") {
+    } else if (message.type === "result") {
       this.#calls.take(message.id)?.resolve(message.result);
-    } else if (message.type === "erased") {
-      this.#onErased(message.failure);
+    } else if (message.type === "no-result") {
+      this.#calls.take(message.id)?.reject(new Error(message.reason));
     } else if (message.type === "failed") {
       if (this.#failure !== message.reason) logger.error({ reason: message.reason }, "identity process cannot start");
       this.#failure = message.reason;
@@ -213,6 +193,10 @@ export class OwnIdentity {
     const answer = this.#options.answers[ask.type] as (question: IdentityQuestion) => Promise<unknown>;
     return answer(ask);
   }
+}
+
+async function orNull<Result>(call: Promise<Result>): Promise<Result | null> {
+  return (await waitAtMost(call, CALL_MS).catch(() => null)) ?? null;
 }
 
 function sendTo(child: ChildProcess, message: ToIdentity): void {

@@ -3,15 +3,12 @@ import { OperatorInvitations } from "../../core/platform/operator-invitations.ts
 import { storeOperatorEmail } from "../../core/platform/operator-store.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
-import type { OpenAccess } from "../people/access/open-access.ts";
-import type { Invitations } from "../people/invitations/invitations.ts";
 import type { People } from "../people/people-module.ts";
-import type { SsoProviders } from "../people/providers/sso-providers.ts";
-import type { ClaimAnswers, DirectoryAnswers, SignedInPerson } from "../provider/protocol.ts";
+import type { SignedInPerson } from "../provider/protocol.ts";
 import type { BuiltinIdentity, IdentityStart } from "./builtin-identity.ts";
-import { Memberships, type MembershipsOptions } from "./memberships.ts";
+import { Memberships } from "./memberships.ts";
 import { FIRST_TENANT, Operators } from "./operators.ts";
-import { SignInJournal, type SignInJournalOptions } from "./sign-in-journal.ts";
+import { SignInJournal } from "./sign-in-journal.ts";
 
 /** Starts the gateway's own accounts. Returns a text for whoever started the gateway; null if there is nothing to do. */
 export async function startAccounts(
@@ -33,6 +30,7 @@ export async function startAccounts(
     logger,
   });
   const { builtinIdentity, autoJoinRole: role } = config;
+  /** Lets a person in without an invitation, if people may join so. */
   const admit = async (person: SignedInPerson) => {
     if (!builtinIdentity?.isOpen || !person.isVerified || !gate.isActive(FIRST_TENANT)) return;
     await sessions.openTenant(FIRST_TENANT);
@@ -44,63 +42,11 @@ export async function startAccounts(
       logger.warn({ error }, "storing an operator's email failed"),
     );
   };
-  startIdentity({
-    identity,
-    invitations,
-    operators,
-    members,
-    companies,
-    index,
-    sessions,
-    storage,
-    admit,
-    storeAddress,
-    directoryAnswers: people.directoryAnswers,
-    claimAnswers: people.claimAnswers,
-    access,
-  });
-  try {
-    await people.operators.reviewAll();
-    return await firstStartNotice(operators, identity.publicUrl, gateways.isCluster);
-  } catch (error) {
-    // Members can sign in all the same.
-    logger.warn({ error }, "reading the operators failed");
-    return null;
-  }
-}
-
-async function firstStartNotice(operators: Operators, publicUrl: string, isCluster: boolean): Promise<string | null> {
-  await operators.complete();
-  const link = await operators.firstLink(publicUrl, isCluster);
-  if (link !== null) return `Nobody has an account yet. Open this link within 24 hours to become the first owner:\n  ${link}`;
-  if (await operators.exist()) return null;
-  return "The members of this gateway have no operator with an account here. To invite one, run: diminuendo operator invite";
-}
-
-interface StartIdentityOptions extends MembershipsOptions {
-  readonly identity: BuiltinIdentity;
-  readonly sessions: MembershipsOptions["sessions"] & SignInJournalOptions["sessions"];
-  readonly invitations: Pick<Invitations, "isOpen" | "accept">;
-  readonly operators: Pick<Operators, "isOpen" | "accept">;
-  readonly storage: SignInJournalOptions["storage"];
-  readonly companies: Pick<SsoProviders, "all" | "enter">;
-  /** Lets a person in without an invitation, if people may join so. */
-  readonly admit: (person: SignedInPerson) => Promise<void>;
-  /** Gives a member the address of their account. */
-  readonly storeAddress: (tenantId: string, person: SignedInPerson) => Promise<void>;
-  readonly directoryAnswers: DirectoryAnswers;
-  readonly claimAnswers: ClaimAnswers;
-  readonly access: Pick<OpenAccess, "endSession">;
-}
-
-/** Starts the identity process. */
-function startIdentity(options: StartIdentityOptions): void {
-  const { identity, invitations, operators, storage, companies, admit, storeAddress, access } = options;
-  const memberships = new Memberships(options);
-  const journal = new SignInJournal({ storage, memberships, sessions: options.sessions });
+  const memberships = new Memberships({ members, index, sessions });
+  const journal = new SignInJournal({ storage, memberships, sessions });
   const answers: IdentityStart["answers"] = {
-    ...options.directoryAnswers,
-    ...options.claimAnswers,
+    ...people.directoryAnswers,
+    ...people.claimAnswers,
     "may-join": async ({ email, invitation }) => (await operators.isOpen(invitation)) || invitations.isOpen(invitation, email),
     accept: async ({ userId, email, isVerified, invitation }) => {
       const tenantId = await operators.accept(invitation, { userId, email });
@@ -138,4 +84,20 @@ function startIdentity(options: StartIdentityOptions): void {
     },
   };
   identity.start({ answers, onEnded: (sessionId) => access.endSession(sessionId) });
+  try {
+    await people.operators.reviewAll();
+    return await firstStartNotice(operators, identity.publicUrl, gateways.isCluster);
+  } catch (error) {
+    // Members can sign in all the same.
+    logger.warn({ error }, "reading the operators failed");
+    return null;
+  }
+}
+
+async function firstStartNotice(operators: Operators, publicUrl: string, isCluster: boolean): Promise<string | null> {
+  await operators.complete();
+  const link = await operators.firstLink(publicUrl, isCluster);
+  if (link !== null) return `Nobody has an account yet. Open this link within 24 hours to become the first owner:\n  ${link}`;
+  if (await operators.exist()) return null;
+  return "The members of this gateway have no operator with an account here. To invite one, run: diminuendo operator invite";
 }

@@ -1,6 +1,6 @@
 import { PendingCalls } from "../../../packages/async/pending-calls.ts";
 import { startTimeout } from "../../../packages/async/timeout.ts";
-import type { AccountCommand, FromIdentity, IdentityQuestions, ToIdentity } from "./protocol.ts";
+import type { FromIdentity, IdentityCalls, IdentityQuestions, ToIdentity } from "./protocol.ts";
 
 /**
  * Time that the gateway has for an answer while somebody waits for it, in ms. An answer may create a tenant or need the database of a
@@ -11,18 +11,6 @@ const ANSWER_MS = 20_000;
 /** The gateway gave no answer in time. */
 export class NoAnswerError extends Error {
   override readonly name = "NoAnswerError";
-}
-
-/** Handlers of the gateway's requests. */
-interface GatewayRequests {
-  /** Called when sign-in providers have changed. */
-  readonly onSsoProvidersChanged: () => void;
-  /** Called when a tenant is purged. */
-  readonly onErase: (tenantId: string | null, userIds: readonly string[]) => void;
-  /** Returns the name of an account, or null. Must not reject. */
-  readonly findName: (userId: string) => Promise<string | null>;
-  /** Runs a command for a directory. Returns null if it fails, and must not reject. */
-  readonly runCommand: (command: AccountCommand) => Promise<boolean | null>;
 }
 
 /** The channel to the gateway. */
@@ -36,15 +24,17 @@ export class GatewayLink {
     });
   }
 
-  /** Handles the gateway's requests from now on. The gateway waits for no answer before this process is ready. */
-  serve({ onSsoProvidersChanged, onErase, findName, runCommand }: GatewayRequests): void {
-    process.on("message", (message: ToIdentity) => {
-      if (message.type === "companies-changed") onSsoProvidersChanged();
-      else if (message.type === "erase") onErase(message.tenantId, message.userIds);
-      else if (message.type === "find-name")
-        void findName(message.userId).then((name) => this.send({ type: "name", id: message.id, name }));
-      else if (message.type === "command")
-        void runCommand(message.command).then((result) => this.send({ type: "commanded", id: message.id, result }));
+  /** Handles the gateway's calls from now on. It makes none before this process is ready. */
+  serve(calls: IdentityCalls, onError: (error: unknown) => void): void {
+    process.on("message", async (message: ToIdentity) => {
+      if (message.type !== "call") return;
+      const { id, name, parameters } = message;
+      try {
+        this.send({ type: "result", id, result: await Reflect.apply(calls[name], calls, parameters) });
+      } catch (error) {
+        onError(error);
+        this.send({ type: "no-result", id, reason: (error as Error).message });
+      }
     });
   }
 

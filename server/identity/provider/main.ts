@@ -9,6 +9,7 @@ import { getMigrations } from "better-auth/db/migration";
 import { restrictedFetch } from "../../core/security/restricted-fetch.ts";
 import { reportUnconfirmed } from "./address-claims.ts";
 import { createAuth } from "./auth.ts";
+import { keepingCookiePerPort } from "./cookies.ts";
 import { IdentityDatabase } from "./database.ts";
 import { GatewayLink } from "./gateway-link.ts";
 import { httpHandler } from "./http-handler.ts";
@@ -117,15 +118,16 @@ async function serve(settings: IdentitySettings, parts: Awaited<ReturnType<typeo
   const report = reporter(store, events);
   const refreshCompanies = () => companies.refresh().then(report, onError);
   const logout = new BackchannelLogout(store, companies, restrictedFetch(providerNetworks));
-  const library = keepingPendingSignIns((await auth.$context).createAuthCookie("state").name, auth.handler);
-  const handle = async (request: Request) => {
+  const { authCookies, createAuthCookie } = await auth.$context;
+  const library = keepingPendingSignIns(createAuthCookie("state").name, auth.handler);
+  const handle = keepingCookiePerPort(authCookies.sessionToken.name, publicUrl, async (request) => {
     const path = new URL(request.url).pathname.slice(new URL(`${publicUrl}${AUTH_PATH}`).pathname.length);
     return limits.limited({ request, path, address: getIP(request, auth.options) ?? "" }, async () => {
       // An operator may have confirmed or removed an email domain.
       if (isSsoSignIn(request)) await companies.refresh();
       return (await logout.handle(request)) ?? library(request);
     });
-  };
+  });
   await reportUnconfirmed(store, gateway).catch(onError);
   const ended = await database.recentlyEnded(Date.now());
   // Only the gateway closes idle connections. A timer here can fire late, and reset a connection on which a request already waits.
@@ -134,31 +136,19 @@ async function serve(settings: IdentitySettings, parts: Awaited<ReturnType<typeo
   server.on("error", onError);
   gateway.send({ type: "ready", port: (server.address() as AddressInfo).port, ended });
   events.send();
-  gateway.serve({
-    onSsoProvidersChanged: refreshCompanies,
-    findName: (userId) =>
-      database.nameOf(userId).catch((error: unknown) => {
-        onError(error);
-        return null;
-      }),
-    runCommand: (command) =>
-      runCommand(store, command)
-        .finally(report)
-        .catch((error: unknown) => {
-          onError(error);
-          return null;
-        }),
-    onErase(tenantId, userIds) {
-      const erasing = companies
-        .refresh()
-        .then(() => database.erase(tenantId, userIds))
-        .finally(report);
-      erasing.then(
-        () => gateway.send({ type: "erased", failure: null }),
-        (error: Error) => gateway.send({ type: "erased", failure: error.message }),
-      );
+  gateway.serve(
+    {
+      companiesChanged: refreshCompanies,
+      nameOf: (userId) => database.nameOf(userId),
+      command: (command) => runCommand(store, command).finally(report),
+      erase: (tenantId, userIds) =>
+        companies
+          .refresh()
+          .then(() => database.erase(tenantId, userIds))
+          .finally(report),
     },
-  });
+    onError,
+  );
   await refreshCompanies();
   // The disk may be full.
   setInterval(() => database.sweep(Date.now()).catch(onError), SWEEP_MS).unref();

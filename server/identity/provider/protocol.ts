@@ -1,6 +1,6 @@
 import { PATHS } from "../../../generated/gateway/paths.ts";
 import type { SignInMethod } from "../../../generated/gateway/types.ts";
-import type { SocialClient } from "../../core/config/social-sign-in.ts";
+import type { BuiltinIdentityConfig } from "../../core/config/identity.ts";
 import type { CounterIncrement, WindowCount } from "../../core/util/gateways.ts";
 
 /*
@@ -30,10 +30,8 @@ export const WITHOUT_DIRECTORIES: DirectoryAnswers = {
 };
 
 /** Settings of the identity process. The first message that it receives. */
-export interface IdentitySettings {
+export interface IdentitySettings extends BuiltinIdentityConfig {
   readonly type: "start";
-  /** URL at which people reach the gateway, without a trailing slash. */
-  readonly publicUrl: string;
   /** Folder of the secrets, and of the database unless there is `databaseUrl`. */
   readonly folder: string;
   /** Whether the gateway has the secrets, in place of the folder. */
@@ -42,16 +40,6 @@ export interface IdentitySettings {
   readonly databaseUrl: string | null;
   /** Value of the header `PROXY_KEY_HEADER` in requests of the gateway. All others are rejected. */
   readonly proxyKey: string;
-  /** Mail server; null to send no email. */
-  readonly smtpUrl: string | null;
-  /** Sender of email. */
-  readonly mailFrom: string;
-  /** Whether people may create an account without an invitation. */
-  readonly isOpen: boolean;
-  /** Private addresses and ranges in which single sign-on providers may be. */
-  readonly providerNetworks: readonly string[];
-  /** Registrations at GitHub, Google and Microsoft; by default none. */
-  readonly socialClients?: readonly SocialClient[];
 }
 
 /** A single sign-on provider of a tenant. */
@@ -163,6 +151,19 @@ export type IdentityQuestion = {
   [Kind in keyof IdentityQuestions]: { readonly type: Kind; readonly id: number } & IdentityQuestions[Kind]["question"];
 }[keyof IdentityQuestions];
 
+/** Functions that answer questions. */
+export type Answers<Kinds extends keyof IdentityQuestions> = {
+  readonly [Kind in Kinds]: (question: IdentityQuestions[Kind]["question"]) => Promise<IdentityQuestions[Kind]["answer"]>;
+};
+
+/** Functions of the process that the gateway calls; see `OwnIdentity`. */
+export interface IdentityCalls {
+  companiesChanged(): Promise<void>;
+  nameOf(userId: string): Promise<string | null>;
+  command(command: AccountCommand): Promise<boolean>;
+  erase(tenantId: string | null, userIds: readonly string[]): Promise<void>;
+}
+
 /** Messages of the process. */
 export type FromIdentity =
   | IdentityQuestion
@@ -170,25 +171,16 @@ export type FromIdentity =
   | { readonly type: "ready"; readonly port: number; readonly ended: readonly string[] }
   /** Sessions ended. Their tokens must not be accepted any more. */
   | { readonly type: "ended"; readonly sessionIds: readonly string[] }
-  /** Answer to `erase`. `failure` is null if it has succeeded. */
-  | { readonly type: "erased"; readonly failure: string | null }
-  /** Answer to `find-name`. `name` is null if the account does not exist or cannot be read. */
-  | { readonly type: "name"; readonly id: number; readonly name: string | null }
-  /** Answer to `command`. `result` is null if it has failed. */
-  | { readonly type: "commanded"; readonly id: number; readonly result: boolean | null }
+  /** Outcome of a call. */
+  | { readonly type: "result"; readonly id: number; readonly result: unknown }
+  | { readonly type: "no-result"; readonly id: number; readonly reason: string }
   /** The process cannot start. It tries again. */
   | { readonly type: "failed"; readonly reason: string };
 
 /** Messages of the gateway. */
 export type ToIdentity =
   | IdentitySettings
-  /** Single sign-on providers have changed. */
-  | { readonly type: "companies-changed" }
-  /** Removes accounts. With a tenant, which is being purged, also what is stored about its providers. */
-  | { readonly type: "erase"; readonly tenantId: string | null; readonly userIds: readonly string[] }
-  /** Asks for the name of an account. */
-  | { readonly type: "find-name"; readonly id: number; readonly userId: string }
-  | { readonly type: "command"; readonly id: number; readonly command: AccountCommand }
+  | { readonly type: "call"; readonly id: number; readonly name: keyof IdentityCalls; readonly parameters: readonly unknown[] }
   | { readonly type: "answer"; readonly id: number; readonly answer: unknown }
   /** The gateway could not answer. */
   | { readonly type: "no-answer"; readonly id: number };
@@ -251,9 +243,7 @@ interface ClaimQuestions {
   readonly disown: { readonly question: { readonly userId: string }; readonly answer: boolean };
 }
 
-export type ClaimAnswers = {
-  readonly [Kind in keyof ClaimQuestions]: (question: ClaimQuestions[Kind]["question"]) => Promise<ClaimQuestions[Kind]["answer"]>;
-};
+export type ClaimAnswers = Answers<keyof ClaimQuestions>;
 
 /* Messages about what the directories of companies decide. */
 
@@ -297,11 +287,7 @@ interface DirectoryQuestions {
   };
 }
 
-export type DirectoryAnswers = {
-  readonly [Kind in keyof DirectoryQuestions]: (
-    question: DirectoryQuestions[Kind]["question"],
-  ) => Promise<DirectoryQuestions[Kind]["answer"]>;
-};
+export type DirectoryAnswers = Answers<keyof DirectoryQuestions>;
 
 /** Commands of the gateway. Each has a boolean result. */
 export type AccountCommand = { readonly userId: string } & (

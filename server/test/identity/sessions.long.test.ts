@@ -90,3 +90,12 @@ function inventedToken(): string {
   const part = (value: object) => Buffer.from(JSON.stringify(value)).toString("base64url");
   return `${part({ alg: "EdDSA", kid: randomUUID() })}.${part({ sub: "eve" })}.${"A".repeat(86)}`;
 }
+
+test("a sign-in outlasts one at a gateway on another port, and signing out removes both cookies", async () => {
+  const person = new Person((await shared()).url);
+  await person.signIn(EMAIL);
+  person.cookies.set("diminuendo.session_token", "of-another-gateway");
+  expect((await person.auth("access-token", { tenantId: "main" })).status).toBe(200);
+  await person.auth("sign-out", {});
+  expect([...person.cookies]).toEqual([]);
+});

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Claims } from "../../../core/request/membership.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
@@ -47,5 +47,5 @@ export class TokenCache {
 }
 
 function tokenHash(token: string): string {
-  return createHash("sha256").update(token).digest("base64");
+  return hash("sha256", token, "base64");
 }

@@ -3,6 +3,7 @@ import { createAuthMiddleware, getOAuthState } from "better-auth/api";
 import { parseCookies } from "better-auth/cookies";
 import { decodeJwt } from "jose";
 import { RateWindow } from "../../../../packages/async/rate-window.ts";
+import type { Handler } from "../cookies.ts";
 import type { SsoRegistry } from "./sso-registry.ts";
 
 /** Maximum number of sign-ins that a browser can have begun. A further one replaces the oldest. */
@@ -14,8 +15,6 @@ const PENDING_SEPARATOR = "|";
 /** Anybody can begin a sign-in and let it fail, so the number and the length of lines are limited. */
 const FAILURE_LINES = { count: 30, windowMs: 60_000 };
 const MAX_FAILURE_LINE_LENGTH = 600;
-
-type Handler = (request: Request) => Promise<Response>;
 
 /**
  * Lets a browser sign in at providers in several tabs. The library binds a sign-in to its browser by a signed cookie, which the next

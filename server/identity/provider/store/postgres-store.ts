@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { PostgresDialect, type PostgresPool } from "kysely";
 import pg from "pg";
@@ -9,7 +9,7 @@ import { DEFINITIONS, MARKER_DEFINITION, MARKER_TABLE } from "./postgres-tables.
 /** Interval at which a process checks whether another one has finished its start, in ms. */
 const WAIT_MS = 100;
 /** Identifies the definitions. The marker table has it as its comment once they are applied. */
-const FINGERPRINT = createHash("sha256").update(DEFINITIONS).digest("hex");
+const FINGERPRINT = hash("sha256", DEFINITIONS);
 
 /** The database that the identity processes of all gateways share. */
 export class PostgresStore extends PostgresAccounts implements AccountStore {

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { existsSync, renameSync, rmSync } from "node:fs";
 import Database from "better-sqlite3";
 import { SqliteDialect } from "kysely";
@@ -38,7 +38,7 @@ export class SqliteStore extends SqliteAccounts implements AccountStore {
     const last = this.sqlite.prepare("SELECT version FROM library").pluck().get() as string | undefined;
     if (last === version && migration === ";") return;
     // A start that fails is repeated, but needs no second copy.
-    const copy = `${this.sqlite.name}.before-${version}-${createHash("sha256").update(migration).digest("hex").slice(0, 8)}`;
+    const copy = `${this.sqlite.name}.before-${version}-${hash("sha256", migration).slice(0, 8)}`;
     if (last !== undefined && !existsSync(copy)) {
       // An interrupted copy must not pass for a complete one.
       rmSync(`${copy}.new`, { force: true });
