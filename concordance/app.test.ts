@@ -1,11 +1,12 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { type ClientOptions, ConcordanceClient } from "#concordance-client";
+import { type ClientOptions, ConcordanceClient, ConnectionError } from "#concordance-client";
 import { directFetchTrusting } from "../packages/network/fetch.ts";
 import { freePort } from "../scripts/test/free-port.ts";
 import { LeaderLink } from "./api/leader-link.ts";
 import { type App, startApp } from "./app.ts";
+import { failureOf } from "./command/failure.ts";
 import { readOptions } from "./config/options.ts";
 import { createLogger } from "./observability/logger.ts";
 import { seedStatus } from "./startup/seed-status.ts";
@@ -92,7 +93,8 @@ test("nodes and clients use TLS, verify it, and follow a new authority without a
   await expect(askAsNewNode(leader, {})).rejects.toThrow("it requires TLS");
   await expect(askAsNewNode(leader, await trusting(after))).rejects.toThrow("its certificate was rejected");
   await expect(askAsNewNode(byName, await trusting(before))).rejects.toThrow("ALTNAME_INVALID");
-  expect(await problemOf(`https://${leader}`)).toContain("not signed by a trusted authority");
+  const untrusted = new ConnectionError(String(await problemOf(`https://${leader}`)));
+  expect(failureOf(untrusted).message).toMatch(/not signed by a trusted authority.*--tls-ca/);
   expect(await problemOf(byName, { ca: before.cert })).toContain("does not match");
   expect(() => clientOf(`http://${leader}`, { ca: before.cert })).toThrow("cannot be combined with TLS");
   expect(() => clientOf(leader, { ca: "ca.crt" })).toThrow("not the path");

@@ -3,7 +3,7 @@ import { directFetchTrusting } from "../../packages/network/fetch.ts";
 import type { Run } from "./command.ts";
 import { EXIT } from "./command.ts";
 import type { CommandLine } from "./command-line.ts";
-import { type ClusterView, clusterView, statusTable } from "./status-view.ts";
+import { clusterView, statusTable } from "./status-view.ts";
 import { authoritiesOf, withClient } from "./with-client.ts";
 
 /** Timeout for the status of a node, in ms. A busy leader that misses it is reported as no leader. */
@@ -16,7 +16,9 @@ export const status: Run = async (line, terminal) => {
   });
   if (line.has("--json")) await terminal.print(JSON.stringify(view));
   else await terminal.print(statusTable(view, (style, text) => terminal.styled(style, text)));
-  return problemOf(view) === null ? EXIT.DONE : ended(problemOf(view) ?? "", terminal.printError);
+  if (view.leader !== null) return EXIT.DONE;
+  terminal.printError("The cluster has no leader.");
+  return EXIT.REJECTED;
 };
 
 /** Returns the status reported by a node, or null if it does not respond. */
@@ -30,13 +32,4 @@ async function ask(address: string, client: ConcordanceClient, line: CommandLine
   } catch {
     return null;
   }
-}
-
-function problemOf({ leader }: ClusterView): string | null {
-  return leader === null ? "The cluster has no leader." : null;
-}
-
-function ended(problem: string, print: (line: string) => void): number {
-  print(problem);
-  return EXIT.REJECTED;
 }

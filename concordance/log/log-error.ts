@@ -1,3 +1,5 @@
+import { diskProblem } from "../disk/data-folder.ts";
+
 /**
  * - `in_use`: another process uses the folder.
  * - `missing`: a required file does not exist.
@@ -36,14 +38,7 @@ export function describeWriteError(error: unknown): Error {
 }
 
 function writeErrorMessage(code: string, message: string): string {
-  if (code === "SQLITE_FULL" || code === "ENOSPC" || code === "EDQUOT") {
-    return `The log could not be written, because the disk is full (${code}). Make room, then start the node again.`;
-  }
-  if (code.startsWith("SQLITE_IOERR") || code === "EIO" || code === "EFBIG") {
-    return `The log could not be written, because of an error of the disk or file system (${code}). Check them, then start the node again.`;
-  }
-  if (code === "SQLITE_READONLY" || code === "EROFS" || code === "EACCES" || code === "EPERM" || code === "SQLITE_CANTOPEN") {
-    return `The log could not be written, because its folder is not writable (${code}: ${message}). Check its permissions, then start the node again.`;
-  }
+  const problem = diskProblem(code, `${code}: ${message}`);
+  if (problem !== null) return `The log could not be written, because ${problem}`;
   return `The log could not be written: ${message}${code === "" ? "" : ` (${code}).`}`;
 }

@@ -1,5 +1,6 @@
-import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, readdirSync, rmSync } from "node:fs";
+import { mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { DataFolder } from "../disk/data-folder.ts";
 
 /** File names in a node's data folder that the log uses or checks. */
 export const FILES = {
@@ -27,24 +28,8 @@ export type FileName = keyof typeof FILES;
 const SEGMENT = /^raft-(\d{8,})\.wal$/;
 
 /** A node's data folder. */
-export class LogFolder {
-  readonly path: string;
-
-  constructor(path: string) {
-    this.path = path;
-  }
-
-  of(file: FileName): string {
-    return join(this.path, FILES[file]);
-  }
-
-  has(file: FileName): boolean {
-    return existsSync(this.of(file));
-  }
-
-  remove(...files: readonly FileName[]): void {
-    for (const file of files) rmSync(this.of(file), { force: true });
-  }
+export class LogFolder extends DataFolder<FileName> {
+  protected readonly files = FILES;
 
   /** Path of a file of the log. They are numbered in the order in which they are written. */
   ofSegment(number: number): string {
@@ -59,16 +44,6 @@ export class LogFolder {
 
   make(): void {
     mkdirSync(this.path, { recursive: true });
-  }
-
-  /** Makes the creation and deletion of files durable. */
-  sync(): void {
-    const folder = openSync(this.path, "r");
-    try {
-      fsyncSync(folder);
-    } finally {
-      closeSync(folder);
-    }
   }
 }
 

@@ -15,7 +15,7 @@ export class FrameWriter {
   #taken: (() => void)[] = [];
   #isFull = false;
 
-  /** @param onFull called once, when more than `mostUnsent` bytes of earlier events are unsent; nothing is sent after it */
+  /** @param onFull called once, when more than `maxUnsent` bytes of earlier events are unsent; nothing is sent after it */
   constructor(socket: Socket, maxUnsent: number, onFull: () => void) {
     this.#socket = socket;
     this.#maxUnsent = maxUnsent;

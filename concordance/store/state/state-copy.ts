@@ -1,10 +1,11 @@
 import { rmSync } from "node:fs";
 import Database from "better-sqlite3";
+import { sync } from "../../disk/data-folder.ts";
 import { Verifier } from "./checksums.ts";
 import { writeHead } from "./meta-table.ts";
 import type { Row } from "./record-row.ts";
 import { COPY_PRAGMAS, SCHEMA } from "./schema.ts";
-import { FILES, sync } from "./state-folder.ts";
+import { FILES } from "./state-folder.ts";
 import type { StateHead } from "./state-head.ts";
 
 export const INSERT = "INSERT INTO records VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";

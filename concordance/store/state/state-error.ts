@@ -1,3 +1,5 @@
+import { diskProblem } from "../../disk/data-folder.ts";
+
 /** SQLite error codes that indicate a damaged file. */
 const SQLITE_DAMAGE_CODES = ["SQLITE_NOTADB", "SQLITE_CORRUPT", "SQLITE_ERROR", "SQLITE_FORMAT", "SQLITE_MISMATCH", "SQLITE_SCHEMA"];
 
@@ -45,15 +47,8 @@ export function describeWriteError(error: unknown): Error {
 }
 
 function writeErrorMessage(code: string, message: string): string {
-  if (code === "SQLITE_FULL" || code === "ENOSPC" || code === "EDQUOT") {
-    return `The state could not be written, because the disk is full (${code}). Make room, then start the node again.`;
-  }
-  if (code.startsWith("SQLITE_IOERR") || code === "EIO" || code === "EFBIG") {
-    return `The state could not be written, because of an error of the disk or file system (${code}). Check them, then start the node again.`;
-  }
-  if (code === "SQLITE_READONLY" || code === "EROFS" || code === "EACCES" || code === "EPERM" || code === "SQLITE_CANTOPEN") {
-    return `The state could not be written, because its folder is not writable (${code}). Check its permissions, then start the node again.`;
-  }
+  const problem = diskProblem(code);
+  if (problem !== null) return `The state could not be written, because ${problem}`;
   if (code.startsWith("SQLITE")) return `The state could not be written: ${message} (${code}).`;
   return code === "" ? message : `The state could not be written (${code}).`;
 }

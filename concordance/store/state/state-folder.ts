@@ -1,5 +1,6 @@
-import { closeSync, existsSync, fsyncSync, openSync, readdirSync, renameSync, rmSync } from "node:fs";
+import { readdirSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { DataFolder } from "../../disk/data-folder.ts";
 
 /** File names of the state in a node's data folder. */
 export const FILES = {
@@ -21,16 +22,8 @@ export type FileName = keyof typeof FILES;
 const COPY = /^state-(?:snapshot|backup)-\d+\.db$/;
 
 /** The files of the state in a node's data folder. */
-export class StateFolder {
-  readonly path: string;
-
-  constructor(path: string) {
-    this.path = path;
-  }
-
-  of(file: FileName): string {
-    return join(this.path, FILES[file]);
-  }
+export class StateFolder extends DataFolder<FileName> {
+  protected readonly files = FILES;
 
   /** Path of a snapshot for other nodes. */
   ofSnapshot(index: number): string {
@@ -39,14 +32,6 @@ export class StateFolder {
 
   ofBackup(number: number): string {
     return join(this.path, `state-backup-${number}.db`);
-  }
-
-  has(file: FileName): boolean {
-    return existsSync(this.of(file));
-  }
-
-  remove(...files: readonly FileName[]): void {
-    for (const file of files) rmSync(this.of(file), { force: true });
   }
 
   /** Deletes temporary files, which are useless after the process has ended. */
@@ -65,20 +50,5 @@ export class StateFolder {
     this.sync();
     renameSync(this.of(by), this.of("state"));
     this.sync();
-  }
-
-  /** Makes the creation, renaming and deletion of files durable. */
-  sync(): void {
-    sync(this.path);
-  }
-}
-
-/** Syncs a file or a folder. */
-export function sync(path: string): void {
-  const descriptor = openSync(path, "r");
-  try {
-    fsyncSync(descriptor);
-  } finally {
-    closeSync(descriptor);
   }
 }
