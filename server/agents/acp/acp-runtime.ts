@@ -40,7 +40,7 @@ export class AcpRuntime implements AgentRuntime {
     // The other half of the time remains for the agent.
     const probeMs = Math.floor((this.#entry.startMs ?? LIMITS.agentStartTimeout) / 2);
     const probe = (probed: AgentContext) => probeServers(probed, serverFetch(given.launchSettings), probeMs);
-    const { working, failures } = await probe(given);
+    const { working, failures, unavailable } = await probe(given);
     const context = { ...given, launchSettings: { ...given.launchSettings, mcpServers: working } };
     const hadSession = await hasSession(context);
     const instance = await this.#start(context, failures).catch(async (error: unknown) => {
@@ -48,7 +48,7 @@ export class AcpRuntime implements AgentRuntime {
       if (context.signal.aborted || !hadSession || (await hasSession(context))) throw error;
       return this.#start(context, failures);
     });
-    watchServers(instance, failures, given, probe).catch((error: unknown) => given.warn("testing MCP servers failed", { error }));
+    watchServers(instance, unavailable, given, probe).catch((error: unknown) => given.warn("testing MCP servers failed", { error }));
     return instance;
   }
 

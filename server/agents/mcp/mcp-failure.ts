@@ -27,9 +27,11 @@ export function mcpFailureOf(server: McpServer, error: unknown): McpFailure {
   return { type: "mcp_server.failed", name: server.name, reason };
 }
 
-/** Whether a server lacks valid credentials. Further attempts would fail too, and could lock their account. Pure. */
-export function isDenial({ reason, needsConnection }: McpFailure): boolean {
-  return needsConnection === true || reason === REASONS[401] || reason === REASONS[403];
+/** Whether an error means invalid credentials. Further attempts would fail too, and could lock their account. Pure. */
+export function isDenial(error: unknown): boolean {
+  if (error instanceof McpTokenError) return error.problem.needsConnection === true;
+  const { code, status } = Object(error) as { code?: unknown; status?: unknown };
+  return [status, code].some((one) => one === 401 || one === 403);
 }
 
 /** Describes an error of a request to a server. The text can contain secrets. Pure. */

@@ -13,6 +13,8 @@ const [FIRST_RETRY_MS, LAST_RETRY_MS] = [1_000, 15_000];
 export interface ProbedServers {
   readonly working: readonly McpServer[];
   readonly failures: readonly McpFailure[];
+  /** The failed servers that are remote, and may work later. */
+  readonly unavailable: readonly McpServer[];
 }
 
 /**
@@ -28,19 +30,27 @@ export async function probeServers(
 ): Promise<ProbedServers> {
   const { launchSettings, sandbox, workspace, signal } = context;
   const { mcpServers = [] } = launchSettings;
-  if (mcpServers.length === 0) return { working: [], failures: [] };
+  if (mcpServers.length === 0) return { working: [], failures: [], unavailable: [] };
   // Loaded on demand, because most sessions have no servers.
   const { McpConnection } = await import("./mcp-connection.ts");
   const place = { sandbox, root: workspace, environment: { ...minimalEnvironment(process.env), ...launchSettings.environment } };
+  const unavailable: McpServer[] = [];
   const failures = await Promise.all(
     mcpServers.map((server) =>
       McpConnection.open(server, { ...place, fetch: authorizedFetch(context, server, fetch) }, signal, timeoutMs).then(
         (connection) => connection.close().then(() => null),
-        (error: unknown) => mcpFailureOf(server, error),
+        (error: unknown) => {
+          if ("url" in server && !isDenial(error)) unavailable.push(server);
+          return mcpFailureOf(server, error);
+        },
       ),
     ),
   );
-  return { working: mcpServers.filter((_, index) => failures[index] === null), failures: failures.filter((failure) => failure !== null) };
+  return {
+    working: mcpServers.filter((_, index) => failures[index] === null),
+    failures: failures.filter((failure) => failure !== null),
+    unavailable,
+  };
 }
 
 /**
@@ -49,12 +59,10 @@ export async function probeServers(
  */
 export async function watchServers(
   instance: Pick<AgentInstance, "exited" | "hasBackgroundWork">,
-  failures: readonly McpFailure[],
+  mcpServers: readonly McpServer[],
   context: AgentContext,
   probe: (context: AgentContext) => Promise<ProbedServers>,
 ): Promise<void> {
-  const names = failures.filter((failure) => !isDenial(failure)).map(({ name }) => name);
-  const mcpServers = context.launchSettings.mcpServers?.filter((server) => "url" in server && names.includes(server.name)) ?? [];
   if (mcpServers.length === 0) return;
   const exited = new AbortController();
   void instance.exited.then(() => exited.abort());
