@@ -5,11 +5,8 @@ import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
 import type { SandboxSupport } from "../agents/sandbox/policy/sandbox-support.ts";
 import type { Cluster } from "../cluster/cluster.ts";
-import type { Config } from "../core/config/environment.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
-import type { Metrics } from "../core/observability/metrics.ts";
-import type { Tracing } from "../core/observability/tracing.ts";
 import { GatewayDatabase } from "../core/platform/platform-database.ts";
 import { TenantGate } from "../core/platform/tenant-gate.ts";
 import { onlyWorker } from "../core/request/on-worker.ts";
@@ -25,10 +22,7 @@ import type { TokenVerifier } from "../identity/people/auth/authenticator.ts";
 import { slotsOf } from "../sessions/agent/limit/agent-limit.ts";
 
 /** Settings and tools that are supplied by the process, or by a test. */
-export interface CoreOptions {
-  config: Config;
-  /** The gateway's own version. */
-  version: string;
+export interface CoreOptions extends Pick<ModuleContext, "config" | "version" | "tracing" | "metrics" | "logger" | "now"> {
   catalogue: AgentCatalogue;
   /** Content of `ROOMS_FILE`; none by default. */
   predefinedRooms?: RoomsFile;
@@ -41,17 +35,12 @@ export interface CoreOptions {
   verifier: TokenVerifier;
   /** The gateway's own identity provider; null if people sign in elsewhere. */
   identity?: BuiltinIdentity | null;
-  tracing: Tracing;
-  metrics: Metrics;
-  logger: Logger;
-  /** Returns the time in Unix milliseconds. */
-  now: () => number;
   /** Starts the storage threads. Default: as new worker threads. */
   startThread?: StartThread | undefined;
 }
 
 /** Dependencies that every part of the gateway is built from. */
-export interface Core extends CoreOptions, Omit<ModuleContext, keyof CoreOptions | "modules"> {
+export interface Core extends CoreOptions, Omit<ModuleContext, "modules"> {
   cluster: Cluster | null;
 }
 

@@ -16,21 +16,14 @@ interface Needs extends Pick<Core, "verifier" | "cluster" | "identity"> {
   readonly settings: Settings;
 }
 
-interface HealthOperationsOptions {
-  dependencies: () => readonly Dependency[];
-  /** Returns the metrics in the text format of Prometheus. */
-  metrics: () => Promise<string>;
-  logger: Logger;
-}
-
 /** Maximum duration of a dependency check, in ms. */
 const CHECK_TIMEOUT_MS = 2000;
 const OPENAPI = new URL("../../generated/openapi/gateway.json", import.meta.url);
 const OK = { status: 200, body: { status: "ok" } } as const;
 
 /**
- * Serves the probes. Only storage and the installed files are required: authenticated clients keep working without the token
- * issuer, and sessions without the configuration store.
+ * Serves the probes, the metrics and the OpenAPI document. Only storage and the installed files are required: authenticated clients keep
+ * working without the token issuer, and sessions without the configuration store.
  */
 export function healthModule(
   { storage, metrics, modules, logger }: ModuleContext,
@@ -51,7 +44,28 @@ export function healthModule(
     ...replacedFiles(),
     ...modules.flatMap((module) => module.dependencies?.() ?? []),
   ];
-  return { operations: { operations: new HealthOperations({ dependencies, metrics: () => metrics.text(), logger }) } } satisfies Module;
+  /** Names of the dependencies whose last check has failed. Only the first failure is logged. */
+  const failing = new Set<string>();
+  const operations: rest.OperationsOperations<Call> = {
+    health: async () => OK,
+    async ready() {
+      const checks = await Promise.all(dependencies().map((dependency) => runCheck(dependency, failing, logger)));
+      const failed = checks.some(({ required, status }) => required && status === "failed");
+      const body = { status: failed ? "failed" : "ok", checks } as const;
+      return failed ? ({ status: 503, body } as const) : ({ status: 200, body } as const);
+    },
+    async metrics() {
+      const text = await metrics.text();
+      return { status: 200, contentType: "text/plain", body: once(text) } as const;
+    },
+    async openapi(_input, { http }) {
+      const document = JSON.parse(await readFile(OPENAPI, "utf8")) as Record<string, unknown>;
+      // Relative to the address that the document was read from.
+      const server = { url: http.baseUrl || "/", description: "This gateway" };
+      return { status: 200, body: { ...document, servers: [server] } } as const;
+    },
+  };
+  return { operations: { operations } } satisfies Module;
 }
 
 /** Returns the check of a service that agents use. */
@@ -60,42 +74,6 @@ function endpoint(name: string, address: string, isAvailable: () => boolean): De
     if (!isAvailable()) throw new GatewayError("AGENT_UNAVAILABLE", `The last requests to ${address} have failed.`);
   };
   return { name, required: false, check };
-}
-
-/** Handles `/health`, `/ready`, `/metrics` and the OpenAPI document. */
-class HealthOperations implements rest.OperationsOperations<Call> {
-  readonly #options: HealthOperationsOptions;
-  /** Names of the dependencies whose last check has failed. Only the first failure is logged. */
-  readonly #failing = new Set<string>();
-
-  constructor(options: HealthOperationsOptions) {
-    this.#options = options;
-  }
-
-  async health() {
-    return OK;
-  }
-
-  async ready() {
-    const checks = await Promise.all(
-      this.#options.dependencies().map((dependency) => runCheck(dependency, this.#failing, this.#options.logger)),
-    );
-    const failed = checks.some(({ required, status }) => required && status === "failed");
-    const body = { status: failed ? "failed" : "ok", checks } as const;
-    return failed ? ({ status: 503, body } as const) : ({ status: 200, body } as const);
-  }
-
-  async metrics() {
-    const text = await this.#options.metrics();
-    return { status: 200, contentType: "text/plain", body: once(text) } as const;
-  }
-
-  async openapi(_input: rest.OperationsOpenapiInput, { http }: Call) {
-    const document = JSON.parse(await readFile(OPENAPI, "utf8")) as Record<string, unknown>;
-    // Relative to the address that the document was read from.
-    const server = { url: http.baseUrl || "/", description: "This gateway" };
-    return { status: 200, body: { ...document, servers: [server] } } as const;
-  }
 }
 
 async function runCheck({ name, required, check }: Dependency, failing: Set<string>, logger: Logger): Promise<DependencyCheck> {

@@ -1,4 +1,5 @@
 import type { AcpRelay } from "../cluster/acp/acp-relay.ts";
+import type { GatewayConnections } from "../cluster/cluster-drain.ts";
 import type { Relay } from "../cluster/relay/relay.ts";
 import { signInWith } from "../identity/people/auth/sign-in.ts";
 import { NOT_RELAYED } from "../sessions/api/event-streams.ts";
@@ -30,17 +31,13 @@ import type { Core } from "./core.ts";
 import type { Modules } from "./modules.ts";
 
 /** Connections of clients on every surface. */
-export interface Transports {
+export interface Transports extends GatewayConnections {
   /** Loads the routes. */
   load(): Promise<void>;
   /** Serves other gateways, and the connections that the listener passes on. */
   open(): Promise<void>;
   /** Rejects new work, and notifies every client that the gateway shuts down. */
   announceShutdown(reason: string): void;
-  /** Closes the connections of this gateway's own clients, rejects new ones, and gives up its rooms. Other gateways are still served. */
-  closeClientConnections(reason: string): Promise<void>;
-  /** Closes the streams of a session, and the connections that have joined it. Their clients resume at its next owner. */
-  evict(sessionId: string): void;
   /** Closes every connection but those that only wait for their HTTP response. */
   closeConnections(): Promise<void>;
   /** Closes the HTTP server. */

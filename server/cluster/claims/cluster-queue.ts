@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { Backoff } from "../../../packages/async/backoff.ts";
 import { type Gateways, OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { type Queue, SerialQueue } from "../../core/util/queues.ts";
@@ -22,7 +22,7 @@ export class ClusterQueue implements Queue {
 
   run<T>(key: string, task: () => Promise<T>): Promise<T> {
     // A key may be any text of a user.
-    const lock = `${LOCK}/${this.#name}/${createHash("sha256").update(key).digest("base64url")}`;
+    const lock = `${LOCK}/${this.#name}/${hash("sha256", key, "base64url")}`;
     return this.#local.run(lock, async () => {
       await this.#acquire(lock);
       try {

@@ -1,4 +1,4 @@
-import type { ClusterConfig } from "../../core/config/cluster.ts";
+import type { ClusterAccess } from "../../core/config/cluster.ts";
 import { createLogger } from "../../core/observability/logger.ts";
 import { type Peer, Unreachable } from "../../core/util/gateways.ts";
 import type { Query } from "../database/database.ts";
@@ -17,7 +17,7 @@ const LIKELY_RUNNING = "SELECT id, address FROM beats JOIN gateways ON id = gate
  *
  * @throws Unreachable with a message for the operator; GatewayError
  */
-export async function callAnyGateway<Result>(query: Query, { peerKey }: ClusterConfig, name: string, request: unknown): Promise<Result> {
+export async function callAnyGateway<Result>(query: Query, { peerKey }: ClusterAccess, name: string, request: unknown): Promise<Result> {
   const server = { headers: { [KEY_HEADER]: peerKey }, relay: () => undefined };
   const calls = new PeerCalls({ id: "", server, sync: () => Promise.resolve(), logger: createLogger("silent") });
   const problems: string[] = [];

@@ -3,7 +3,7 @@ import { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { ThreadOptions } from "../../core/storage/requests.ts";
 import { post, serveCalls } from "../../core/storage/thread.ts";
 import { giveWay } from "../../core/threads/thread-priority.ts";
-import type { IndexCalls, StepRequest } from "../../features/search/index/calls.ts";
+import type { IndexCalls } from "../../features/search/index/calls.ts";
 import { CONNECTIONS, Database } from "../database/database.ts";
 import { inTenant } from "./index-tables.ts";
 import { discardIndex, runStep } from "./run-step.ts";
@@ -18,14 +18,13 @@ const layout = new Layout(root);
 const database = new Database({ ...connection, connections: CONNECTIONS.indexing });
 
 serveCalls<IndexCalls>({
-  step: (request: StepRequest) =>
+  step: (request) =>
     runStep(request, {
       database,
       gateway,
       layout,
       onFault: (sessionId, { failure, message }) => post({ fault: { tenantId: request.tenantId, sessionId, error: { failure, message } } }),
     }),
-  discard: ({ tenantId }: IndexCalls["discard"]["request"]) => discardIndex(database, tenantId),
-  embed: (request: IndexCalls["embed"]["request"]) =>
-    inTenant(database, request.tenantId, (query) => storeVectors(query, gateway, request)),
+  discard: ({ tenantId }) => discardIndex(database, tenantId),
+  embed: (request) => inTenant(database, request.tenantId, (query) => storeVectors(query, gateway, request)),
 });

@@ -1,7 +1,7 @@
 import { workerData } from "node:worker_threads";
 import type { ThreadOptions } from "../../core/storage/requests.ts";
 import { serveCalls } from "../../core/storage/thread.ts";
-import type { FindRequest, QueryCalls, QueryRequest } from "../../features/search/index/calls.ts";
+import type { QueryCalls } from "../../features/search/index/calls.ts";
 import { find } from "../../features/search/index/find.ts";
 import { suggest } from "../../features/search/index/suggest.ts";
 import { CONNECTIONS, Database } from "../database/database.ts";
@@ -13,6 +13,6 @@ const database = new Database({ ...connection, connections: CONNECTIONS.searches
 
 serveCalls<QueryCalls>({
   ping: () => null,
-  find: (request: FindRequest) => withMatcher(database, request, (matcher) => find(matcher, request)),
-  suggest: (request: QueryRequest) => withMatcher(database, request, (matcher) => suggest(matcher, request)),
+  find: (request) => withMatcher(database, request, (matcher) => find(matcher, request)),
+  suggest: (request) => withMatcher(database, request, (matcher) => suggest(matcher, request)),
 });

@@ -52,10 +52,7 @@ export function readCluster(
   const files = FILES_DIR
     ? { filesDir: FILES_DIR, filesBucket: null }
     : { filesDir: join(valueOrDefault(env, "DATA_DIR"), "files"), filesBucket: bucket };
-  const peerKey = PEER_KEY || DEV_KEY;
-  if (!/^[!-~]+$/.test(peerKey) || (!devMode && peerKey.length < SHORTEST_KEY)) {
-    problems.push(`PEER_KEY: must be at least ${SHORTEST_KEY} printable ASCII characters without spaces, the same for all gateways.`);
-  }
+  const peerKey = checkedKey(PEER_KEY, devMode, problems);
   const peerHost = (PEER_HOST || host).replace(/^\[(.+)\]$/, "$1");
   if (devMode && peerHost !== host && peerKey.length < SHORTEST_KEY) {
     problems.push(`PEER_HOST: requires a PEER_KEY of at least ${SHORTEST_KEY} characters, also in dev mode.`);
@@ -78,6 +75,21 @@ export function readCluster(
 export function readClusterOfCommand(env: Variables, problems: string[]): ClusterConfig | null {
   const { bucket } = readObjects(env, env["DATABASE_URL"] ? problems : []);
   return readCluster({ ...env, PEER_HOST: "", PEER_PORT: "", PEER_URL: "" }, { devMode: true, host: "127.0.0.1", bucket }, problems);
+}
+
+export type ClusterAccess = Pick<ClusterConfig, "databaseUrl" | "peerKey">;
+
+/** Reads what a command needs to call the gateways. */
+export function readClusterAccess(env: Variables, problems: string[]): ClusterAccess {
+  return { ...readUrls(env, problems), peerKey: checkedKey(plain(env, "PEER_KEY", problems), true, problems) };
+}
+
+function checkedKey(given: string | undefined, mayBeShort: boolean, problems: string[]): string {
+  const key = given || DEV_KEY;
+  if (!/^[!-~]+$/.test(key) || (!mayBeShort && key.length < SHORTEST_KEY)) {
+    problems.push(`PEER_KEY: must be at least ${SHORTEST_KEY} printable ASCII characters without spaces, the same for all gateways.`);
+  }
+  return key;
 }
 
 /** Reads the URLs of the database, and adds the variables that apply to each connection. */

@@ -31,8 +31,7 @@ export interface Config
     IdentityConfig,
     StoreConfig,
     ObjectsConfig,
-    TelemetryConfig,
-    NotificationConfig {
+    TelemetryConfig {
   dataDir: string;
   dataSync: DataSync;
   /** Null for a gateway that is alone. */
@@ -45,7 +44,10 @@ export interface Config
   maxRunningAgents: number | null;
   /** File with predefined rooms; null if there is none. */
   roomsFile: string | null;
+  /** Number of rooms that a user may create within an hour. */
   roomsPerHour: number;
+  /** Time for which an agent waits for an answer before somebody is notified, in ms. */
+  reminderMs: number;
   podium: PodiumConfig | null;
   sandbox: SandboxConfig;
   /** Model by which the search finds texts with a similar meaning; null if there is none. */
@@ -90,15 +92,16 @@ export function readConfig(variables: Env): Config {
   if (devMode && production) problems.push("DEV_MODE: must not be true in production. Remove it, or set NODE_ENV to something else.");
   const ownerOnly = flag(env, "OWNER_ONLY", false, problems);
   if (ownerOnly && (!devMode || env["DATABASE_URL"])) problems.push("OWNER_ONLY: is only for a single gateway in dev mode. Remove it.");
+  const rateLimit = (name: VariableName) => readCount(env, name, problems, 999_999_999, "a number of requests per minute");
   const config: Omit<Config, "cluster"> = {
     dataDir: valueOrDefault(env, "DATA_DIR"),
-    dataSync: oneOf(env, "DATA_SYNC", ["interval", "commit"], "interval", problems) === "commit" ? "commit" : "interval",
+    dataSync: oneOf(env, "DATA_SYNC", ["interval", "commit"], "interval", problems),
     devMode,
     ownerOnly,
     agentsFile: env["AGENTS_FILE"] || null,
-    maxRunningAgents: readAgentLimit(env, problems),
+    maxRunningAgents: readCount(env, "MAX_RUNNING_AGENTS", problems),
     roomsFile: env["ROOMS_FILE"] || null,
-    roomsPerHour: readRoomsPerHour(env, problems),
+    roomsPerHour: readCount(env, "ROOMS_PER_HOUR", problems) ?? LIMITS.roomsPerHour,
     ...readAssistant(env, problems),
     podium: readPodium(env, problems),
     sandbox: readSandbox(env, devMode, problems),
@@ -107,18 +110,19 @@ export function readConfig(variables: Env): Config {
     integrationNetworks: readPrivateNetworks(env, "INTEGRATION_NETWORKS", devMode, problems),
     webhookNetworks: readPrivateNetworks(env, "WEBHOOK_ALLOW", devMode, problems),
     repositoryRoots: readRepositoryRoots(env, problems),
-    creditGrants:
-      oneOf(env, "CREDIT_GRANTS", ["operator", "tenant"], devMode ? "tenant" : "operator", problems) === "tenant" ? "tenant" : "operator",
+    creditGrants: oneOf(env, "CREDIT_GRANTS", ["operator", "tenant"], devMode ? "tenant" : "operator", problems),
     operators: env["OPERATORS"] ? env["OPERATORS"].split(",").flatMap((userId) => userId.trim() || []) : null,
     ...readNetwork(env, devMode, problems),
     ...readRole(env, problems),
     ...readDrain(env, problems),
-    ...readRateLimits(env, problems),
+    readLimit: rateLimit("RATE_LIMIT_READ"),
+    writeLimit: rateLimit("RATE_LIMIT_WRITE"),
+    expensiveLimit: rateLimit("RATE_LIMIT_EXPENSIVE"),
     ...readIdentity(env, devMode, problems),
     ...readStore(env, devMode, problems),
     ...readObjects(env, problems),
     ...readTelemetry(env, problems),
-    ...readNotifications(env, problems),
+    reminderMs: readReminderMs(env, problems),
   };
   problems.push(...proxyProblems(env));
   const cluster = readCluster(env, config, problems);
@@ -174,13 +178,6 @@ function readEncryptionKeys(env: Variables, problems: string[]): readonly Encryp
   return keys;
 }
 
-function readAgentLimit(env: Variables, problems: string[]): number | null {
-  const text = env["MAX_RUNNING_AGENTS"];
-  if (!text) return null;
-  if (!/^[1-9]\d{0,5}$/.test(text)) problems.push("MAX_RUNNING_AGENTS: must be a whole number from 1 to 999999.");
-  return Number(text);
-}
-
 /** Times of a drain, in ms. */
 interface DrainConfig {
   /** Time after which turns that still run end as in a shutdown. */
@@ -206,39 +203,17 @@ export interface RateLimitConfig {
   expensiveLimit: number | null;
 }
 
-/** Reads `RATE_LIMIT_READ`, `RATE_LIMIT_WRITE` and `RATE_LIMIT_EXPENSIVE`. */
-function readRateLimits(env: Variables, problems: string[]): RateLimitConfig {
-  return {
-    readLimit: readRateLimit(env, "RATE_LIMIT_READ", problems),
-    writeLimit: readRateLimit(env, "RATE_LIMIT_WRITE", problems),
-    expensiveLimit: readRateLimit(env, "RATE_LIMIT_EXPENSIVE", problems),
-  };
-}
-
-function readRateLimit(env: Variables, name: VariableName, problems: string[]): number | null {
-  const text = env[name];
-  if (!text) return null;
-  if (!/^[1-9]\d{0,8}$/.test(text)) problems.push(`${name}: must be a number of requests per minute from 1 to 999999999.`);
-  return Number(text);
-}
-
-/** Reads the number of rooms that a user may create within an hour. */
-function readRoomsPerHour(env: Variables, problems: string[]): number {
-  const text = env["ROOMS_PER_HOUR"] || String(LIMITS.roomsPerHour);
-  if (!/^[1-9]\d{0,5}$/.test(text)) problems.push("ROOMS_PER_HOUR: must be a whole number from 1 to 999999.");
-  return Number(text);
-}
-
-/** Settings of notifications. */
-interface NotificationConfig {
-  /** Time for which an agent waits for an answer before somebody is notified, in ms. */
-  reminderMs: number;
-}
-
-/** Reads `REMINDER_SECONDS`. */
-function readNotifications(env: Variables, problems: string[]): NotificationConfig {
+function readReminderMs(env: Variables, problems: string[]): number {
   const seconds = Number(valueOrDefault(env, "REMINDER_SECONDS"));
   if (!Number.isInteger(seconds) || seconds < 1 || seconds > 86_400)
     problems.push("REMINDER_SECONDS: must be a whole number from 1 to 86400.");
-  return { reminderMs: seconds * 1000 };
+  return seconds * 1000;
+}
+
+/** Reads a positive integer; null if it is not set. */
+function readCount(env: Variables, name: VariableName, problems: string[], max = 999_999, form = "a whole number"): number | null {
+  const text = env[name];
+  if (!text) return null;
+  if (!/^[1-9]\d*$/.test(text) || Number(text) > max) problems.push(`${name}: must be ${form} from 1 to ${max}.`);
+  return Number(text);
 }

@@ -74,7 +74,7 @@ function readBuiltinIdentity(
   if (devMode) problems.push("IDENTITY: must not be builtin in dev mode, which has no authentication. Set DEV_MODE=false as well.");
   if (authUrl !== null) problems.push("IDENTITY: must not be builtin together with AUTH_URL. Remove one of them.");
   const publicUrl = env["PUBLIC_URL"]?.trim().replace(/\/+$/, "") ?? "";
-  const { hostname, protocol } = URL.canParse(publicUrl) ? new URL(publicUrl) : { hostname: "", protocol: "" };
+  const { hostname, protocol } = URL.parse(publicUrl) ?? { hostname: "", protocol: "" };
   if (publicUrl === "") {
     problems.push(
       "PUBLIC_URL: is missing. Set it to the URL at which people reach the gateway, for instance https://agents.example.com. If they sign in elsewhere, set AUTH_URL to the issuer of their tokens.",
@@ -105,6 +105,6 @@ function readEmailConfig(env: Variables, problems: string[]): EmailConfig | null
   if (!URL.canParse(smtpUrl) || !/^smtps?:$/.test(new URL(smtpUrl).protocol)) {
     problems.push("SMTP_URL: must be the URL of a mail server, like smtps://user:password@mail.example.com.");
   }
-  const host = URL.canParse(publicUrl) ? new URL(publicUrl).hostname : "localhost";
+  const host = URL.parse(publicUrl)?.hostname ?? "localhost";
   return { smtpUrl, from: from || `Diminuendo <no-reply@${host}>` };
 }

@@ -71,7 +71,7 @@ function proxies(env: Variables, problems: string[]): string[] {
 function publicUrl(env: Variables, problems: string[]): string | null {
   const text = env["PUBLIC_URL"]?.trim();
   if (!text) return null;
-  const url = URL.canParse(text) ? new URL(text) : null;
+  const url = URL.parse(text);
   const isPlain = url !== null && /^https?:$/.test(url.protocol) && /^[^?#@\\]*$/.test(text) && !url.pathname.startsWith("//");
   if (!isPlain) problems.push("PUBLIC_URL: must be an http or https URL with or without a path, like https://example.com/gateway.");
   return text;

@@ -40,7 +40,7 @@ export function readObjects(env: Variables, problems: string[]): ObjectsConfig {
 
 /** Returns the bucket of a URL, or the problem with the URL. */
 function bucketOf(text: string, env: Variables): BucketConfig | string {
-  const url = URL.canParse(text) ? new URL(text) : null;
+  const url = URL.parse(text);
   if (url?.protocol !== "s3:" || !/^[\w.-]{3,255}$/.test(url.host) || url.hash !== "" || url.pathname.includes("@")) {
     return `must name a bucket, like ${EXAMPLE}. Percent-encode special characters of the secret, for example / as %2F.`;
   }

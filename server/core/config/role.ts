@@ -13,7 +13,7 @@ const { pattern, maxLength } = SCALARS.WorkerLabel;
 
 /** Reads `GATEWAY_ROLE` and `WORKER_LABELS`. */
 export function readRole(env: Variables, problems: string[]): RoleConfig {
-  const role = oneOf(env, "GATEWAY_ROLE", ["all", "front", "worker"], "all", problems) as RoleConfig["role"];
+  const role = oneOf(env, "GATEWAY_ROLE", ["all", "front", "worker"], "all", problems);
   const workerLabels = [...new Set(list(env, "WORKER_LABELS"))].sort();
   if ((role === "front" || role === "worker") && !env["DATABASE_URL"]) {
     problems.push("GATEWAY_ROLE: must be all without DATABASE_URL. Only a cluster has fronts and workers.");

@@ -45,7 +45,7 @@ export interface SandboxConfig {
 
 /** Reads `SANDBOX` and `SANDBOX_*`. */
 export function readSandbox(env: Variables, devMode: boolean, problems: string[]): SandboxConfig {
-  const mode = oneOf(env, "SANDBOX", MODES, devMode ? "off" : "auto", problems) as SandboxConfig["mode"];
+  const mode = oneOf(env, "SANDBOX", MODES, devMode ? "off" : "auto", problems);
   const command = env["SANDBOX_COMMAND"] ? shellWords(env["SANDBOX_COMMAND"]) : null;
   if (env["SANDBOX_COMMAND"] && !command?.[0])
     problems.push("SANDBOX_COMMAND: must be a program with its arguments, and close each quote.");

@@ -21,8 +21,14 @@ export function flag(env: Variables, name: VariableName, fallback: boolean, prob
 }
 
 /** Reads one of several words. */
-export function oneOf(env: Variables, name: VariableName, values: readonly string[], fallback: string, problems: string[]): string {
-  const value = env[name] || fallback;
+export function oneOf<Word extends string>(
+  env: Variables,
+  name: VariableName,
+  values: readonly Word[],
+  fallback: Word,
+  problems: string[],
+): Word {
+  const value = (env[name] || fallback) as Word;
   if (!values.includes(value)) problems.push(`${name}: must be one of ${values.join(", ")}.`);
   return value;
 }

@@ -4,6 +4,7 @@ import { collectProcessMetrics } from "../../../packages/metrics/process-metrics
 
 /** Histogram buckets in seconds. They start at 0.1 ms, because most operations take less than 1 ms. */
 const DURATION_BUCKETS = [0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5];
+const JOB_BUCKETS = [...DURATION_BUCKETS, 10, 60, 600];
 /** Read at the first cost. */
 let currencies: readonly string[] | undefined;
 
@@ -28,161 +29,92 @@ export class Metrics {
   readonly #registry = new Registry();
   readonly #registers = [this.#registry];
 
-  readonly connections = new Gauge({
-    name: "diminuendo_connections",
-    help: "Open WebSocket connections.",
-    registers: this.#registers,
-  });
+  readonly connections = this.#gauge("diminuendo_connections", "Open WebSocket connections.");
 
-  readonly messages = new Counter({
-    name: "diminuendo_messages_total",
-    help: "Client messages by type and outcome: ok, or the error code.",
-    labelNames: ["type", "outcome"],
-    registers: this.#registers,
-  });
+  readonly messages = this.#counter("diminuendo_messages_total", "Client messages by type and outcome: ok, or the error code.", [
+    "type",
+    "outcome",
+  ]);
 
-  readonly messageDuration = new Histogram({
-    name: "diminuendo_message_duration_seconds",
-    help: "Time from a client message to its reply.",
-    labelNames: ["type"],
-    buckets: DURATION_BUCKETS,
-    registers: this.#registers,
-  });
+  readonly messageDuration = this.#histogram("diminuendo_message_duration_seconds", "Time from a client message to its reply.", ["type"]);
 
-  readonly requests = new Counter({
-    name: "diminuendo_http_requests_total",
-    help: "HTTP requests by operation and status.",
-    labelNames: ["operation", "status"],
-    registers: this.#registers,
-  });
+  readonly requests = this.#counter("diminuendo_http_requests_total", "HTTP requests by operation and status.", ["operation", "status"]);
 
-  readonly requestDuration = new Histogram({
-    name: "diminuendo_http_request_duration_seconds",
-    help: "Time from an HTTP request to the end of its response.",
-    labelNames: ["operation"],
-    buckets: DURATION_BUCKETS,
-    registers: this.#registers,
-  });
+  readonly requestDuration = this.#histogram(
+    "diminuendo_http_request_duration_seconds",
+    "Time from an HTTP request to the end of its response.",
+    ["operation"],
+  );
 
-  readonly turns = new Counter({
-    name: "diminuendo_turns_total",
-    help: "Turns that ended, by agent type and outcome: ok, stopped, or the error code.",
-    labelNames: ["agent_type", "outcome"],
-    registers: this.#registers,
-  });
+  readonly turns = this.#counter("diminuendo_turns_total", "Turns that ended, by agent type and outcome: ok, stopped, or the error code.", [
+    "agent_type",
+    "outcome",
+  ]);
 
-  readonly runningTurns = new Gauge({
-    name: "diminuendo_running_turns",
-    help: "Turns that run or wait for a person.",
-    registers: this.#registers,
-  });
+  readonly runningTurns = this.#gauge("diminuendo_running_turns", "Turns that run or wait for a person.");
 
-  readonly exceededLimits = new Counter({
-    name: "diminuendo_sandbox_limits_exceeded_total",
-    help: "Times that sessions exceeded a limit of their sandbox, by resource and by what was killed.",
-    labelNames: ["resource", "killed"],
-    registers: this.#registers,
-  });
+  readonly exceededLimits = this.#counter(
+    "diminuendo_sandbox_limits_exceeded_total",
+    "Times that sessions exceeded a limit of their sandbox, by resource and by what was killed.",
+    ["resource", "killed"],
+  );
 
-  readonly events = new Counter({
-    name: "diminuendo_events_total",
-    help: "Durable events that were committed.",
-    registers: this.#registers,
-  });
+  readonly events = this.#counter("diminuendo_events_total", "Durable events that were committed.");
 
-  readonly jobs = new Counter({
-    name: "diminuendo_job_attempts_total",
-    help: "Attempts to run jobs, by job type and outcome: done, failed, dead, postponed, or cancelled.",
-    labelNames: ["type", "outcome"],
-    registers: this.#registers,
-  });
+  readonly jobs = this.#counter(
+    "diminuendo_job_attempts_total",
+    "Attempts to run jobs, by job type and outcome: done, failed, dead, postponed, or cancelled.",
+    ["type", "outcome"],
+  );
 
-  readonly jobDuration = new Histogram({
-    name: "diminuendo_job_duration_seconds",
-    help: "Duration of attempts to run jobs.",
-    labelNames: ["type"],
-    buckets: [...DURATION_BUCKETS, 10, 60, 600],
-    registers: this.#registers,
-  });
+  readonly jobDuration = this.#histogram("diminuendo_job_duration_seconds", "Duration of attempts to run jobs.", ["type"], JOB_BUCKETS);
 
-  readonly jobDelay = new Histogram({
-    name: "diminuendo_job_delay_seconds",
-    help: "Time from the planned start of a job to its first attempt.",
-    labelNames: ["type"],
-    buckets: [...DURATION_BUCKETS, 10, 60, 600],
-    registers: this.#registers,
-  });
+  readonly jobDelay = this.#histogram(
+    "diminuendo_job_delay_seconds",
+    "Time from the planned start of a job to its first attempt.",
+    ["type"],
+    JOB_BUCKETS,
+  );
 
-  readonly runningJobs = new Gauge({
-    name: "diminuendo_running_jobs",
-    help: "Jobs that run.",
-    registers: this.#registers,
-  });
+  readonly runningJobs = this.#gauge("diminuendo_running_jobs", "Jobs that run.");
 
-  readonly roomEvents = new Counter({
-    name: "diminuendo_room_events_total",
-    help: "Events of rooms that were committed.",
-    registers: this.#registers,
-  });
+  readonly roomEvents = this.#counter("diminuendo_room_events_total", "Events of rooms that were committed.");
 
-  readonly roomClients = new Gauge({
-    name: "diminuendo_room_clients",
-    help: "Connections and streams that use rooms.",
-    registers: this.#registers,
-  });
+  readonly roomClients = this.#gauge("diminuendo_room_clients", "Connections and streams that use rooms.");
 
-  readonly occupiedRooms = new Gauge({
-    name: "diminuendo_occupied_rooms",
-    help: "Rooms with people in them.",
-    registers: this.#registers,
-  });
+  readonly occupiedRooms = this.#gauge("diminuendo_occupied_rooms", "Rooms with people in them.");
 
-  readonly roomParticipants = new Gauge({
-    name: "diminuendo_room_participants",
-    help: "People in rooms, counted once in each room.",
-    registers: this.#registers,
-  });
+  readonly roomParticipants = this.#gauge("diminuendo_room_participants", "People in rooms, counted once in each room.");
 
-  readonly storageStalled = new Gauge({
-    name: "diminuendo_storage_stalled",
-    help: "1 while the disk is full.",
-    registers: this.#registers,
-  });
+  readonly storageStalled = this.#gauge("diminuendo_storage_stalled", "1 while the disk is full.");
 
-  readonly diskSize = new Gauge({
-    name: "diminuendo_disk_size_bytes",
-    help: "Size of the file system of a folder: data for DATA_DIR, files for FILES_DIR.",
-    labelNames: ["folder"],
-    registers: this.#registers,
-  });
+  readonly diskSize = this.#gauge(
+    "diminuendo_disk_size_bytes",
+    "Size of the file system of a folder: data for DATA_DIR, files for FILES_DIR.",
+    ["folder"],
+  );
 
-  readonly diskFree = new Gauge({
-    name: "diminuendo_disk_free_bytes",
-    help: "Space that the gateway can still use on the file system of a folder.",
-    labelNames: ["folder"],
-    registers: this.#registers,
-  });
+  readonly diskFree = this.#gauge("diminuendo_disk_free_bytes", "Space that the gateway can still use on the file system of a folder.", [
+    "folder",
+  ]);
 
-  readonly #tokens = new Counter({
-    name: "diminuendo_tokens_total",
-    help: "Tokens of turns that ended, by agent type and kind: input, cached_input, or output.",
-    labelNames: ["agent_type", "kind"],
-    registers: this.#registers,
-  });
+  readonly #tokens = this.#counter(
+    "diminuendo_tokens_total",
+    "Tokens of turns that ended, by agent type and kind: input, cached_input, or output.",
+    ["agent_type", "kind"],
+  );
 
-  readonly #cost = new Counter({
-    name: "diminuendo_cost_total",
-    help: "Cost that agents reported for turns that ended, by agent type and ISO 4217 currency.",
-    labelNames: ["agent_type", "currency"],
-    registers: this.#registers,
-  });
+  readonly #cost = this.#counter(
+    "diminuendo_cost_total",
+    "Cost that agents reported for turns that ended, by agent type and ISO 4217 currency.",
+    ["agent_type", "currency"],
+  );
 
-  readonly #credits = new Counter({
-    name: "diminuendo_credits_total",
-    help: "Price of turns that ended, in credits, by agent type. Includes turns that were not charged.",
-    labelNames: ["agent_type"],
-    registers: this.#registers,
-  });
+  readonly #credits = this.#counter(
+    "diminuendo_credits_total",
+    "Price of turns that ended, in credits, by agent type. Includes turns that were not charged.",
+    ["agent_type"],
+  );
 
   readonly #updaters: (() => void)[] = [];
 
@@ -241,7 +173,7 @@ export class Metrics {
 
   /** Adds a counter, and returns the function that increases it. */
   addCounter(name: string, help: string): () => void {
-    const counter = new Counter({ name, help, registers: this.#registers });
+    const counter = this.#counter(name, help);
     return () => counter.inc();
   }
 
@@ -255,6 +187,18 @@ export class Metrics {
   values(): Promise<MetricObjectWithValues<MetricValue<string>>[]> {
     this.#refresh();
     return this.#registry.getMetricsAsJSON();
+  }
+
+  #counter<Label extends string>(name: string, help: string, labelNames: Label[] = []): Counter<Label> {
+    return new Counter({ name, help, labelNames, registers: this.#registers });
+  }
+
+  #gauge<Label extends string>(name: string, help: string, labelNames: Label[] = []): Gauge<Label> {
+    return new Gauge({ name, help, labelNames, registers: this.#registers });
+  }
+
+  #histogram<Label extends string>(name: string, help: string, labelNames: Label[], buckets = DURATION_BUCKETS): Histogram<Label> {
+    return new Histogram({ name, help, labelNames, buckets, registers: this.#registers });
   }
 
   #refresh(): void {

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { hashOfToken, newToken } from "../security/tokens.ts";
 import type { Actor } from "../storage/journal-entry.ts";
+import { byUser } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { PlatformDatabase } from "./platform-database.ts";
 import { platformEntry } from "./platform-entry.ts";
@@ -71,7 +72,7 @@ export class OperatorInvitations {
     if (!isOperatorToken(token)) return null;
     const time = this.#now();
     const hash = hashOfToken(token);
-    const actor = { actor: `user:${userId}`, address: null, correlationId: null };
+    const actor = byUser(userId);
     const change = { data: {}, before: null, after: {} };
     const use = {
       sql: `UPDATE operator_invitations SET accepted_by = ?, accepted_email = ? WHERE ${OPEN}`,

@@ -2,32 +2,34 @@ import type { TenantTotals } from "../../../generated/gateway/types.ts";
 import { type Actor, type DraftOf, eventEntry, journalEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 
+type NoData = Readonly<Record<string, never>>;
+
 /** Data of the entries in the operators' journal, by their types. */
 interface PlatformJournalData {
-  "account.address_released": Readonly<Record<string, never>>;
-  "account.recovery_created": Readonly<Record<string, never>>;
-  "account.unlinked": Readonly<Record<string, never>>;
-  "agent.sign_in_started": Readonly<Record<string, never>>;
-  "agent.signed_in": Readonly<Record<string, never>>;
-  "agent.signed_out": Readonly<Record<string, never>>;
+  "account.address_released": NoData;
+  "account.recovery_created": NoData;
+  "account.unlinked": NoData;
+  "agent.sign_in_started": NoData;
+  "agent.signed_in": NoData;
+  "agent.signed_out": NoData;
   "agent_program.version_requested": { readonly version: string };
-  "cluster.restored": Readonly<Record<string, never>>;
+  "cluster.restored": NoData;
   "flags.changed": { readonly names: readonly string[] };
   "gateway.drain_requested": { readonly name: string };
   "mail_domain.confirmed": { readonly tenantId: string };
   "mail_domain.removed": { readonly tenantId: string };
   "operator.invited": { readonly tenantId: string };
-  "operator.joined": Readonly<Record<string, never>>;
-  "operator.removed": Readonly<Record<string, never>>;
+  "operator.joined": NoData;
+  "operator.removed": NoData;
   // The name and the note of a tenant are never recorded, because the entries outlive its purge.
-  "tenant.archived": Readonly<Record<string, never>>;
+  "tenant.archived": NoData;
   "tenant.changed": { readonly fields: readonly string[] };
-  "tenant.created": Readonly<Record<string, never>>;
-  "tenant.owner_invited": Readonly<Record<string, never>>;
-  "tenant.purge_started": Readonly<Record<string, never>>;
+  "tenant.created": NoData;
+  "tenant.owner_invited": NoData;
+  "tenant.purge_started": NoData;
   "tenant.purged": Partial<TenantTotals>;
-  "tenant.resumed": Readonly<Record<string, never>>;
-  "tenant.suspended": Readonly<Record<string, never>>;
+  "tenant.resumed": NoData;
+  "tenant.suspended": NoData;
 }
 
 /** Returns the statement that records a change in the operators' journal. Put it directly behind the statement that makes the change. */

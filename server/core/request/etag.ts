@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 
 /**
  * Version of a resource: a counter or a hash. A resource with state that changes by itself appends a dot and that state, which reads
@@ -18,7 +18,7 @@ export function etagOf(version: Version): string {
 
 /** Returns a version that changes with a JSON value. */
 export function hashVersion(value: unknown): string {
-  return createHash("sha256").update(JSON.stringify(value)).digest("base64url").slice(0, 22);
+  return hash("sha256", JSON.stringify(value), "base64url").slice(0, 22);
 }
 
 /** Removes the state from each ETag of a list. See `Version`. */

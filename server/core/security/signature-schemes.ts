@@ -1,7 +1,7 @@
-import { createHash, createHmac } from "node:crypto";
+import { createHmac } from "node:crypto";
 import { parsedJson } from "../util/json.ts";
 import { isRecord } from "../util/objects.ts";
-import { isSameSecret } from "./tokens.ts";
+import { hashOfToken, isSameSecret } from "./tokens.ts";
 
 /** Maximum difference in seconds between the clock and the time in a signature. An older request may be a copy that somebody has kept. */
 export const SIGNATURE_SECONDS = 300;
@@ -125,7 +125,7 @@ export function checkSignature(
   const answer = answerToTest?.(header, json);
   return {
     isValid: true,
-    delivery: textHash(typeof id === "string" && id !== "" ? `id:${id}` : `signature:${signature}`),
+    delivery: hashOfToken(typeof id === "string" && id !== "" ? `id:${id}` : `signature:${signature}`),
     testAnswer: typeof answer === "string" ? answer : null,
   };
 }
@@ -137,10 +137,6 @@ function versioned(prefix: string, values: readonly string[]): string[] {
 
 function isCurrent(seconds: string, now: number): boolean {
   return /^\d{1,12}$/.test(seconds) && Math.abs(now / 1000 - Number(seconds)) <= SIGNATURE_SECONDS;
-}
-
-function textHash(text: string): string {
-  return createHash("sha256").update(text).digest("base64url");
 }
 
 /** Whether a signature is the HMAC-SHA256 of some data with a secret, as hexadecimal digits. */

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { Layout } from "./data-folder/layout.ts";
 import { readEvents } from "./projections/read-events.ts";
 import { selectRoomEvents } from "./projections/room-database.ts";
-import type { EventRun, ReaderCalls, StorageThreadOptions } from "./requests.ts";
+import type { ReaderCalls, StorageThreadOptions } from "./requests.ts";
 import { DatabasePool, READER_IDLE_MS } from "./sqlite/database-pool.ts";
 import type { Handlers } from "./thread.ts";
 
@@ -11,17 +11,20 @@ export function readerHandlers({ root, databases, settings: migrations }: Storag
   const layout = new Layout(root);
   const pool = new DatabasePool({ layout, migrations, capacity: databases, readonly: true, idleMs: READER_IDLE_MS });
   return {
-    query({ database, sql, params }: ReaderCalls["query"]["request"]) {
-      return pool.read(database, (opened) => opened.statement(sql).all(...params)) as ReaderCalls["query"]["result"];
+    query({ database, sql, params }) {
+      return pool.read(database, (opened) => opened.statement(sql).all(...params));
     },
-    events(request: ReaderCalls["events"]["request"]) {
-      return readSessionEvents(pool, layout, request);
+    events(request) {
+      const { sessionId, afterSeq } = request;
+      // The database does not exist until the first events of the session have been applied.
+      if (!existsSync(layout.sessionDatabase(sessionId))) return { frames: new Uint8Array(0), count: 0, lastSeq: afterSeq };
+      return pool.read({ kind: "session", sessionId }, (opened) => readEvents(opened, request));
     },
-    roomEvents({ tenantId, selection }: ReaderCalls["roomEvents"]["request"]) {
+    roomEvents({ tenantId, selection }) {
       return pool.read({ kind: "rooms", tenantId }, (opened) => selectRoomEvents(opened, selection));
     },
     ping: () => null,
-    release({ database }: ReaderCalls["release"]["request"]) {
+    release({ database }) {
       pool.release(database);
       return null;
     },
@@ -30,11 +33,4 @@ export function readerHandlers({ root, databases, settings: migrations }: Storag
       return null;
     },
   };
-}
-
-function readSessionEvents(pool: DatabasePool, layout: Layout, request: ReaderCalls["events"]["request"]): EventRun {
-  const { sessionId, afterSeq } = request;
-  // The database does not exist until the first events of the session have been applied.
-  if (!existsSync(layout.sessionDatabase(sessionId))) return { frames: new Uint8Array(0), count: 0, lastSeq: afterSeq };
-  return pool.read({ kind: "session", sessionId }, (opened) => readEvents(opened, request));
 }

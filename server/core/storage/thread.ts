@@ -3,7 +3,9 @@ import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { CallMessage, ThreadMessage } from "./requests.ts";
 
 /** The functions of a thread. */
-export type Handlers<Calls> = { [Name in keyof Calls]: (request: never) => unknown };
+export type Handlers<Calls> = {
+  [Name in keyof Calls]: (request: Calls[Name] extends { request: infer Request } ? Request : never) => unknown;
+};
 
 /** Handles calls in a worker thread, one at a time and in order, except while a handler awaits something. `after` runs after each call. */
 export function serveCalls<Calls>(handlers: Handlers<Calls>, after: () => void = () => undefined): void {

@@ -67,7 +67,7 @@ export class Writer {
 
   #createHandlers(pool: DatabasePool, applier: LogApplier, syncer: DatabaseSyncer | undefined): Handlers<WriterCalls> {
     return {
-      recover: async ({ sync }: WriterCalls["recover"]["request"]) => {
+      recover: async ({ sync }) => {
         await syncer?.start(sync);
         const { nextSegment, unreadableBytes, faults } = applier.recover(true);
         report(faults);
@@ -75,7 +75,7 @@ export class Writer {
         return { nextSegment, unreadableBytes };
       },
       ...databaseCalls(pool),
-      committed: ({ position }: WriterCalls["committed"]["request"]) => {
+      committed: ({ position }) => {
         applier.ingest(position);
         report(applier.applyUrgent());
         this.#announceNow();
@@ -87,7 +87,7 @@ export class Writer {
         // What could not be applied is retried in the background.
         return faults.length > 0 || applier.backlogBytes <= BACKLOG_BYTES;
       },
-      applyWal: ({ position, scope }: WriterCalls["applyWal"]["request"]) => {
+      applyWal: ({ position, scope }) => {
         applier.ingest(position);
         if ("sessionId" in scope) {
           // The reader thread is next, and would take a missing copy for an empty log.
@@ -97,23 +97,23 @@ export class Writer {
         report(applier.applyToRegistry(scope.tenantId));
         return true;
       },
-      query: ({ sessionId, sql, params }: WriterCalls["query"]["request"]) => {
+      query: ({ sessionId, sql, params }) => {
         return applier.read(sessionId, (opened) => opened.statement(sql).all(...params));
       },
-      events: (request: WriterCalls["events"]["request"]) => {
+      events: (request) => {
         return applier.read(request.sessionId, (opened) => readEvents(opened, request));
       },
-      hydrate: ({ position, tenantId, sessionId, mayHaveLostEvents }: WriterCalls["hydrate"]["request"]) => {
+      hydrate: ({ position, tenantId, sessionId, mayHaveLostEvents }) => {
         applier.ingest(position);
         const hydrated = applier.hydrate(tenantId, sessionId, mayHaveLostEvents);
         return mayHaveLostEvents ? syncer?.syncAll().then(() => hydrated) : hydrated;
       },
-      applyRoomEvents: ({ position, tenantId }: WriterCalls["applyRoomEvents"]["request"]) => {
+      applyRoomEvents: ({ position, tenantId }) => {
         applier.ingest(position);
         applier.rooms.apply(tenantId);
         return null;
       },
-      openRoomLog: async ({ position, tenantId, log, mayHaveLostEvents }: WriterCalls["openRoomLog"]["request"]) => {
+      openRoomLog: async ({ position, tenantId, log, mayHaveLostEvents }) => {
         applier.ingest(position);
         applier.rooms.apply(tenantId);
         const state = openRoomLog(pool.get({ kind: "rooms", tenantId }), log, mayHaveLostEvents);
@@ -121,7 +121,7 @@ export class Writer {
         if (mayHaveLostEvents || state.lastSeq === 0) await syncer?.syncPrimary();
         return state;
       },
-      closeRooms: ({ position, tenantId }: WriterCalls["closeRooms"]["request"]) => {
+      closeRooms: ({ position, tenantId }) => {
         applier.ingest(position);
         try {
           applier.rooms.apply(tenantId);
@@ -132,23 +132,23 @@ export class Writer {
         pool.release({ kind: "rooms", tenantId });
         return null;
       },
-      release: async ({ position, databases }: WriterCalls["release"]["request"]) => {
+      release: async ({ position, databases }) => {
         applier.ingest(position);
         report(applier.applyAll());
         for (const database of databases) pool.release(database);
         await syncer?.settled();
         return null;
       },
-      beginCopy: ({ sessionId, epoch }: WriterCalls["beginCopy"]["request"]) => {
+      beginCopy: ({ sessionId, epoch }) => {
         applier.beginCopy(sessionId, epoch);
         return null;
       },
-      removeCopy: ({ position, sessionId }: WriterCalls["removeCopy"]["request"]) => {
+      removeCopy: ({ position, sessionId }) => {
         applier.ingest(position);
         applier.removeCopy(sessionId);
         return null;
       },
-      close: async ({ position }: WriterCalls["close"]["request"]) => {
+      close: async ({ position }) => {
         this.#clearTimers();
         applier.ingest(position);
         report(applier.applyAll());

@@ -1,3 +1,4 @@
+import type { IncomingHttpHeaders } from "node:http";
 import { validateHeaderName, validateHeaderValue } from "node:http";
 
 /** Prevents that a browser runs anything in a file, takes it for a page of the gateway, or passes a signed link on. */
@@ -23,4 +24,9 @@ export function retryTime(value: string | undefined, now: number): number | null
   if (value === undefined) return null;
   const time = /^\d{1,9}(?:\.\d+)?$/.test(value) ? now + Math.ceil(Number(value) * 1000) : Date.parse(value);
   return Number.isNaN(time) ? null : time;
+}
+
+/** Returns the token in the header `Authorization`. */
+export function bearerOf({ authorization = "" }: IncomingHttpHeaders): string | undefined {
+  return /^Bearer +(.+)$/i.exec(authorization)?.[1];
 }

@@ -1,4 +1,5 @@
 import { isRecord } from "./objects.ts";
+import { shortened } from "./text.ts";
 
 /* JSON Schema ignores unknown keywords, so an object that is meant as a schema but is none accepts nearly every value. */
 
@@ -70,8 +71,8 @@ function ownProblem(schema: Readonly<Record<string, unknown>>, path: string): st
   const names = Object.keys(schema);
   const unknown = names.filter((name) => !CONSTRAINTS.has(name) && !OTHERS.has(name) && !name.startsWith("x-"));
   const [hasType, isConstrained] = ["type" in schema, names.some((name) => CONSTRAINTS.has(name))];
-  const at = path === "" ? "" : ` at ${displayText(path)}`;
-  const has = (name: string) => `has the unknown keyword "${displayText(name)}"${at}`;
+  const at = path === "" ? "" : ` at ${shortened(path, MAX_SHOWN_LENGTH)}`;
+  const has = (name: string) => `has the unknown keyword "${shortened(name, MAX_SHOWN_LENGTH)}"${at}`;
   if (unknown.some((name) => OF_LIBRARIES.includes(name)) || (!hasType && DOMAINS.includes(schema["domain"]))) {
     return `is an object of a library such as Zod${at}: convert it to JSON Schema, for example with z.toJSONSchema`;
   }
@@ -117,8 +118,4 @@ function isOneEditApart(left: string, right: string): boolean {
   const [one, other] = [left.slice(same), right.slice(same)];
   const swapped = one.charAt(1) + one.charAt(0) + one.slice(2);
   return one.slice(1) === other || one === other.slice(1) || one.slice(1) === other.slice(1) || swapped === other;
-}
-
-function displayText(text: string): string {
-  return text.length > MAX_SHOWN_LENGTH ? `${text.slice(0, MAX_SHOWN_LENGTH).toWellFormed()}…` : text;
 }

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { LIMITS } from "../../../generated/concordance/limits.ts";
 
 /*
@@ -91,7 +91,7 @@ function userNamespace(tenantId: string, userId: string, rest: string): string {
 }
 
 function digestRoot(tenantId: string, userId: string): string {
-  return `${tenantNamespace(tenantId)}/user:${DIGEST_MARK}${createHash("sha256").update(segment(userId)).digest("hex")}`;
+  return `${tenantNamespace(tenantId)}/user:${DIGEST_MARK}${hash("sha256", segment(userId))}`;
 }
 
 /** Escapes text for use in a segment. Different texts have different results, even if they are not valid Unicode. */

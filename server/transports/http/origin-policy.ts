@@ -54,7 +54,7 @@ export class OriginPolicy {
   devModeError(request: IncomingMessage): GatewayError | null {
     if (!this.#options.devMode) return null;
     const error = this.#hostError(request.headers) ?? this.#pageError(request);
-    if (error !== null) this.#logger(request.headers, error);
+    if (error !== null) this.#logOnce(request.headers, error);
     return error;
   }
 
@@ -88,7 +88,7 @@ export class OriginPolicy {
   }
 
   /** Logs a rejection once, because browsers hide the response from the developer of the page. */
-  #logger({ origin, host }: IncomingHttpHeaders, { message }: GatewayError): void {
+  #logOnce({ origin, host }: IncomingHttpHeaders, { message }: GatewayError): void {
     const key = `${origin} ${host}`;
     if (this.#logged.size >= MAX_LOGGED || this.#logged.has(key)) return;
     this.#logged.add(key);

@@ -1,16 +1,42 @@
 import type { MessageType } from "../../../generated/gateway/messages.ts";
 import type { Operations } from "../../../generated/gateway/operations.ts";
 
-type Group = Capitalize<keyof Operations<never>>;
+type Groups = Operations<never>;
+/** A group of the spec, or one of its endpoints. */
+type Endpoints = { [Name in keyof Groups]: Capitalize<Name> | `${Capitalize<Name>}.${keyof Groups[Name] & string}` }[keyof Groups];
 
 const NEED_WORKER = new Set<string>([
-  ...(["SessionFiles", "SessionFolders", "SessionRewinds", "SessionPreviews", "SessionHostGrants"] as const),
-  ...(["SessionChanges", "SessionCommits", "SessionDrafts", "SessionBranch", "SessionDiscards", "SessionDeliveryWays"] as const),
-  ...(["SessionBranchNames", "SessionPullRequests.push", "SessionPullRequests.propose", "SessionProcesses.create"] as const),
-  ...(["Sessions.rewind", "Sessions.restoreFile", "Sessions.fork", "Comparisons.create", "Reviews.create", "Reviews.estimate"] as const),
-  ...(["Checkouts", "SessionConversations.summarize", "Reviews.retest"] as const),
-  ...(["list_files", "read_file", "file_history", "file_at_iteration", "restore_file", "rewind_session"] as const),
-] satisfies (Group | `${Group}.${string}` | MessageType)[]);
+  "SessionFiles",
+  "SessionFolders",
+  "SessionRewinds",
+  "SessionPreviews",
+  "SessionHostGrants",
+  "SessionChanges",
+  "SessionCommits",
+  "SessionDrafts",
+  "SessionBranch",
+  "SessionDiscards",
+  "SessionDeliveryWays",
+  "SessionBranchNames",
+  "SessionPullRequests.push",
+  "SessionPullRequests.propose",
+  "SessionProcesses.create",
+  "Sessions.rewind",
+  "Sessions.restoreFile",
+  "Sessions.fork",
+  "Comparisons.create",
+  "Reviews.create",
+  "Reviews.estimate",
+  "Checkouts",
+  "SessionConversations.summarize",
+  "Reviews.retest",
+  "list_files",
+  "read_file",
+  "file_history",
+  "file_at_iteration",
+  "restore_file",
+  "rewind_session",
+] satisfies (Endpoints | MessageType)[]);
 
 /** Whether an endpoint or a type of message uses the files or processes of its session, which only a worker has. */
 export function needsWorker(operation: string): boolean {

@@ -1,4 +1,5 @@
 import type { OutgoingHttpHeaders } from "node:http";
+import { escapedHtml } from "../../core/util/escaping.ts";
 import { htmlPage } from "../../core/util/html-page.ts";
 
 const STYLE =
@@ -45,7 +46,7 @@ function reloading(page: PreviewPage): PreviewPage {
 
 /** Returns a page with a short text. Any page may frame it. */
 export function noticePage(status: number, title: string, text: string): PreviewPage {
-  const main = `<h1>${title}</h1>\n<p>${text.replaceAll("&", "&amp;").replaceAll("<", "&lt;")}</p>`;
+  const main = `<h1>${title}</h1>\n<p>${escapedHtml(text)}</p>`;
   const body = htmlPage({ title, style: STYLE, main });
   const headers = {
     "content-type": "text/html; charset=utf-8",

@@ -1,4 +1,4 @@
-import { createHash, randomUUID } from "node:crypto";
+import { hash, randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Logger } from "../../core/observability/logger.ts";
@@ -88,7 +88,7 @@ export class Idempotency {
    */
   async once(request: IdempotentRequest, content: string, run: () => Promise<Answer>): Promise<{ answer: Answer; replayed: boolean }> {
     const name = JSON.stringify([databaseOf(request.membership), request.membership.userId, request.key]);
-    const fingerprint = createHash("sha256").update(content).digest("hex");
+    const fingerprint = hash("sha256", content);
     const stored = await this.#claims.run(name, async () => {
       const answer = await this.#claim(request, fingerprint, this.#running.has(name));
       if (answer === null) this.#running.add(name);

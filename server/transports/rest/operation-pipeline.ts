@@ -13,6 +13,7 @@ import type { Membership } from "../../core/request/membership.ts";
 import { preferredWait } from "../../core/request/progress.ts";
 import { VisitorAccess } from "../../core/request/visitor.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { bearerOf } from "../../core/util/http-headers.ts";
 import type { Denials } from "../../features/audit/denials.ts";
 import { SKILL_FORM } from "../../features/skills/file-rules.ts";
 import { type ReceivedForm, receiveForm } from "../../files/uploads/form-receiver.ts";
@@ -111,7 +112,7 @@ export class OperationPipeline {
   async authenticate(row: RouteRow, headers: IncomingHttpHeaders, address: string): Promise<Authenticated | null> {
     if (!row.authenticated) return null;
     this.#options.lifecycle.check();
-    const token = /^Bearer +(.+)$/i.exec(headers.authorization ?? "")?.[1];
+    const token = bearerOf(headers);
     if (token === undefined && !this.#options.devMode) {
       throw new GatewayError("UNAUTHENTICATED", "Send a token: Authorization: Bearer <token>.");
     }

@@ -6,6 +6,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
 import { found } from "../../core/request/resource.ts";
 import { hashOfToken } from "../../core/security/tokens.ts";
+import { bearerOf } from "../../core/util/http-headers.ts";
 import type { Scim } from "../../identity/people/directory/directory-parts.ts";
 import { type Attributes, checkAttributeCount, storedAttributes } from "../../identity/people/directory/scim/attributes.ts";
 import { resourceTypes, schemas, serviceProviderConfig } from "../../identity/people/directory/scim/discovery.ts";
@@ -44,7 +45,7 @@ export function addScimRoutes(app: FastifyInstance, { scim, limits, proxies, log
   app.addHook("onRequest", async (request, reply) => {
     reply.headers({ "cache-control": "no-store", "x-content-type-options": "nosniff", "x-request-id": request.id });
     const { providerId } = request.params as { providerId: string };
-    const token = /^Bearer +(\S+)$/i.exec(request.headers.authorization ?? "")?.[1] ?? "";
+    const token = bearerOf(request.headers) ?? "";
     const source = { address: proxies.callerOf(request.raw), correlationId: request.id };
     const directory = await scim.directories.authenticate(providerId, token, source);
     const { headers, rejection } = await limits.countScim(hashOfToken(token));

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import type { Socket } from "socket.io";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
@@ -17,6 +17,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { isVisitor } from "../../core/request/visitor.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
+import { bearerOf } from "../../core/util/http-headers.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import type { Denials } from "../../features/audit/denials.ts";
 import type { RoomDirectory } from "../../features/rooms/room-directory.ts";
@@ -25,7 +26,7 @@ import { restrictionOf } from "../../features/rooms/visitor-view.ts";
 import { ACCESS_ENDS, type AccessEnd, type Authenticated, type OpenAccess } from "../../identity/people/access/open-access.ts";
 import { lifetimeOf } from "../../identity/people/visitors/room-tokens.ts";
 import type { Lifecycle } from "../pipeline/lifecycle.ts";
-import { bearerOf, type UpgradeGuard } from "../websocket/upgrade-guard.ts";
+import type { UpgradeGuard } from "../websocket/upgrade-guard.ts";
 import type { SocketIoPeers } from "./socket-io-peers.ts";
 
 export interface GatewayHostOptions extends Pick<ModuleContext, "gate" | "logger" | "now"> {
@@ -87,7 +88,7 @@ async function admit(socket: Socket, options: GatewayHostOptions): Promise<Admis
   lifecycle.check();
   const address = addressOf(request);
   const token = optionalString(auth["token"]);
-  const caller = await guard.roomClient(bearerOf(request) ?? token?.replace(BEARER, "") ?? null, address);
+  const caller = await guard.roomClient(bearerOf(request.headers) ?? token?.replace(BEARER, "") ?? null, address);
   if (caller === null) throw new GatewayError("UNAUTHENTICATED", "Pass an access token, a room token or an API key as auth.token.");
   const { membership } = caller;
   // A program may have a key that only sends direct messages.
@@ -227,7 +228,7 @@ function describeError(error: unknown): Failure | undefined {
  * may choose their ID, and a token must not reach others.
  */
 function guestId(claimed: string): string {
-  return `${GUEST}${createHash("sha256").update(claimed).digest("hex").slice(0, 12)}`;
+  return `${GUEST}${hash("sha256", claimed).slice(0, 12)}`;
 }
 
 function optionalString(value: unknown): string | undefined {

@@ -4,6 +4,7 @@ import { SUPPORTED_VERSIONS } from "../../../generated/gateway/versions.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
+import { bearerOf } from "../../core/util/http-headers.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import type { Authenticator } from "../../identity/people/auth/authenticator.ts";
 import { requestIdOf } from "../http/headers.ts";
@@ -52,7 +53,7 @@ export class UpgradeGuard {
    * @throws GatewayError AUTH_FAILED, AUTH_RATE_LIMITED, FORBIDDEN
    */
   authenticate(request: IncomingMessage, token: string | null, address: string): Promise<Authenticated | null> {
-    return this.#verify(bearerOf(request) ?? token, (bearer) => this.#options.authenticator.authenticate(bearer, address));
+    return this.#verify(bearerOf(request.headers) ?? token, (bearer) => this.#options.authenticator.authenticate(bearer, address));
   }
 
   /** Like `authenticate`, but also accepts a room token. @param owner current owner of the connection */
@@ -65,11 +66,6 @@ export class UpgradeGuard {
     if (this.#options.gateways.isCluster) await this.#options.gateways.sync();
     return verify(token ?? "");
   }
-}
-
-/** Returns the token in the header `Authorization`. */
-export function bearerOf({ headers }: IncomingMessage): string | undefined {
-  return /^Bearer +(.+)$/i.exec(headers.authorization ?? "")?.[1];
 }
 
 /** Responds to an upgrade with an HTTP error and closes the connection. */

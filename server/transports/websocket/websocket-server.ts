@@ -16,6 +16,7 @@ import { SUPPORTED_VERSIONS } from "../../../generated/gateway/versions.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { bearerOf } from "../../core/util/http-headers.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import { lifetimeOf } from "../../identity/people/visitors/room-tokens.ts";
 import type { MessagePipeline } from "../pipeline/message-pipeline.ts";
@@ -26,7 +27,6 @@ import type { Heartbeat } from "./heartbeat.ts";
 import { MessageQueue } from "./message-queue.ts";
 import { mustNameSubprotocol, type Negotiated, negotiate, offeredSubprotocols } from "./negotiation.ts";
 import type { UpgradeGuard } from "./upgrade-guard.ts";
-import { bearerOf } from "./upgrade-guard.ts";
 import type { AcceptedUpgrade, WebSocketEndpoint } from "./websocket-routes.ts";
 
 export interface WebSocketServerOptions extends Pick<ModuleContext, "metrics" | "now"> {
@@ -53,7 +53,7 @@ export class GatewayWebSocketServer implements SocketOwner, WebSocketEndpoint {
   async accept(request: IncomingMessage): Promise<AcceptedUpgrade> {
     const negotiated = this.#check(request);
     const address = this.#options.guard.callerOf(request);
-    const authenticated = await this.#options.guard.roomClient(bearerOf(request) ?? negotiated.token, address);
+    const authenticated = await this.#options.guard.roomClient(bearerOf(request.headers) ?? negotiated.token, address);
     return { serve: (webSocket, socket) => this.#opened(webSocket as GatewaySocket, socket, address, negotiated, authenticated) };
   }
 

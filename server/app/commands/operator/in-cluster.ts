@@ -1,7 +1,7 @@
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import { callAnyGateway } from "../../../cluster/operators/call-any-gateway.ts";
 import { withDatabase } from "../../../cluster/operators/with-database.ts";
-import { type ClusterConfig, readClusterOfCommand } from "../../../core/config/cluster.ts";
+import { type ClusterAccess, type ClusterConfig, readClusterAccess, readClusterOfCommand } from "../../../core/config/cluster.ts";
 import type { Env } from "../../../core/config/variables.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { Unreachable } from "../../../core/util/gateways.ts";
@@ -14,19 +14,24 @@ import type { OperatorAnswer, OperatorRequest, Outcome } from "./commands.ts";
  * @throws CommandFailure
  */
 export async function runInCluster(env: Env, request: OperatorRequest): Promise<Outcome> {
-  const problems: string[] = [];
-  // A gateway runs all other commands, so they need neither the folder nor the bucket.
-  const config = readClusterOfCommand(request.name === "restored" ? env : { ...env, FILES_DIR: "unused", OBJECTS_URL: "" }, problems);
-  if (config === null || problems.length > 0) throw new CommandFailure(problems.join("\n"));
   try {
-    return await (request.name === "restored" ? restored(config) : atGateway(config, request));
+    return await (request.name === "restored"
+      ? restored(checked(env, readClusterOfCommand))
+      : atGateway(checked(env, readClusterAccess), request));
   } catch (error) {
     const isExplained = error instanceof StorageError || error instanceof Unreachable || error instanceof GatewayError;
     throw isExplained ? new CommandFailure(error.message) : error;
   }
 }
 
-async function atGateway(config: ClusterConfig, request: OperatorRequest): Promise<Outcome> {
+function checked<Config>(env: Env, read: (env: Env, problems: string[]) => Config | null): Config {
+  const problems: string[] = [];
+  const config = read(env, problems);
+  if (config === null || problems.length > 0) throw new CommandFailure(problems.join("\n"));
+  return config;
+}
+
+async function atGateway(config: ClusterAccess, request: OperatorRequest): Promise<Outcome> {
   const answer = await withDatabase(config, (query) => callAnyGateway<OperatorAnswer>(query, config, "operator", request));
   if ("failure" in answer) throw new CommandFailure(answer.failure);
   return answer.outcome;

@@ -1,22 +1,14 @@
 import { mkdir, stat, truncate } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { isHash } from "../../../core/storage/data-folder/content-hash.ts";
-import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { namesIn } from "../../../core/util/files.ts";
 import { ARCHIVES } from "../../../features/skills/skill-archives.ts";
 import { DiskStore } from "../../../files/uploads/objects/disk-store.ts";
-import type { S3Store } from "../../../files/uploads/objects/s3-store.ts";
-import type { Query } from "../../database/database.ts";
+import type { TransferPlaces } from "../places.ts";
 import { joinPieces, PIECES, PIECES_OF_TENANT, putPiece } from "./upload-pieces.ts";
 
-interface ContentPlaces {
-  readonly query: Query;
-  readonly bucket: S3Store;
-  readonly layout: Layout;
-}
-
 /** Copies the objects, skills and unfinished uploads of a tenant from a folder to the bucket. No gateway may run. */
-export async function storeContent({ query, bucket, layout }: ContentPlaces, tenantId: string): Promise<void> {
+export async function storeContent({ query, bucket, layout }: TransferPlaces, tenantId: string): Promise<void> {
   for await (const { hash } of new DiskStore(layout).list(tenantId)) await bucket.put(tenantId, hash, layout.object(tenantId, hash));
   for (const hash of (await namesIn(layout.skills(tenantId))).map((name) => basename(name, ".zip")).filter(isHash)) {
     await bucket.in(ARCHIVES).put(tenantId, hash, layout.skill(tenantId, hash));
@@ -32,7 +24,7 @@ export async function storeContent({ query, bucket, layout }: ContentPlaces, ten
 }
 
 /** Returns the number of objects that uploaded files of a tenant need, and that the bucket lacks. */
-export async function countMissingObjects({ query, bucket }: ContentPlaces, tenantId: string): Promise<number> {
+export async function countMissingObjects({ query, bucket }: TransferPlaces, tenantId: string): Promise<number> {
   const files = await query<{ hash: string }>("SELECT hash FROM registry_files WHERE tenant_id = $1", [tenantId]);
   const missing = new Set(files.map(({ hash }) => hash));
   for await (const { hash } of bucket.list(tenantId)) missing.delete(hash);
@@ -40,7 +32,7 @@ export async function countMissingObjects({ query, bucket }: ContentPlaces, tena
 }
 
 /** Copies the skills and unfinished uploads of a tenant to a folder that has none. An upload that ends meanwhile gets a lower offset. */
-export async function restoreContent({ query, bucket, layout }: ContentPlaces, tenantId: string): Promise<void> {
+export async function restoreContent({ query, bucket, layout }: TransferPlaces, tenantId: string): Promise<void> {
   const skills = bucket.in(ARCHIVES);
   for await (const { hash } of skills.list(tenantId)) {
     await mkdir(layout.skills(tenantId), { recursive: true });

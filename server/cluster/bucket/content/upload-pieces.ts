@@ -1,15 +1,13 @@
 import { randomBytes } from "node:crypto";
 import { stat, writeFile } from "node:fs/promises";
 import { LeftClusterError } from "../../../../packages/event-log/storage-error.ts";
-import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { withTemporaryPath } from "../../../core/storage/data-folder/temporary-path.ts";
 import { type ObjectStore, sweepObjects } from "../../../core/storage/file-store/object-store.ts";
 import type { UploadBytes, UploadKey } from "../../../core/storage/file-store/upload-bytes.ts";
-import type { S3Store } from "../../../files/uploads/objects/s3-store.ts";
-import type { Database, Query } from "../../database/database.ts";
+import type { Query } from "../../database/database.ts";
 import { WRITER } from "../../database/tables/core.ts";
+import type { GatewayPlaces } from "../places.ts";
 import { inPieces } from "./in-pieces.ts";
 
 /** Folder of the pieces in the bucket. */
@@ -32,21 +30,13 @@ interface Piece {
   readonly name: string;
 }
 
-interface UploadPiecesOptions extends Pick<ModuleContext, "logger"> {
-  /** ID of the gateway. */
-  readonly id: string;
-  readonly layout: Layout;
-  readonly database: Database;
-  readonly bucket: S3Store;
-}
-
 /** Unfinished uploads in a bucket. A piece counts once its row is written, which follows its object. */
 export class UploadPieces implements UploadBytes {
-  readonly #options: UploadPiecesOptions;
+  readonly #options: GatewayPlaces;
   readonly #objects: ObjectStore;
   readonly #read: Query = (sql, params) => this.#options.database.persist((query) => query(sql, params), READ_MS);
 
-  constructor(options: UploadPiecesOptions) {
+  constructor(options: GatewayPlaces) {
     this.#options = options;
     this.#objects = options.bucket.in(PIECES);
   }

@@ -1,24 +1,12 @@
-import type { Logger } from "../../../core/observability/logger.ts";
-import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { MirrorFiles } from "../../../core/storage/file-store/file-store.ts";
 import { sweepObjects } from "../../../core/storage/file-store/object-store.ts";
-import type { S3Store } from "../../../files/uploads/objects/s3-store.ts";
-import type { Database } from "../../database/database.ts";
+import type { GatewayPlaces } from "../places.ts";
 import { MirrorCopy } from "./mirror-copy.ts";
 import { keysOf, MIRRORS_FOLDER } from "./mirror-packs.ts";
 import { MirrorRows, UNUSED_MS } from "./mirror-rows.ts";
 
-interface BucketMirrorsOptions {
-  /** ID of the gateway. */
-  readonly id: string;
-  readonly layout: Layout;
-  readonly database: Pick<Database, "query">;
-  readonly bucket: Pick<S3Store, "in">;
-  readonly logger: Logger;
-}
-
 /** Returns mirrors whose packs are in a bucket, and whose refs are in PostgreSQL. */
-export function bucketMirrors({ id, layout, database, bucket, logger }: BucketMirrorsOptions): MirrorFiles {
+export function bucketMirrors({ id, layout, database, bucket, logger }: GatewayPlaces): MirrorFiles {
   const objects = bucket.in(MIRRORS_FOLDER);
   const copies = new Map<string, MirrorCopy>();
   const rowsOf = (tenantId: string) => new MirrorRows(database.query, id, tenantId);

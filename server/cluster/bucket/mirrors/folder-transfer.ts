@@ -2,22 +2,14 @@ import { randomUUID } from "node:crypto";
 import { mkdir, rename } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname } from "node:path";
-import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { namesIn, syncTree } from "../../../core/util/files.ts";
-import type { S3Store } from "../../../files/uploads/objects/s3-store.ts";
-import type { Query } from "../../database/database.ts";
+import type { TransferPlaces } from "../places.ts";
 import { downloadPack, MIRRORS_FOLDER, type PackBucket, packsIn, uploadObjects, withScratch } from "./mirror-packs.ts";
 import { readRefs, writeRefs } from "./mirror-refs.ts";
 import { MirrorRows, type StoredMirror } from "./mirror-rows.ts";
 
-interface MirrorTransfer {
-  readonly query: Query;
-  readonly bucket: Pick<S3Store, "in">;
-  readonly layout: Layout;
-}
-
 /** Stores all mirrors that a tenant has in a folder, while no gateway runs. Does not change the folder. */
-export async function storeMirrors({ query, bucket, layout }: MirrorTransfer, tenantId: string): Promise<void> {
+export async function storeMirrors({ query, bucket, layout }: TransferPlaces, tenantId: string): Promise<void> {
   const [rows, objects] = [new MirrorRows(query, null, tenantId), bucket.in(MIRRORS_FOLDER)];
   // An incomplete mirror has a suffix.
   for (const name of (await namesIn(layout.mirrors(tenantId))).filter((entry) => !entry.includes("."))) {
@@ -30,7 +22,7 @@ export async function storeMirrors({ query, bucket, layout }: MirrorTransfer, te
 }
 
 /** Restores all mirrors of a tenant into a folder that has none. Only reads the database. */
-export async function restoreMirrors({ query, bucket, layout }: MirrorTransfer, tenantId: string): Promise<void> {
+export async function restoreMirrors({ query, bucket, layout }: TransferPlaces, tenantId: string): Promise<void> {
   const [rows, objects] = [new MirrorRows(query, null, tenantId), bucket.in(MIRRORS_FOLDER)];
   for (const name of (await rows.sizes()).keys()) {
     const stored = await rows.read(name);

@@ -2,9 +2,7 @@ import { randomUUID } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Layout } from "../../../core/storage/data-folder/layout.ts";
-import type { S3Store } from "../../../files/uploads/objects/s3-store.ts";
-import type { Query } from "../../database/database.ts";
+import type { TransferPlaces } from "../places.ts";
 import { FolderScan } from "./folder-scan.ts";
 import { Manifest } from "./manifest.ts";
 import { adaptToPlace, realWorkspace } from "./moved-folder.ts";
@@ -19,14 +17,8 @@ import { unpackFolder } from "./unpack-folder.ts";
 /** Folder of the segments in the bucket, below that of each tenant. */
 export const SEGMENTS = "sessions";
 
-interface Transfer {
-  readonly query: Query;
-  readonly bucket: S3Store;
-  readonly layout: Layout;
-}
-
 /** Replaces the stored state of a session by its folder, which stays unchanged. No gateway may run. */
-export async function storeSessionFolder({ query, bucket, layout }: Transfer, tenantId: string, sessionId: string): Promise<void> {
+export async function storeSessionFolder({ query, bucket, layout }: TransferPlaces, tenantId: string, sessionId: string): Promise<void> {
   await removeRow(query, tenantId, sessionId);
   const scan = await FolderScan.of(layout, sessionId);
   if (scan === null) return;
@@ -47,7 +39,7 @@ export async function storeSessionFolder({ query, bucket, layout }: Transfer, te
 }
 
 /** Writes the stored files of a session to a layout that has none of them. Changes no row. @throws GatewayError OBJECTS_UNAVAILABLE */
-export async function restoreSessionFolder({ query, bucket, layout }: Transfer, tenantId: string, sessionId: string): Promise<void> {
+export async function restoreSessionFolder({ query, bucket, layout }: TransferPlaces, tenantId: string, sessionId: string): Promise<void> {
   const { state } = await readRow(query, tenantId, sessionId);
   if (state === null) return;
   const reader = new SegmentReader(bucket.in(SEGMENTS), tenantId);

@@ -2,7 +2,7 @@ import type { DurableEvent } from "../../../../generated/gateway/types.ts";
 import { frameAt } from "../../../../packages/event-log/text-frame.ts";
 import { SECTION, type Section } from "../../../../packages/event-log/wal-format.ts";
 import type { AcceptedTurn } from "../accepted-turn.ts";
-import { type Actor, BY_GATEWAY, type EntryDraft, journalEntry } from "../journal-entry.ts";
+import { type Actor, BY_GATEWAY, byUser, type EntryDraft, journalEntry } from "../journal-entry.ts";
 import type { Statement } from "../requests.ts";
 import { eventTypeOf } from "./event-json.ts";
 
@@ -100,7 +100,7 @@ export function agentAfter(agentType: string, event: DurableEvent): string {
 
 /** @param userId also `system`, for what the gateway did by itself */
 function eventActor(userId: string): Actor {
-  return userId === BY_GATEWAY.actor ? BY_GATEWAY : { ...BY_GATEWAY, actor: `user:${userId}` };
+  return userId === BY_GATEWAY.actor ? BY_GATEWAY : byUser(userId);
 }
 
 type EventEntry = { [Draft in EntryDraft as Draft["type"]]: Omit<Draft, "subject"> & { userId?: string } }[EntryDraft["type"]];

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import type { PushSubscription } from "web-push";
 import type { PushMessage } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
@@ -171,7 +171,7 @@ export function pushMessageOf({ entry, key, answer }: Message, closed: string | 
 
 /** Returns the name under which a push service replaces an older message that it could not deliver yet. Pure. */
 export function pushTopic(key: string): string {
-  return createHash("sha256").update(key).digest("base64url").slice(0, TOPIC_LENGTH);
+  return hash("sha256", key, "base64url").slice(0, TOPIC_LENGTH);
 }
 
 /** Adds as much of a text as fits. */

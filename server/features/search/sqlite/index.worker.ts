@@ -15,18 +15,18 @@ giveWay();
 const layout = new Layout((workerData as ThreadOptions).root);
 
 serveCalls<IndexCalls>({
-  step(request: IndexCalls["step"]["request"]) {
+  step(request) {
     const { tenantId } = request;
     return runStep(request, {
       layout,
       onFault: (sessionId, { failure, message }) => post({ fault: { tenantId, sessionId, error: { failure, message } } }),
     });
   },
-  async discard({ tenantId }: IndexCalls["discard"]["request"]) {
+  async discard({ tenantId }) {
     await discardIndex(layout.searchIndex(tenantId));
     return null;
   },
-  embed(request: IndexCalls["embed"]["request"]) {
+  embed(request) {
     const path = layout.searchIndex(request.tenantId);
     return existsSync(path) ? changeIndex(path, (index) => storeVectors(index, request)) : [];
   },

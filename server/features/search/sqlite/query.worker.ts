@@ -6,7 +6,7 @@ import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { ThreadOptions } from "../../../core/storage/requests.ts";
 import { post, serveCalls } from "../../../core/storage/thread.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
-import type { FindRequest, QueryCalls, QueryRequest } from "../index/calls.ts";
+import type { QueryCalls } from "../index/calls.ts";
 import { find } from "../index/find.ts";
 import { suggest } from "../index/suggest.ts";
 import { readIndex } from "./index-file.ts";
@@ -20,7 +20,7 @@ let hasVectorFunctions = true;
 
 serveCalls<QueryCalls>({
   ping: () => null,
-  find(request: FindRequest) {
+  find(request) {
     return read(layout.searchIndex(request.tenantId), (index, database) =>
       find(
         new SqliteMatcher(index, request.filter),
@@ -28,7 +28,7 @@ serveCalls<QueryCalls>({
       ),
     );
   },
-  suggest(request: QueryRequest) {
+  suggest(request) {
     return read(layout.searchIndex(request.tenantId), (index) => suggest(new SqliteMatcher(index, request.filter), request));
   },
 });

@@ -1,3 +1,4 @@
+import { isUtf8 } from "node:buffer";
 import type { ContentBlock, ToolCallContent } from "@agentclientprotocol/sdk";
 import type { Media, ToolContent } from "../../../../generated/gateway/types.ts";
 import { fileUriBelow, pathBelow } from "./client-folder.ts";
@@ -38,12 +39,7 @@ function lastPart(uri: string): string {
 /** Decodes text. Returns null if the data is binary. */
 function decodeText(base64: string): string | null {
   const bytes = Buffer.from(base64, "base64");
-  if (bytes.includes(0)) return null;
-  try {
-    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return null;
-  }
+  return isUtf8(bytes) && !bytes.includes(0) ? bytes.toString() : null;
 }
 
 /**
