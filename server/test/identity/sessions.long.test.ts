@@ -21,6 +21,15 @@ test("a device that was approved gets tokens; of five uses at once one gets the 
   expect((await device.auth("access-token", { tenantId: "main", refreshToken: "unknown" })).status).toBe(401);
 });
 
+test("a sign-in outlasts one at a gateway on another port, and signing out removes both cookies", async () => {
+  const person = new Person((await shared()).url);
+  expect((await person.signIn(EMAIL)).status).toBe(200);
+  person.cookies.set("diminuendo.session_token", "of-another-gateway");
+  expect((await person.auth("access-token", { tenantId: "main" })).status).toBe(200);
+  await person.auth("sign-out", {});
+  expect([...person.cookies]).toEqual([]);
+});
+
 test("an ended session loses its socket and its token at once", async () => {
   const gateway = await shared();
   const laptop = new Person(gateway.url);
@@ -90,12 +99,3 @@ function inventedToken(): string {
   const part = (value: object) => Buffer.from(JSON.stringify(value)).toString("base64url");
   return `${part({ alg: "EdDSA", kid: randomUUID() })}.${part({ sub: "eve" })}.${"A".repeat(86)}`;
 }
-
-test("a sign-in outlasts one at a gateway on another port, and signing out removes both cookies", async () => {
-  const person = new Person((await shared()).url);
-  await person.signIn(EMAIL);
-  person.cookies.set("diminuendo.session_token", "of-another-gateway");
-  expect((await person.auth("access-token", { tenantId: "main" })).status).toBe(200);
-  await person.auth("sign-out", {});
-  expect([...person.cookies]).toEqual([]);
-});
