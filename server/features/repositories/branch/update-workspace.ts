@@ -15,7 +15,7 @@ import type { SessionParts } from "../../../sessions/session-parts.ts";
 import { clonedServers, ownRemoteName } from "../clones/clone-config.ts";
 import { FolderFiles } from "../deliveries/folder-files.ts";
 import { HookOutput } from "../deliveries/hook-output.ts";
-import { hookGit } from "../deliveries/workspace-commit.ts";
+import { hookGit, mayRunHooks } from "../deliveries/workspace-commit.ts";
 import { type Author, authorVariables } from "../folders/user-git.ts";
 import { copyAs, passiveGit } from "../git-commands.ts";
 import type { Tip } from "./branch-tips.ts";
@@ -107,14 +107,9 @@ export class UpdateWorkspace {
     request: NewBranchUpdate,
     user: Author & { isOwn: boolean },
   ): Promise<GatewayError | null> {
-    const { git, catalogues, sandboxPolicy } = this.#options;
+    const { git } = this.#options;
     const { session, membership } = this.#call;
-    const { agentType } = session.record;
-    // Git runs the filters and hooks that the workspace names.
-    if (
-      sandboxPolicy.isolationOf(agentType) === undefined &&
-      !(await catalogues.of(membership.tenantId, agentType)).runsCommands(agentType)
-    ) {
+    if (!(await mayRunHooks(this.#options, membership.tenantId, session.record.agentType))) {
       throw actionError(`Without a sandbox, the gateway runs no git for this agent. End the ${view.kind} in a terminal, or rewind.`);
     }
     const settings = [...(request.skipHooks ? NO_HOOKS : []), ...(request.skipSigning ? [["commit.gpgsign", "false"]] : [])];

@@ -15,7 +15,7 @@ import { overlay } from "../branch/update-plan.ts";
 import type { Author } from "../folders/user-git.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
 import type { SessionConventions } from "./git-conventions.ts";
-import { commitInWorkspace, type PlannedCommit } from "./workspace-commit.ts";
+import { commitInWorkspace, mayRunHooks, type PlannedCommit } from "./workspace-commit.ts";
 
 type Parts = Pick<SessionParts, "git" | "catalogues" | "sandboxPolicy">;
 
@@ -48,10 +48,7 @@ export class Committer {
     if (before === null) throw noRepository();
     if (before.tree !== tree) throw new GatewayError("CONFLICT", "The files have changed since they were reviewed. Review them again.");
     const store = await checkpoints.storeOf(tenantId, session.record);
-    const { agentType } = session.record;
-    const catalogue = await this.#parts.catalogues.of(tenantId, agentType);
-    // Without isolation, a hook would let an agent that may only write files run commands with the gateway's rights.
-    const runsHooks = !skipHooks && (this.#parts.sandboxPolicy.isolationOf(agentType) !== undefined || catalogue.runsCommands(agentType));
+    const runsHooks = !skipHooks && (await mayRunHooks(this.#parts, tenantId, session.record.agentType));
     const { uncommitted: personal } = await findPersonalFiles(this.#history, session, { store, checkpoint: before, since: before.head });
     const omitted = paths === undefined ? [...personal.keys()].filter((path) => omitPersonal || personal.get(path) === "settings") : [];
     const trees = await planTrees(store, before, { paths, omitted: new Set(omitted), personal });

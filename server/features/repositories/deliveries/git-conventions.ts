@@ -27,7 +27,7 @@ import { NO_COMMIT } from "../remotes/proxy/ref-updates.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import { HookOutput, runHook } from "./hook-output.ts";
 import { listCommits, Signer, signCommits, signedCopies, unsignedError } from "./signing.ts";
-import { hookGit } from "./workspace-commit.ts";
+import { hookGit, mayRunHooks } from "./workspace-commit.ts";
 
 export interface GitConventionsOptions
   extends Pick<ModuleContext, "storage" | "logger">,
@@ -84,7 +84,7 @@ export class GitConventions {
     session: SessionRuntime,
     { skipHooks, skipSigning }: Pick<NewPush, "skipHooks" | "skipSigning">,
   ): Promise<SessionConventions | null> {
-    const { git, catalogues, sandboxPolicy, storage } = this.#options;
+    const { git, sandboxPolicy, storage } = this.#options;
     const { record } = session;
     const folder = await this.#folderOf(tenantId, record);
     if (folder === null) return null;
@@ -92,7 +92,7 @@ export class GitConventions {
     await this.#update(folder, record, isIsolated);
     const settings = await folderSettings(folder);
     const signer = !skipSigning && isEnabled(settings, "commit.gpgsign") ? new Signer(folder, settings) : null;
-    const runsHooks = !skipHooks && (isIsolated || (await catalogues.of(tenantId, record.agentType)).runsCommands(record.agentType));
+    const runsHooks = !skipHooks && (await mayRunHooks(this.#options, tenantId, record.agentType));
     const store = await git.checkpoints.storeOf(tenantId, record);
     const hasLostSandbox = !isIsolated && (await wasIsolated(storage.layout, record.id));
     return new SessionConventions(this.#options, { tenantId, session, folder, store, signer, runsHooks, isIsolated, hasLostSandbox });

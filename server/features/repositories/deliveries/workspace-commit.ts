@@ -5,6 +5,7 @@ import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { resolveRevisions } from "../../../sessions/changes/store-queries.ts";
 import { configVariables, Git } from "../../../sessions/git/git.ts";
 import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
+import type { SessionParts } from "../../../sessions/session-parts.ts";
 import { type Author, asUser, authorVariables } from "../folders/user-git.ts";
 import { copyAs, NO_PROGRAMS } from "../git-commands.ts";
 import { HookOutput } from "./hook-output.ts";
@@ -28,6 +29,15 @@ export interface PlannedCommit {
   readonly runsHooks: boolean;
   /** See `hookGit`. */
   readonly isOfUser: boolean;
+}
+
+/** Whether git may run what a workspace names. Without isolation, a hook would let an agent that may only write files run commands. */
+export async function mayRunHooks(
+  { sandboxPolicy, catalogues }: Pick<SessionParts, "catalogues" | "sandboxPolicy">,
+  tenantId: string,
+  agentType: string,
+): Promise<boolean> {
+  return sandboxPolicy.isolationOf(agentType) !== undefined || (await catalogues.of(tenantId, agentType)).runsCommands(agentType);
 }
 
 /** Returns git for commands that run hooks. @param isOfUser whether, without a sandbox, they get the environment of the gateway's user */

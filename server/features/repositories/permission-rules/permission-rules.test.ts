@@ -5,6 +5,8 @@ import { byUser } from "../../../core/storage/journal-entry.ts";
 import { openTestStorage, registerSession } from "../../../core/storage/testing/test-storage.ts";
 import { TurnControl } from "../../../sessions/runtime/turn-control.ts";
 import { newRecord, type SessionRecord } from "../../../sessions/session-record.ts";
+import { newSettings } from "../registration.ts";
+import { RepositoryStore } from "../remotes/repository-store.ts";
 import { deleteRulesOf, PermissionRules } from "./permission-rules.ts";
 import { askToRun } from "./testing/requests.ts";
 
@@ -99,4 +101,22 @@ test("a rule beyond the limit replaces the oldest", async () => {
       .map((number) => `c${number}`)
       .reverse(),
   );
+});
+
+test("the rules of a repository are deleted with it", async () => {
+  const { storage, rules, list } = await setUp();
+  const [store, actor] = [new RepositoryStore(storage), byUser("ada")];
+  const shop = {
+    ...newSettings({}, "/shop"),
+    id: "shop",
+    kind: "folder",
+    location: "/shop",
+    createdBy: "ada",
+    createdAt: 0,
+    version: 1,
+  } as const;
+  await store.insert("acme", shop, actor, []);
+  for (const name of ["shop", "site"]) await rules.keep(ADA, session({ source: stub({ repositoryId: name, name }) }), TEST, "always");
+  await store.delete("acme", shop, actor);
+  expect(await list()).toMatchObject([{ repositoryId: "site" }]);
 });

@@ -84,11 +84,10 @@ export class HostApi {
       isRecord(content) ? flattenMessage(content["message"] ?? content["error_description"] ?? content["error"]) : "",
     );
     if (status === 429 || (status === 503 && headers.has("retry-after"))) {
-      // The second header is that of GitLab.
       const now = Date.now();
-      const seconds =
-        ((retryTime(headers.get("retry-after") ?? undefined, now) ?? Number(headers.get("ratelimit-reset")) * 1000) - now) / 1000;
-      this.#blockedUntil = now + Math.min(seconds > 0 ? Math.ceil(seconds) : DEFAULT_WAIT_S, MAX_WAIT_S) * 1000;
+      // The second header is that of GitLab.
+      const until = retryTime(headers.get("retry-after") ?? undefined, now) ?? Number(headers.get("ratelimit-reset")) * 1000;
+      this.#blockedUntil = now + Math.min(until > now ? Math.ceil((until - now) / 1000) : DEFAULT_WAIT_S, MAX_WAIT_S) * 1000;
       return this.#limited();
     }
     if (status === 401) return new GatewayError("INTEGRATION_REFUSED", `${service} rejects the token. Update the repository's credential.`);
