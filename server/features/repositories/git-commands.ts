@@ -1,6 +1,10 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
+import { readInside } from "../../files/workspace/workspace-path.ts";
+import { type IndexEntry, overlayTree, withIndex } from "../../sessions/changes/trees.ts";
+import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { copyObjects, type ObjectCopy } from "../../sessions/git/copy-objects.ts";
 import { configVariables, Git, NO_HOOKS, splitRecords } from "../../sessions/git/git.ts";
 import type { GitPlace } from "../../sessions/git/git-sandboxes.ts";
@@ -13,6 +17,14 @@ export const NO_PROGRAMS = [
   ["maintenance.auto", "false"],
   ["gc.auto", "0"],
 ] as const;
+
+/** Entries of `.git` that show an operation which no checkpoint holds. */
+export const OPERATIONS = {
+  "rebase-merge": "rebase",
+  "rebase-apply": "rebase",
+  CHERRY_PICK_HEAD: "cherry-pick",
+  REVERT_HEAD: "revert",
+} as const;
 
 /** Returns git for the refs and objects of a workspace. It runs no hooks, and reaches no server. */
 export function passiveGit({ sandbox, workspace }: GitPlace): Git {
@@ -56,4 +68,14 @@ export async function textOrNull(git: Git, args: readonly string[], signal?: Abo
 export function abbreviatedPaths(paths: readonly string[]): string {
   const shown = paths.slice(0, 3).join(", ");
   return paths.length > 3 ? `${shown} and ${paths.length - 3} more` : shown;
+}
+
+/** Returns a tree of a store with some of its files replaced or removed. */
+export function overlay({ git, path }: CheckpointStore, tree: string, entries: readonly IndexEntry[]): Promise<string> {
+  return withIndex(path, (file) => overlayTree(git, file, tree, entries));
+}
+
+/** Returns the configuration of a repository as text. */
+export async function readConfig(root: string): Promise<string> {
+  return (await readInside(root, ".git/config", LIMITS.fileBytes))?.toString() ?? "";
 }

@@ -1,17 +1,13 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
-import { isResponsible } from "../../core/util/gateways.ts";
 import { SideQuestions } from "../../sessions/api/background/side-questions.ts";
 import { createChanges } from "../../sessions/changes/create-changes.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { SessionRepositories } from "../../sessions/session-repositories.ts";
-import { tenantsUsingRepository } from "../../sessions/session-store.ts";
 import type { Credentials } from "../credentials/credentials.ts";
 import type { Integrations } from "../integrations/integrations-module.ts";
 import { BranchOperations } from "./branch/branch-operations.ts";
-import { CloneQueue } from "./clones/clone-queue.ts";
-import { SessionClones } from "./clones/session-clones.ts";
-import { SetupCommands } from "./clones/setup-commands.ts";
-import { WorkspaceFiller } from "./clones/workspace-filler.ts";
+import { createClones } from "./clones/create-clones.ts";
+import type { WorkspaceFiller } from "./clones/workspace-filler.ts";
 import { baseRemotes } from "./deliveries/base-remotes.ts";
 import { CommitsOperations } from "./deliveries/commits-operations.ts";
 import { GitConventions } from "./deliveries/git-conventions.ts";
@@ -35,7 +31,6 @@ import { Pusher } from "./pull-requests/push/pusher.ts";
 import type { ProposalParts } from "./pull-requests/unattended-proposals.ts";
 import { Registration, type RepositoryRegistry } from "./registration.ts";
 import type { GitAccessOptions } from "./remotes/git-access.ts";
-import { readOnlyGit } from "./remotes/proxy/push-guard.ts";
 import type { Searched } from "./remotes/pull-request-search.ts";
 import { createRemoteParts } from "./remotes/remote-parts.ts";
 import { RepositoriesOperations } from "./repositories-operations.ts";
@@ -52,7 +47,7 @@ interface Needs {
 export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const { parts, integrations } = needs;
   const { directory, owners, git, launchSettings } = parts;
-  const { storage, gateways, config, logger } = context;
+  const { storage, config } = context;
   const { devMode, integrationNetworks: networks } = config;
   const [{ github }, credentials] = [integrations, needs.credentials.store];
   const pushes: Pick<GitAccessOptions, "push" | "onMoved"> = {
@@ -82,32 +77,18 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     ),
   };
 
-  const filler = new WorkspaceFiller({ ...basics, pullRequests });
-  const queue = new CloneQueue({ ...basics, filler });
-  const setups = new SetupCommands({ ...basics, catalogue: parts.catalogues.operator });
-  const continueOnOwner = owners.define("session.clone", ({ record }, { tenantId }): void => clones.continueClone(tenantId, record));
-  const clones = new SessionClones({ ...basics, queue, setups, ...(gateways.isCluster && { continueOnOwner }) });
-  // Another gateway would begin a second clone or push in the same folder.
-  directory.keepWhile((sessionId) => queue.has(sessionId) || setups.running.includes(sessionId) || pullRequests.isBusy(sessionId));
-  gateways.onGone(() => {
-    const resumeAll = async () => {
-      for (const tenantId of await tenantsUsingRepository(storage)) {
-        if (directory.isActive(tenantId) && isResponsible(gateways, tenantId)) await clones.resume(tenantId);
-      }
-    };
-    resumeAll().catch((error: unknown) => logger.warn({ error }, "continuing with repositories failed"));
-  });
-  launchSettings.add((starting) => clones.provide(starting));
-  if (devMode) launchSettings.add(clones.provideFolder);
-  for (const source of [readOnlyGit, conventions.provide, provisionalBranch]) launchSettings.add(source);
-  launchSettings.addLast(clones.complete);
+  directory.keepWhile((sessionId) => pullRequests.isBusy(sessionId));
+
+  const clones = createClones(context, parts, { ...remoteParts, github, pullRequests });
+  launchSettings.add(conventions.provide);
+  launchSettings.add(provisionalBranch);
 
   return {
     folders,
     permissionRules,
-    repositories: clones,
-    preparedClones: new PreparedClones({ ...basics, clones, queue }),
-    filler,
+    repositories: clones.service,
+    preparedClones: new PreparedClones({ ...basics, clones: clones.service, queue: clones.queue }),
+    filler: clones.filler,
     registry: { store, registration },
     proposalParts: { owners, diffs: changes.diffs, commits, pullRequests },
     operations: {
@@ -135,14 +116,14 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     start: () => hostGrants.setBound(config.sandbox.grantableHosts ?? []),
     async stop() {
       questions.stop();
-      await clones.close();
+      await clones.stop();
       await gitAccess.close();
       await Promise.all([changes.stop(), mirrors.close()]);
     },
-    tenantsToStart: () => tenantsUsingRepository(storage),
-    startTenant: (tenantId) => clones.resume(tenantId),
+    tenantsToStart: clones.tenantsToStart,
+    startTenant: clones.startTenant,
     async closeTenant(tenantId) {
-      await Promise.all((await directory.ofTenant(tenantId)).map(({ record }) => clones.end(record.id)));
+      await clones.closeTenant(tenantId);
       await mirrors.stop((remote) => remote.tenantId === tenantId);
     },
   } satisfies Module & {

@@ -10,22 +10,12 @@ import { pointersAmong } from "../../../sessions/git/lfs-content.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { SessionConventions } from "../deliveries/git-conventions.ts";
 import { type Author, authorVariables } from "../folders/user-git.ts";
-import { abbreviatedPaths } from "../git-commands.ts";
+import { abbreviatedPaths, overlay } from "../git-commands.ts";
 import { lackingCommits } from "../pull-requests/push/rebased-commits.ts";
 import { fullName, type Side, type Tip, type Tips } from "./branch-tips.ts";
 import { downloadPrompt, resolvePrompt, updatePrompt } from "./prompts.ts";
 import { recordStopped, type Unfinished } from "./unfinished.ts";
-import {
-  type Blocked,
-  type Committed,
-  overlay,
-  type Plan,
-  planFiles,
-  planReplay,
-  planUpdate,
-  stateAfter,
-  storeState,
-} from "./update-plan.ts";
+import { type Blocked, type Committed, type Plan, planFiles, planReplay, planUpdate, stateAfter, storeState } from "./update-plan.ts";
 import { actionError, type UpdateWorkspace } from "./update-workspace.ts";
 
 /** One request for an update. */

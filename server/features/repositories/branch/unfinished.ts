@@ -8,6 +8,7 @@ import { changedPaths } from "../../../sessions/changes/tree-diff.ts";
 import { type Checkpoint, EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import { splitRecords } from "../../../sessions/git/git.ts";
+import { OPERATIONS } from "../git-commands.ts";
 import { resolvePrompt } from "./prompts.ts";
 
 /** The last update that has left conflicts. */
@@ -39,13 +40,6 @@ export interface Unfinished {
   readonly own: OwnUpdate | null;
 }
 
-/** Entries of `.git` that show an operation which no checkpoint holds. */
-export const OPERATIONS = {
-  "rebase-merge": "rebase",
-  "rebase-apply": "rebase",
-  CHERRY_PICK_HEAD: "cherry-pick",
-  REVERT_HEAD: "revert",
-} as const;
 /** File of a store with its `StoppedUpdate`. */
 const RECORD = "update.json";
 const MARKER = "^(<{7}|>{7}) ";

@@ -1,9 +1,10 @@
 import type { UpdateMethod } from "../../../../generated/gateway/types.ts";
 import { isAncestor, treeOf } from "../../../sessions/changes/store-queries.ts";
-import { type IndexEntry, type MergedTree, overlayTree, tryMerge, withIndex } from "../../../sessions/changes/trees.ts";
+import { type MergedTree, tryMerge } from "../../../sessions/changes/trees.ts";
 import { type Checkpoint, EMPTY_TREE, encodeCheckpoint, encodeCommit, type GitObject } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import { decodePath } from "../../../sessions/git/git.ts";
+import { overlay } from "../git-commands.ts";
 
 /* An update is computed in the session's store, where no program of the repository runs, and reaches the workspace as a checkpoint. */
 
@@ -105,11 +106,6 @@ export async function storeState(store: CheckpointStore, state: Omit<Checkpoint,
   for (const object of objects) await writeObject(store, object);
   await store.keep([checkpoint.id]);
   return checkpoint.id;
-}
-
-/** Returns a tree of a store with some of its files replaced or removed. */
-export function overlay({ git, path }: CheckpointStore, tree: string, entries: readonly IndexEntry[]): Promise<string> {
-  return withIndex(path, (file) => overlayTree(git, file, tree, entries));
 }
 
 /** Applies the changes of the commit `to` since its parent `from` to a tree. */

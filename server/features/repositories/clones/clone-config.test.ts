@@ -4,9 +4,9 @@ import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { git } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { abbreviatedPaths } from "../git-commands.ts";
+import { abbreviatedPaths, readConfig } from "../git-commands.ts";
 import { moveClone } from "./clone.ts";
-import { clonedServers, followServers, isUnconfigured, readConfig, writeConfig, writeRefs } from "./clone-config.ts";
+import { clonedServers, followServers, isUnconfigured, writeConfig, writeRefs } from "./clone-config.ts";
 
 const CORE = "[core]\n\trepositoryformatversion = 0\n\tfilemode = true\n\tbare = false\n\tlogallrefupdates = true\n";
 const REFS = new Map(Object.entries({ "refs/heads/main": "1", "refs/heads/topic": "2", "refs/tags/v1": "3" }));

@@ -7,6 +7,7 @@ import { ALTERNATES, alternatesLine } from "../../../sessions/git/checkpoint-sto
 import { Git } from "../../../sessions/git/git.ts";
 import { mirroredRef, NAMESPACES } from "../../../sessions/git/session-base.ts";
 import type { Author, Setting } from "../folders/user-git.ts";
+import { readConfig } from "../git-commands.ts";
 import { headOf } from "../remotes/mirror-git.ts";
 import type { RemoteAccess } from "../remotes/remote.ts";
 
@@ -184,11 +185,6 @@ export async function writeConventions(root: string, settings: readonly Pick<Set
   await writeWorkspaceFile(root, `${CONVENTIONS}/config`, lines.join(""));
   const config = await readConfig(root);
   if (config !== "" && !config.includes(INCLUDE)) await writeWorkspaceFile(root, ".git/config", INCLUDE + config);
-}
-
-/** Returns the configuration of a repository as text. */
-export async function readConfig(root: string): Promise<string> {
-  return (await readInside(root, ".git/config", LIMITS.fileBytes))?.toString() ?? "";
 }
 
 function quoted(text: string): string {

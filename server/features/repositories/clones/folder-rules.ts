@@ -6,8 +6,8 @@ import { prependExclusions } from "../../../files/workspace/git-exclusions.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside } from "../../../files/workspace/workspace-path.ts";
 import { folderHooksPath, folderSettings, type Setting, settingPath, userGit, workingPath } from "../folders/user-git.ts";
-import { textOrNull } from "../git-commands.ts";
-import { addSections, CONVENTIONS, readConfig, writeConventions } from "./clone-config.ts";
+import { readConfig, textOrNull } from "../git-commands.ts";
+import { addSections, CONVENTIONS, writeConventions } from "./clone-config.ts";
 import { type ConventionsTarget, copyHooks } from "./folder-hooks.ts";
 
 /** Hooks that can reject a commit. */

@@ -19,7 +19,7 @@ export function baseRemotes(
   return {
     async refresh(tenantId, record) {
       const remote = await remotes.ofSession(tenantId, record);
-      if (remote !== null) await mirrors.refresh(remote);
+      if (remote !== null) await mirrors.refresh(remote, { maxAgeMs: 0 });
     },
     async hooksPath(tenantId, record) {
       const folder = projectFolder(record) ?? (await folderOf(tenantId, record));

@@ -11,9 +11,8 @@ import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
-import { overlay } from "../branch/update-plan.ts";
 import type { Author } from "../folders/user-git.ts";
-import { abbreviatedPaths } from "../git-commands.ts";
+import { abbreviatedPaths, overlay } from "../git-commands.ts";
 import type { SessionConventions } from "./git-conventions.ts";
 import { commitInWorkspace, mayRunHooks, type PlannedCommit } from "./workspace-commit.ts";
 

@@ -6,8 +6,7 @@ import { changedPaths, type TreeChange } from "../../../sessions/changes/tree-di
 import { mergeTree } from "../../../sessions/changes/trees.ts";
 import { EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
 import { configVariables, decodePath, splitBytes } from "../../../sessions/git/git.ts";
-import { OPERATIONS } from "../branch/unfinished.ts";
-import { NO_PROGRAMS } from "../git-commands.ts";
+import { NO_PROGRAMS, OPERATIONS } from "../git-commands.ts";
 import { FolderFiles } from "./folder-files.ts";
 import type { SessionConventions } from "./git-conventions.ts";
 import { copyLfsContent } from "./lfs-objects.ts";

@@ -14,10 +14,9 @@ import { clashes, freeName, isBranchNameFor } from "../../../sessions/git/sessio
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionGit } from "../../../sessions/session-git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
-import { readConfig } from "../clones/clone-config.ts";
 import { nullIfUnusable, orElse } from "../failures.ts";
 import { folderServers } from "../folders/folder-servers.ts";
-import { passiveGit } from "../git-commands.ts";
+import { passiveGit, readConfig } from "../git-commands.ts";
 import type { GitAccess } from "./git-access.ts";
 import type { Remotes } from "./remotes.ts";
 import { type BranchPlace, ownBranchOf, type PlaceRefs, type SessionBranches, takenNames } from "./session-branches.ts";
