@@ -4019,7 +4019,7 @@ type StateSnapshot struct {
 	// Latest size of the agent's context, also while it is not running. `usage.updated` reports changes. Absent if the agent has reported
 	// none, or turns were rewound since.
 	Context *ContextSize `json:"context,omitzero"`
-	// Latest plan of the agent. `plan.updated` reports changes. Absent if the agent has made none, or turns were rewound since.
+	// Latest plan of the agent. `plan.updated` reports changes. Absent if it has made none since the last rewind or new conversation.
 	Plan *PlanUpdated `json:"plan,omitzero"`
 	// Number of clients that have joined the session, including this one.
 	Participants int64 `json:"participants"`
@@ -9167,7 +9167,7 @@ type GatewayStatus struct {
 	Role *GatewayRole `json:"role,omitzero"`
 	// Its `WORKER_LABELS`. Absent for a gateway without `DATABASE_URL`.
 	Labels []string `json:"labels,omitzero"`
-	// Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2.
+	// Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2.0.
 	Load *GatewayLoad `json:"load,omitzero"`
 }
 

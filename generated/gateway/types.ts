@@ -4141,7 +4141,7 @@ export interface GatewayStatus {
   role?: GatewayRole;
   /** Its `WORKER_LABELS`. Absent for a gateway without `DATABASE_URL`. */
   labels?: WorkerLabel[];
-  /** Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2. */
+  /** Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2.0. */
   load?: GatewayLoad;
 }
 
@@ -10040,7 +10040,7 @@ export interface StateSnapshot {
    * none, or turns were rewound since.
    */
   context?: ContextSize;
-  /** Latest plan of the agent. `plan.updated` reports changes. Absent if the agent has made none, or turns were rewound since. */
+  /** Latest plan of the agent. `plan.updated` reports changes. Absent if it has made none since the last rewind or new conversation. */
   plan?: PlanUpdated;
   /** Number of clients that have joined the session, including this one. */
   participants: Count;

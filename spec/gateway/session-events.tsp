@@ -141,7 +141,7 @@ model StateSnapshot {
    */
   context?: ContextSize;
 
-  /** Latest plan of the agent. `plan.updated` reports changes. Absent if the agent has made none, or turns were rewound since. */
+  /** Latest plan of the agent. `plan.updated` reports changes. Absent if it has made none since the last rewind or new conversation. */
   plan?: PlanUpdated;
 
   /** Number of clients that have joined the session, including this one. */

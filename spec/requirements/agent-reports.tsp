@@ -27,6 +27,6 @@ enum AgentReportRules {
 /** Plans of agents. */
 @requirements("gateway-v3")
 enum PlanRules {
-  /** `plan` of `state_snapshot` is the latest `plan.updated` of the session, also after its turn has ended. */
+  /** `plan` of `state_snapshot` is the latest `plan.updated` of the session, also after its turn has ended, until a rewind or a new conversation. */
   `WS-PLAN-1`,
 }

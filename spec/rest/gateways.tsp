@@ -99,7 +99,7 @@ model GatewayStatus {
   /** Its `WORKER_LABELS`. Absent for a gateway without `DATABASE_URL`. */
   labels?: WorkerLabel[];
 
-  /** Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2. */
+  /** Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2.0. */
   load?: GatewayLoad;
 }
 

@@ -5897,7 +5897,7 @@ class GatewayStatus(TypedDict):
     labels: NotRequired[list[WorkerLabel]]
     """Its `WORKER_LABELS`. Absent for a gateway without `DATABASE_URL`."""
     load: NotRequired[GatewayLoad]
-    """Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2."""
+    """Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2.0."""
 
 
 class GatewayPage(TypedDict):
@@ -9378,7 +9378,7 @@ class StateSnapshot(TypedDict):
     none, or turns were rewound since.
     """
     plan: NotRequired[PlanUpdated]
-    """Latest plan of the agent. `plan.updated` reports changes. Absent if the agent has made none, or turns were rewound since."""
+    """Latest plan of the agent. `plan.updated` reports changes. Absent if it has made none since the last rewind or new conversation."""
     participants: Count
     """Number of clients that have joined the session, including this one."""
 

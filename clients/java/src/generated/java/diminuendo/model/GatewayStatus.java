@@ -19,7 +19,7 @@ import java.util.List;
  * @param runningTurns Number of the turns that it runs. Absent if the gateway does not answer. Optional.
  * @param role Absent for a gateway without {@code DATABASE_URL}. See {@link GatewayRole}. Optional.
  * @param labels Its {@code WORKER_LABELS}. Absent for a gateway without {@code DATABASE_URL}. Optional.
- * @param load Absent for a gateway without {@code DATABASE_URL}, for one that is starting, and for version 0.2. Optional.
+ * @param load Absent for a gateway without {@code DATABASE_URL}, for one that is starting, and for version 0.2.0. Optional.
  */
 public record GatewayStatus(
     String id,

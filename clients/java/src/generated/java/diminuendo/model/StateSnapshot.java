@@ -26,7 +26,7 @@ import java.util.List;
  * @param settings Latest settings of the agent, also while it is not running. {@code settings.updated} and {@code commands.updated} report changes.
  * @param context Latest size of the agent's context, also while it is not running. {@code usage.updated} reports changes. Absent if the agent has reported
  * none, or turns were rewound since. Optional.
- * @param plan Latest plan of the agent. {@code plan.updated} reports changes. Absent if the agent has made none, or turns were rewound since. Optional.
+ * @param plan Latest plan of the agent. {@code plan.updated} reports changes. Absent if it has made none since the last rewind or new conversation. Optional.
  * @param participants Number of clients that have joined the session, including this one.
  */
 public record StateSnapshot(
