@@ -1,6 +1,8 @@
 import type { JsonObject } from "../trace/format.ts";
 import type { FrameHandlers, Frames, Mutant, MutantRun, PassedAnswer, PassedRequest, TamperedWire } from "./mutant.ts";
 
+export const JSON_TYPE = { "content-type": "application/json" };
+
 /** Description of a mutant. */
 type MutantDescription = Pick<Mutant, "name" | "rule" | "about">;
 
@@ -65,4 +67,12 @@ export function replacedInBody(request: PassedRequest, part: RegExp | string, re
 /** Removes a field from the JSON body of a response, at any depth. */
 export function withoutField(answer: PassedAnswer, name: string): PassedAnswer {
   return { ...answer, body: JSON.parse(JSON.stringify(answer.body, (key, value) => (key === name ? undefined : value))) };
+}
+
+/** Changes the bodies of successful answers to some requests. */
+export function changedBodies(concerns: (request: PassedRequest) => boolean, change: (body: JsonObject) => JsonObject) {
+  return () => ({
+    answer: (request: PassedRequest, answer: PassedAnswer): PassedAnswer =>
+      answer.status === 200 && concerns(request) ? { ...answer, body: change(answer.body as JsonObject) } : answer,
+  });
 }

@@ -1,4 +1,5 @@
 import type { Json } from "../trace/format.ts";
+import { objectMembers } from "../trace/match.ts";
 
 /** Interface that a request is sent to. */
 export type Surface = "ws" | "acp" | "gateway-rest" | "stream" | "concordance-rest";
@@ -82,11 +83,6 @@ export interface Answer {
 }
 
 type JsonMembers = Readonly<Record<string, Json>>;
-
-/** Returns the members of a JSON object; an empty object for any other value. */
-export function objectMembers(value: Json | undefined): JsonMembers {
-  return typeof value === "object" && value !== null && !Array.isArray(value) ? (value as JsonMembers) : {};
-}
 
 /** Converts an error of any surface, since `code` and `details` have the same names everywhere. */
 export function errorAnswer(error: JsonMembers, number: number | null): Answer {

@@ -1,6 +1,6 @@
 import type { Json } from "../trace/format.ts";
+import { objectMembers } from "../trace/match.ts";
 import { openSocket, SocketPeer } from "../wire/socket.ts";
-import { objectMembers } from "./case.ts";
 
 /** Timeout for a response. */
 const TIMEOUT_MS = 60_000;

@@ -1,7 +1,7 @@
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { objectMembers } from "../trace/match.ts";
 import { call } from "../wire/http.ts";
 import type { Case, CaseResult, Surface } from "./case.ts";
-import { objectMembers } from "./case.ts";
 import { bearer, type Server } from "./conversation.ts";
 import { readExamples } from "./examples.ts";
 import { concordanceCases, gatewayCases } from "./generate.ts";

@@ -1,6 +1,7 @@
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { objectMembers } from "../trace/match.ts";
 import { call } from "../wire/http.ts";
-import { type Answer, type Case, type CaseResult, errorAnswer, judge, objectMembers } from "./case.ts";
+import { type Answer, type Case, type CaseResult, errorAnswer, judge } from "./case.ts";
 import { bearer, Conversation, type Server } from "./conversation.ts";
 
 const MESSAGE_OF_REF = "/ref";

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { objectMembers } from "../trace/match.ts";
 import { call } from "../wire/http.ts";
-import { objectMembers } from "./case.ts";
 import { bearer, type Server } from "./conversation.ts";
 import { openWs } from "./send-cases.ts";
 

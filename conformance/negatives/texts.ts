@@ -1,4 +1,5 @@
 import type { JsonSchema } from "@diminuendo/typespec-protocol/model";
+import { codePoints } from "../../generated/runtime/validation.ts";
 
 /** A character with one code point, two UTF-16 units and four bytes. */
 const ASTRAL = "😀";
@@ -30,13 +31,6 @@ const NASTY = [
   UUID.replace("7", "g"),
 ];
 
-/** Returns the length in code points. */
-function length(text: string): number {
-  let count = 0;
-  for (let at = 0; at < text.length; count++) at += (text.codePointAt(at) ?? 0) > 0xffff ? 2 : 1;
-  return count;
-}
-
 /** Returns true if a text matches the pattern of a schema, both with and without the `u` flag. */
 export function hasForm({ pattern }: JsonSchema, text: string): boolean {
   return pattern === undefined || (new RegExp(pattern).test(text) && new RegExp(pattern, "u").test(text));
@@ -45,7 +39,7 @@ export function hasForm({ pattern }: JsonSchema, text: string): boolean {
 /** Returns true if a text satisfies the length limits of a schema. */
 function isWithin(schema: JsonSchema, text: string): boolean {
   const { minLength = 0, maxLength = Number.POSITIVE_INFINITY, "x-max-bytes": maxBytes = Number.POSITIVE_INFINITY } = schema;
-  return length(text) >= minLength && length(text) <= maxLength && Buffer.byteLength(text) <= maxBytes;
+  return codePoints(text) >= minLength && codePoints(text) <= maxLength && Buffer.byteLength(text) <= maxBytes;
 }
 
 /** Returns a valid text for a schema. @throws Error if none is known */
@@ -67,7 +61,7 @@ const FRAMES = [
 
 /** Returns valid texts with this number of code points: with one and with two UTF-16 units each. */
 export function textsOfLength(schema: JsonSchema, size: number): string[] {
-  const valid = (texts: readonly string[]) => texts.filter((text) => length(text) === size && hasForm(schema, text));
+  const valid = (texts: readonly string[]) => texts.filter((text) => codePoints(text) === size && hasForm(schema, text));
   const plain = valid(["a".repeat(size), ASTRAL.repeat(size)]);
   if (plain.length > 0) return [...new Set(plain)];
   const framed = FRAMES.map(([head, tail]) => `${head}${"a".repeat(Math.max(0, size - head.length - tail.length))}${tail}`);

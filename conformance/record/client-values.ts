@@ -1,11 +1,9 @@
+import { MIN_TOKEN_LENGTH } from "../runner/redact.ts";
 import type { Json } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
 import { jsonOrText } from "../wire/body.ts";
 import type { KnownValues } from "./known-values.ts";
 import type { Observed } from "./relay/recording.ts";
-
-/** Minimum length of a token that is recognized inside other texts. Shorter ones could be ordinary words. */
-const MIN_TOKEN_LENGTH = 8;
 
 const POSITION_FIELDS = ["afterSeq", "beforeSeq", "seq", "sinceRevision", "since"];
 

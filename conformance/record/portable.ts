@@ -1,7 +1,6 @@
 import { CORE_MESSAGES } from "../../spec/core/profile.ts";
-import { objectMembers } from "../target/running/actions.ts";
 import type { Json, JsonObject } from "../trace/format.ts";
-import { isObject } from "../trace/match.ts";
+import { isObject, objectMembers } from "../trace/match.ts";
 import { jsonOrText } from "../wire/body.ts";
 import type { Observed } from "./relay/recording.ts";
 

@@ -1,13 +1,11 @@
 import { type ProtocolSchemas, schemasOf } from "../runner/check-context.ts";
+import { MIN_TOKEN_LENGTH } from "../runner/redact.ts";
 import type { Spec } from "../spec/spec.ts";
 import type { Json, JsonObject } from "../trace/format.ts";
 import { Callers, tokensOf } from "./callers.ts";
 import { normalise } from "./normalise.ts";
 import { portableObservations, portableStep } from "./portable.ts";
 import type { Observed } from "./relay/recording.ts";
-
-/** Minimum length of a token that is searched for. Shorter ones could be ordinary words. */
-const MIN_TOKEN_LENGTH = 8;
 
 /** Description of a recording. */
 export interface TraceTextOptions {

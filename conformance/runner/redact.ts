@@ -3,7 +3,7 @@ const MAX_REPORTED_DEPTH = 100;
 /** Maximum length of a text shown in a report. */
 const MAX_REPORTED_LENGTH = 10_000;
 /** Minimum length of a token to redact. Shorter ones could be ordinary words. */
-const MIN_TOKEN_LENGTH = 8;
+export const MIN_TOKEN_LENGTH = 8;
 
 /**
  * Prepares a value for a report: redacts the tokens given to the suite, and truncates deep or long values, so that the report can

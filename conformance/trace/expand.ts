@@ -80,7 +80,7 @@ function numberOf(value: Json, limits: Limits): number {
 }
 
 /** Returns arrays nested to this depth. */
-function nested(depth: number): Json {
+export function nested(depth: number): Json {
   let value: Json = [];
   for (let level = 1; level < depth; level += 1) value = [value];
   return value;

@@ -129,3 +129,8 @@ export function valueAt(value: Json | undefined, pointer: string): Json | undefi
       value,
     );
 }
+
+/** Returns the members of a JSON object; an empty object for any other value. */
+export function objectMembers(value: Json | undefined): JsonObject {
+  return isObject(value) ? value : {};
+}

@@ -8,11 +8,11 @@ export type Incoming =
   | { kind: "closed"; code: number; reason: string };
 
 /** An HTTP response: of a request, or of a rejected upgrade. */
-export interface HttpResponse {
+export type HttpResponse = {
   status: number;
   headers: Record<string, string>;
   body: Json;
-}
+};
 
 /** Client side of a connection: a WebSocket, or a stream of server-sent events. */
 export interface Peer {

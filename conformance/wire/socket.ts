@@ -11,7 +11,7 @@ import { Inbox } from "./peer.ts";
 /** Timeout for the upgrade, and for the body of a rejection. */
 const HANDSHAKE_MS = 10_000;
 /** Upper bound for the size of a frame, far above any that a server sends. */
-const MAX_FRAME_BYTES = 256 * 1024 * 1024;
+export const MAX_FRAME_BYTES = 256 * 1024 * 1024;
 
 /** Status reported if the upgrade failed without a valid HTTP response. */
 const NO_ANSWER = 0;

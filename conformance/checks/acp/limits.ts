@@ -42,8 +42,8 @@ export const LIMIT_CHECKS: Check[] = [
       const initialize = { jsonrpc: "2.0", id: 0, method: "initialize", params: { protocolVersion: 1 } };
       const post = (bytes: number) =>
         context.request({ method: "POST", path: "/acp", headers: { "content-type": "application/json" }, text: filled(initialize, bytes) });
-      verifyMatch({ status: 200, body: { result: { protocolVersion: 1 } } }, (await post(max)) as unknown as Json, "ACP-SIZE-1");
-      verifyMatch({ status: 413, body: { code: "MESSAGE_TOO_LARGE" } }, (await post(max + 1)) as unknown as Json, "ACP-SIZE-1");
+      verifyMatch({ status: 200, body: { result: { protocolVersion: 1 } } }, await post(max), "ACP-SIZE-1");
+      verifyMatch({ status: 413, body: { code: "MESSAGE_TOO_LARGE" } }, await post(max + 1), "ACP-SIZE-1");
     },
   },
   {
@@ -174,8 +174,8 @@ export const HTTP_CHECKS: Check[] = [
       const stream = await context.open({ path: "/acp", sse: true, headers: watched }, HTTP_IDLE_RULE);
       await delay(context.limit("acpHttpIdle") + HTTP_IDLE_SLACK_MS);
       const list = { id: 1, method: "session/list", params: {} };
-      verifyMatch({ status: 404, body: { code: "NOT_FOUND" } }, (await post(list, idle)) as unknown as Json, HTTP_IDLE_RULE);
-      verifyMatch({ status: 202 }, (await post(list, watched)) as unknown as Json, HTTP_IDLE_RULE);
+      verifyMatch({ status: 404, body: { code: "NOT_FOUND" } }, await post(list, idle), HTTP_IDLE_RULE);
+      verifyMatch({ status: 202 }, await post(list, watched), HTTP_IDLE_RULE);
       await stream.until({ data: { id: 1, result: { sessions: [] } } }, HTTP_IDLE_RULE);
     },
   },

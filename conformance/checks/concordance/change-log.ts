@@ -1,6 +1,6 @@
 import type { Check } from "../../runner/check.ts";
 import { callForResult, rpcErrorCode, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
-import type { Json, JsonObject } from "../../trace/format.ts";
+import type { JsonObject } from "../../trace/format.ts";
 import { allChanges, callAll, nextChange, openStream } from "./calls.ts";
 
 /** Number of concurrent batches. */
@@ -44,7 +44,7 @@ export const CHANGE_LOG_CHECKS: Check[] = [
       const { body } = await read(0);
       verifyMatch({ error: { code: "COMPACTED", compactedTo: { $min: 1 } } }, body, "CC-REST-5");
       const compactedTo = Number(((body as JsonObject)["error"] as JsonObject)["compactedTo"]);
-      verifyMatch({ status: 410, body: { error: { compactedTo } } }, (await read(compactedTo - 1)) as unknown as Json, "CC-REST-5");
+      verifyMatch({ status: 410, body: { error: { compactedTo } } }, await read(compactedTo - 1), "CC-REST-5");
       const changes = await allChanges(context, namespace, compactedTo, "CC-REST-5");
       verify(changes.length >= kept - size, "CC-REST-5", `Fewer than ${kept} changes were kept.`, changes.length);
       verifyEqual(

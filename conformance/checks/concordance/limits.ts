@@ -1,6 +1,7 @@
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { type Connection, callForResult, rpcErrorCode, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
+import { nested } from "../../trace/expand.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
 import { allChanges, allEntries, callAll, numberedWrites, openStream } from "./calls.ts";
@@ -12,13 +13,6 @@ const QUOTES = 2;
 /** Returns a text with this number of UTF-8 bytes. It ends with a two-byte character if it is long enough. */
 function bytes(count: number): string {
   return count < 2 ? "x".repeat(count) : `${"x".repeat(count - 2)}é`;
-}
-
-/** Returns arrays nested to this depth. */
-function nested(levels: number): Json {
-  let value: Json = [];
-  for (let level = 1; level < levels; level += 1) value = [value];
-  return value;
 }
 
 /** Sends the same write over `/stream` and REST, and checks that both return this error code, or null for success. */
@@ -97,8 +91,8 @@ export const LIMIT_CHECKS: Check[] = [
       verifyMatch({ id: null, error: { data: { code: "INVALID_JSON" } } }, await connection.next(RULE), RULE);
       const path = `/api/v1/kv/${place.namespace}/${place.key}`;
       const put = (body: JsonObject) => context.request({ service: "concordance", method: "PUT", path, body });
-      verifyMatch({ status: 200 }, (await put({ value: nested(levels - 1) })) as unknown as Json, RULE);
-      const rejected = (await put({ value: nested(levels) })) as unknown as Json;
+      verifyMatch({ status: 200 }, await put({ value: nested(levels - 1) }), RULE);
+      const rejected = await put({ value: nested(levels) });
       verifyMatch({ status: 400, body: { error: { code: "INVALID_JSON" } } }, rejected, RULE);
     },
   },
@@ -116,7 +110,7 @@ export const LIMIT_CHECKS: Check[] = [
       const sets = (count: number) =>
         Array.from({ length: count }, (_, at): JsonObject => ({ op: "set", namespace: tenant, key: `few-${at}`, value: at }));
       verifyMatch({ results: { $size: max } }, await callForResult(connection, "kv/batch", { operations: sets(max) }, RULE), RULE);
-      verifyMatch({ status: 200, body: { results: { $size: max } } }, (await apply(sets(max))) as unknown as Json, RULE);
+      verifyMatch({ status: 200, body: { results: { $size: max } } }, await apply(sets(max)), RULE);
       const many = sets(max + 1);
       verifyEqual(
         rpcErrorCode(await connection.callMethod("kv/batch", { operations: many }, RULE)),
@@ -124,7 +118,7 @@ export const LIMIT_CHECKS: Check[] = [
         RULE,
         "Wrong result for a batch with one operation too many.",
       );
-      const tooMany = (await apply(many)) as unknown as Json;
+      const tooMany = await apply(many);
       verifyMatch({ status: 400, body: { error: { code: "INVALID_REQUEST" } } }, tooMany, RULE);
       const [total, valueBytes] = [context.limit("batchBytes"), context.limit("valueBytes")];
       const full = operationsOf(tenant, total, valueBytes);
@@ -135,7 +129,7 @@ export const LIMIT_CHECKS: Check[] = [
         RULE,
         "The largest allowed batch was rejected.",
       );
-      verifyMatch({ status: 200 }, (await apply(full)) as unknown as Json, RULE);
+      verifyMatch({ status: 200 }, await apply(full), RULE);
       const larger = operationsOf(tenant, total + 1, valueBytes);
       verifyEqual(
         rpcErrorCode(await connection.callMethod("kv/batch", { operations: larger }, RULE)),
@@ -143,7 +137,7 @@ export const LIMIT_CHECKS: Check[] = [
         RULE,
         "Wrong result for a batch that is one byte too large.",
       );
-      verifyMatch({ status: 413, body: { error: { code: "TOO_LARGE" } } }, (await apply(larger)) as unknown as Json, RULE);
+      verifyMatch({ status: 413, body: { error: { code: "TOO_LARGE" } } }, await apply(larger), RULE);
     },
   },
   {
@@ -164,8 +158,8 @@ export const LIMIT_CHECKS: Check[] = [
           headers: { "content-type": "application/json" },
           text: filled({ value: 1 }, size),
         });
-      verifyMatch({ status: 200 }, (await put(max)) as unknown as Json, RULE);
-      verifyMatch({ status: 413, body: { error: { code: "TOO_LARGE" } } }, (await put(max + 1)) as unknown as Json, RULE);
+      verifyMatch({ status: 200 }, await put(max), RULE);
+      verifyMatch({ status: 413, body: { error: { code: "TOO_LARGE" } } }, await put(max + 1), RULE);
       const connection = await openStream(context, RULE);
       const call = { jsonrpc: "2.0", id: 1, method: "kv/get", params: { namespace: tenant, key: "k" } };
       connection.sendText(filled(call, max), call);

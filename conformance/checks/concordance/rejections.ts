@@ -88,14 +88,14 @@ export const REJECTION_CHECKS: Check[] = [
           connection.until({ id: "lost" }, "CC-ERROR-1", new Map(), within),
           put(context, { namespace, key: "also", node: follower }),
         ]);
-        const message = { $matches: "(?i:not known|unknown)" };
+        const message = { $matches: "[Nn]ot known|[Uu]nknown|NOT KNOWN|UNKNOWN" };
         verifyMatch({ error: { code: -32008, message, data: { code: "PROPOSAL_TIMEOUT" } } }, answer, "CC-ERROR-2");
         const unknown = {
           status: 503,
           headers: { "retry-after": { $is: "text" } },
           body: { error: { code: "PROPOSAL_TIMEOUT", message } },
         };
-        verifyMatch(unknown, response as unknown as Json, "CC-ERROR-2");
+        verifyMatch(unknown, response, "CC-ERROR-2");
       });
       const { items } = await callForResult(connection, "kv/list", { namespace, consistency: "linearizable" }, "CC-CLUSTER-1");
       verifyMatch({ $each: { version: 1 } }, items as Json, "CC-CLUSTER-1");
@@ -138,13 +138,13 @@ export const REJECTION_CHECKS: Check[] = [
       await limitFileSize(await context.servers.process("concordance", leader), FIRST_PAGE);
       await failing(connection, namespace);
       const failed = { status: 503, headers: { "retry-after": { $is: "text" } }, body: { error: { code: "STORAGE_FAILED" } } };
-      verifyMatch(failed, (await put(context, { namespace, key: "refused", node: leader })) as unknown as Json, "CC-ERROR-1");
+      verifyMatch(failed, await put(context, { namespace, key: "refused", node: leader }), "CC-ERROR-1");
       const at = { service: "concordance", node: leader, method: "GET" } as const;
-      verifyMatch(failed, (await context.request({ ...at, path: `/api/v1/kv/${namespace}` })) as unknown as Json, "CC-ERROR-1");
+      verifyMatch(failed, await context.request({ ...at, path: `/api/v1/kv/${namespace}` }), "CC-ERROR-1");
       const ready = await context.request({ ...at, path: "/api/v1/ready", as: null });
-      verifyMatch({ status: 503, body: { ok: false } }, ready as unknown as Json, "CC-HEALTH-1");
+      verifyMatch({ status: 503, body: { ok: false } }, ready, "CC-HEALTH-1");
       const health = await context.request({ ...at, path: "/api/v1/health", as: null });
-      verifyMatch({ status: 200, body: { ok: true } }, health as unknown as Json, "CC-HEALTH-1");
+      verifyMatch({ status: 200, body: { ok: true } }, health, "CC-HEALTH-1");
       const deadline = performance.now() + SLACK_MS;
       while ((await put(context, { namespace, key: "after", node: other })).status !== 200) {
         verify(performance.now() < deadline, "CC-CLUSTER-5", "The other nodes did not continue.");

@@ -137,13 +137,13 @@ export const WATCH_CHECKS: Check[] = [
       await callForResult(connection, "kv/set", { namespace: `${namespace}-other`, key: "k", value: 0 }, "CC-REST-4");
       await delay(300);
       await callForResult(connection, "kv/set", { namespace, key: "k", value: 1 }, "CC-REST-4");
-      verifyMatch({ status: 200, body: { changes: [{ value: 1 }] } }, (await waiting) as unknown as Json, "CC-REST-4");
+      verifyMatch({ status: 200, body: { changes: [{ value: 1 }] } }, await waiting, "CC-REST-4");
       verify(performance.now() - began < context.limit("longPoll"), "CC-REST-4", "The long poll did not return at the change.");
       const { revision: last } = await callForResult(connection, "kv/get", { namespace, key: "k" }, "CC-REST-4");
       const quiet = performance.now();
       const path = `/api/v1/changes?namespace=${namespace}&since=${String(last)}&waitMs=1000`;
       const answer = await context.request({ service: "concordance", method: "GET", path });
-      verifyMatch({ status: 200, body: { changes: [], revision: { $min: Number(last) } } }, answer as unknown as Json, "CC-REST-4");
+      verifyMatch({ status: 200, body: { changes: [], revision: { $min: Number(last) } } }, answer, "CC-REST-4");
       verify(performance.now() - quiet >= 900, "CC-REST-4", "The long poll returned before its timeout.");
     },
   },

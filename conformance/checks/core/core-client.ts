@@ -2,9 +2,8 @@ import { CORE_PROFILE } from "../../../spec/core/profile.ts";
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { type Connection, RuleBroken, short, verifyMatch } from "../../runner/connection.ts";
-import { objectMembers } from "../../target/running/actions.ts";
 import type { JsonObject } from "../../trace/format.ts";
-import { match } from "../../trace/match.ts";
+import { match, objectMembers } from "../../trace/match.ts";
 import { durableEvents, ENDS } from "../gateway/session-steps.ts";
 
 const ATTEMPTS = 3;

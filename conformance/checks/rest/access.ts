@@ -25,7 +25,7 @@ export const ACCESS_CHECKS: readonly Check[] = [
       for (const operation of authenticatedOperations(context)) {
         const answer = await callEndpoint(context, operation, UNKNOWN_IDS, null);
         const expected = { status: 401, headers: { "www-authenticate": { $matches: "^Bearer" } }, body: { code: "UNAUTHENTICATED" } };
-        verifyMatch(expected, answer as unknown as Json, "REST-AUTH-1");
+        verifyMatch(expected, answer, "REST-AUTH-1");
       }
       // A signed link has its own token in its path.
       for (const operation of context.spec.gateway.operations.filter(({ authenticated, path }) => !authenticated && !path.includes("{"))) {
@@ -36,7 +36,7 @@ export const ACCESS_CHECKS: readonly Check[] = [
       const some = authenticatedOperations(context).slice(0, context.limit("authenticationAttempts") - 1);
       for (const operation of some) {
         const answer = await callEndpoint(context, operation, UNKNOWN_IDS, "forged");
-        verifyMatch({ status: 401, body: { code: "AUTH_FAILED" } }, answer as unknown as Json, "REST-AUTH-1");
+        verifyMatch({ status: 401, body: { code: "AUTH_FAILED" } }, answer, "REST-AUTH-1");
       }
     },
   },

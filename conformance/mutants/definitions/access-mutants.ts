@@ -1,13 +1,12 @@
 import type { JsonObject } from "../../trace/format.ts";
 import type { Mutant, PassedAnswer } from "../mutant.ts";
-import { changed, confusingIdentities, onHttp, onServerFrame } from "../tamper.ts";
+import { changed, confusingIdentities, JSON_TYPE, onHttp, onServerFrame } from "../tamper.ts";
 
 const KEY = /^\/api\/v1\/api-keys\/[^/]+$/;
 const ROLE = /^\/api\/v1\/roles\/[^/]+$/;
 const MEMBER = /^\/api\/v1\/members\/[^/]+$/;
 const INVITATION = /^\/api\/v1\/invitations\/[^/]+$/;
 const OWN_USAGE = "/api/v1/billing/usage/own";
-const JSON_TYPE = { "content-type": "application/json" };
 const INVITED = {
   id: "5e2f7c1a-9b3d-4f60-8a7e-1c2d3e4f5a6b",
   role: "owner",
@@ -205,7 +204,7 @@ export const IDENTITY_MUTANTS: readonly Mutant[] = [
   onHttp({ name: "member-gets-scim-token", rule: "REST-DIRECTORY-1", about: "Gives every member a SCIM token." }, () => ({
     answer: ({ method, path }, answer) =>
       method === "POST" && path.endsWith("/scim-token") && answer.status === 403
-        ? { status: 200, headers: { "content-type": "application/json" }, body: { scimUrl: "/scim/v2/main.acme", token: "scim_1" } }
+        ? { status: 200, headers: JSON_TYPE, body: { scimUrl: "/scim/v2/main.acme", token: "scim_1" } }
         : answer,
   })),
   confusingIdentities(

@@ -1,16 +1,8 @@
 import type { JsonObject } from "../../trace/format.ts";
-import type { Mutant, PassedAnswer, PassedRequest } from "../mutant.ts";
-import { changed, onHttp } from "../tamper.ts";
+import type { Mutant } from "../mutant.ts";
+import { changed, changedBodies, onHttp } from "../tamper.ts";
 
 const AUTOMATION = /^\/api\/v1\/automations\/[^/]+$/;
-
-/** Changes the bodies of successful answers to some requests. */
-function changedBodies(concerns: (request: PassedRequest) => boolean, change: (body: JsonObject) => JsonObject) {
-  return () => ({
-    answer: (request: PassedRequest, answer: PassedAnswer): PassedAnswer =>
-      answer.status === 200 && concerns(request) ? { ...answer, body: change(answer.body as JsonObject) } : answer,
-  });
-}
 
 /** Servers that violate the requirements for automations. */
 export const AUTOMATION_MUTANTS: readonly Mutant[] = [

@@ -1,7 +1,6 @@
 import type { Mutant } from "../mutant.ts";
-import { onHttp, onServerFrame, replacedInBody, withoutField } from "../tamper.ts";
+import { JSON_TYPE, onHttp, onServerFrame, replacedInBody, withoutField } from "../tamper.ts";
 
-const JSON_TYPE = { "content-type": "application/json" };
 const ACCEPTED = { status: 202, headers: JSON_TYPE, body: { turnId: "e4a1f6b2-8c3d-4e5f-9a0b-1c2d3e4f5a6b" } };
 
 /** Servers that violate the requirements for credits and budgets. */

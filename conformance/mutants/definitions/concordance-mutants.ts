@@ -2,7 +2,7 @@ import { ERROR_CODES } from "../../../generated/concordance/error-codes.ts";
 import type { JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
 import type { FrameHandlers, Mutant, PassedRequest } from "../mutant.ts";
-import { changed, confusingIdentities, onHttp, withoutHeader, withoutParameter } from "../tamper.ts";
+import { changed, confusingIdentities, JSON_TYPE, onHttp, withoutHeader, withoutParameter } from "../tamper.ts";
 
 /** `*` or a list of entity tags. */
 const CONDITION = /^(\*|(W\/)?"[^"]*"(\s*,\s*(W\/)?"[^"]*")*)$/;
@@ -134,7 +134,7 @@ export const CONCORDANCE_MUTANTS: readonly Mutant[] = [
     () => ({
       request: (request) =>
         request.method === "DELETE" && request.headers["content-type"] !== undefined && request.body.byteLength === 0
-          ? { status: 400, headers: { "content-type": "application/json" }, body: { error: { code: "INVALID_JSON", message: "No body." } } }
+          ? { status: 400, headers: JSON_TYPE, body: { error: { code: "INVALID_JSON", message: "No body." } } }
           : request,
     }),
     "concordance",
@@ -147,7 +147,7 @@ export const CONCORDANCE_MUTANTS: readonly Mutant[] = [
           ? request
           : {
               status: 404,
-              headers: { "content-type": "application/json" },
+              headers: JSON_TYPE,
               body: { error: { code: "NOT_FOUND", message: "No such path." } },
             },
     }),
@@ -158,7 +158,7 @@ export const CONCORDANCE_MUTANTS: readonly Mutant[] = [
     () => ({
       request: (request) =>
         request.method === "DELETE"
-          ? { status: 200, headers: { "content-type": "application/json" }, body: { deleted: true, version: 2, revision: 1_000_000 } }
+          ? { status: 200, headers: JSON_TYPE, body: { deleted: true, version: 2, revision: 1_000_000 } }
           : request,
     }),
     "concordance",

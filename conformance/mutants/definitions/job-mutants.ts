@@ -1,9 +1,8 @@
 import type { Mutant } from "../mutant.ts";
-import { onHttp } from "../tamper.ts";
+import { JSON_TYPE, onHttp, replacedInBody } from "../tamper.ts";
 
 const CANCEL_JOB = /^\/api\/v1\/jobs\/([^/]+)\/cancel$/;
 const UNKNOWN_JOB = "00000000-0000-4000-8000-000000000001";
-const JSON_TYPE = { "content-type": "application/json" };
 
 /** Servers that violate the requirements for jobs. */
 export const JOB_MUTANTS: readonly Mutant[] = [
@@ -52,7 +51,6 @@ export const TRANSFER_MUTANTS: readonly Mutant[] = [
 /** Changes a text in the requests that upload files, or start exports or imports. */
 function replacingInRequests(path: "files" | "exports" | "imports", text: string | RegExp, by: string): Parameters<typeof onHttp>[1] {
   return () => ({
-    request: (request) =>
-      request.path === `/api/v1/${path}` ? { ...request, body: Buffer.from(request.body.toString().replace(text, by)) } : request,
+    request: (request) => (request.path === `/api/v1/${path}` ? replacedInBody(request, text, by) : request),
   });
 }

@@ -1,6 +1,6 @@
 import type { Json, JsonObject } from "../../trace/format.ts";
 import type { Mutant, PassedAnswer, PassedRequest } from "../mutant.ts";
-import { changed, onHttp } from "../tamper.ts";
+import { changed, changedBodies, onHttp, replacedInBody } from "../tamper.ts";
 
 const WEBHOOK = /^\/api\/v1\/webhooks\/[^/]+$/;
 
@@ -9,15 +9,13 @@ export const WEBHOOK_MUTANTS: readonly Mutant[] = [
   onHttp(
     { name: "webhook-shows-its-secret", rule: "REST-WEBHOOK-1", about: "Everybody who reads a webhook gets its secret." },
     changedBodies(
-      ({ path, method }, { status }) => WEBHOOK.test(path) && method !== "DELETE" && status === 200,
+      ({ path }) => WEBHOOK.test(path),
       (body) => changed(body, { secret: "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw" }),
     ),
   ),
   onHttp({ name: "webhook-inside", rule: "REST-WEBHOOK-2", about: "Accepts private addresses." }, () => ({
     request: (request) =>
-      request.path === "/api/v1/webhooks"
-        ? { ...request, body: Buffer.from(request.body.toString().replace("http://127.0.0.1/", "https://hooks.invalid/")) }
-        : request,
+      request.path === "/api/v1/webhooks" ? replacedInBody(request, "http://127.0.0.1/", "https://hooks.invalid/") : request,
   })),
   onHttp(
     { name: "webhook-forgets-attempts", rule: "REST-WEBHOOK-3", about: "Records only the last attempt." },
@@ -62,11 +60,3 @@ export const JOURNAL_MUTANTS: readonly Mutant[] = [
     changedEntries((entry) => changed(entry, { diff: undefined })),
   ),
 ];
-
-/** Changes the bodies of some answers. */
-function changedBodies(concerns: (request: PassedRequest, answer: PassedAnswer) => boolean, change: (body: JsonObject) => JsonObject) {
-  return () => ({
-    answer: (request: PassedRequest, answer: PassedAnswer): PassedAnswer =>
-      concerns(request, answer) ? { ...answer, body: change(answer.body as JsonObject) } : answer,
-  });
-}

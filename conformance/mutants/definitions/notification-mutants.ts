@@ -1,7 +1,7 @@
 import type { JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
 import type { Mutant } from "../mutant.ts";
-import { changed, onHttp, onServerFrame } from "../tamper.ts";
+import { changed, JSON_TYPE, onHttp, onServerFrame } from "../tamper.ts";
 
 /** An item that was read. */
 const ITEM = {
@@ -15,7 +15,7 @@ const ITEM = {
   closedAt: null,
   archivedAt: null,
 };
-const READ = { status: 200, headers: { "content-type": "application/json" }, body: ITEM };
+const READ = { status: 200, headers: JSON_TYPE, body: ITEM };
 
 /** Servers that violate the requirements for notifications. */
 export const NOTIFICATION_MUTANTS: readonly Mutant[] = [

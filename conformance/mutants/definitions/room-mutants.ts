@@ -1,5 +1,5 @@
 import type { Mutant } from "../mutant.ts";
-import { changed, onClientFrame, onHttp, onServerFrame, withoutHeader } from "../tamper.ts";
+import { changed, onClientFrame, onHttp, onServerFrame, replacedInBody, withoutHeader } from "../tamper.ts";
 
 /** Creates a mutant that confirms events which it has to reject with an error code. */
 function confirming(about: Pick<Mutant, "name" | "rule" | "about">, code: string): Mutant {
@@ -14,7 +14,7 @@ function confirming(about: Pick<Mutant, "name" | "rule" | "about">, code: string
 /** Creates a mutant that changes the body with which rooms are created, or that of another path. */
 function creating(about: Pick<Mutant, "name" | "rule" | "about">, from: string, to: string, path = "/api/v1/rooms"): Mutant {
   return onHttp(about, () => ({
-    request: (request) => (request.path === path ? { ...request, body: Buffer.from(request.body.toString().replace(from, to)) } : request),
+    request: (request) => (request.path === path ? replacedInBody(request, from, to) : request),
   }));
 }
 

@@ -1,5 +1,5 @@
 import type { Mutant } from "../mutant.ts";
-import { changed, onHttp, onServerFrame, replacedInBody, withoutField } from "../tamper.ts";
+import { changed, JSON_TYPE, onHttp, onServerFrame, replacedInBody, withoutField } from "../tamper.ts";
 
 /** Servers that violate the requirements for file versions. */
 export const FILE_VERSION_MUTANTS: readonly Mutant[] = [
@@ -16,8 +16,6 @@ export const CHECKPOINT_MUTANTS: readonly Mutant[] = [
     (frame) => (frame["moment"] === "before_turn" ? changed(frame, { checkpoint: "0".repeat(40) }) : frame),
   ),
 ];
-
-const JSON_TYPE = { "content-type": "application/json" };
 
 /** Servers that violate the requirements for the changes of sessions. */
 export const CHANGE_MUTANTS: readonly Mutant[] = [

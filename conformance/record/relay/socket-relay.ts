@@ -3,11 +3,10 @@ import type { Duplex } from "node:stream";
 import { type RawData, WebSocket, WebSocketServer } from "ws";
 import type { Json } from "../../trace/format.ts";
 import { headersOf, jsonOrText, readBody } from "../../wire/body.ts";
+import { MAX_FRAME_BYTES } from "../../wire/socket.ts";
 import type { Recording } from "./recording.ts";
 import { offeredSubprotocols, requestHeadOf } from "./recording.ts";
 
-/** Upper bound for the size of a frame, far above any that either side sends. */
-const MAX_FRAME_BYTES = 256 * 1024 * 1024;
 /** Headers that belong to a single connection, and are not forwarded. */
 const OWN_TO_A_CONNECTION = /^(host|connection|upgrade|sec-websocket-.*)$/;
 /** Close codes that are reported locally and must not be sent. */

@@ -1,7 +1,7 @@
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { findOperation } from "../../monitors/rest-shape.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
-import { isObject } from "../../trace/match.ts";
+import { objectMembers } from "../../trace/match.ts";
 import { neededPermissions } from "../needed-permissions.ts";
 
 /** Effect of a message or a request on a gateway. */
@@ -60,8 +60,4 @@ export function actionOfRequest(protocol: ProtocolModel, method: string, path: s
   if (endpoint === "POST /api/v1/sessions/{sessionId}/fork") return { isConfined: true, permissions, creates: true };
   const isPublic = method === "GET" && !operation.authenticated;
   return { isConfined: operation.sessionParameter !== null || isPublic || NEUTRAL_ENDPOINTS.has(endpoint), permissions };
-}
-
-export function objectMembers(value: Json | undefined): JsonObject {
-  return isObject(value) ? value : {};
 }

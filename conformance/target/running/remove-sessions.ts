@@ -1,7 +1,7 @@
 import type { Json, JsonObject } from "../../trace/format.ts";
+import { objectMembers } from "../../trace/match.ts";
 import { call } from "../../wire/http.ts";
 import { openSocket } from "../../wire/socket.ts";
-import { objectMembers } from "./actions.ts";
 import type { Identity, Offer } from "./offer.ts";
 
 const NOT_FOUND = 404;

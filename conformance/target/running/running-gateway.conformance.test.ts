@@ -11,13 +11,13 @@ import { MutantProxy } from "../../mutants/proxy.ts";
 import { runChecks } from "../../runner/run-checks.ts";
 import { readSpec } from "../../spec/spec.ts";
 import type { Json } from "../../trace/format.ts";
+import { objectMembers } from "../../trace/match.ts";
 import { call } from "../../wire/http.ts";
 import { TemporaryFolder } from "../cleanup.ts";
 import { GatewayServer } from "../gateway-server.ts";
 import { Issuer } from "../issuer.ts";
 import { OWN_GATEWAY } from "../own-servers.ts";
 import { RemoteTarget } from "../remote-target.ts";
-import { objectMembers } from "./actions.ts";
 import { probeGateway } from "./probe.ts";
 
 const MAIN = fileURLToPath(new URL("../../main.ts", import.meta.url));

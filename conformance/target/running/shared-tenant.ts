@@ -2,13 +2,13 @@ import { createHash, randomUUID } from "node:crypto";
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { findOperation } from "../../monitors/rest-shape.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
-import { isObject } from "../../trace/match.ts";
+import { isObject, objectMembers } from "../../trace/match.ts";
 import { jsonOrText } from "../../wire/body.ts";
 import type { HttpResponse } from "../../wire/peer.ts";
 import { prefixOf, withoutPrefix } from "../../wire/prefix.ts";
 import { agentsFile } from "../agents-file.ts";
 import { type FrameFilter, MissingPrerequisite, type Outgoing, type TrafficFilter } from "../target.ts";
-import { type Action, actionOfCall, actionOfMessage, actionOfRequest, objectMembers } from "./actions.ts";
+import { type Action, actionOfCall, actionOfMessage, actionOfRequest } from "./actions.ts";
 import { type Identity, LACKS, type Offer } from "./offer.ts";
 
 /** Events that all connections of a tenant or a user get. */

@@ -1,4 +1,5 @@
 import type { EventModel, MessageModel, Named, ProtocolModel, SocketModel } from "../model.ts";
+import { mapValues } from "../schema-parts.ts";
 import { cell, channelObject } from "./asyncapi-channel.ts";
 import { asyncApiSchema } from "./asyncapi-schema.ts";
 import type { DocumentHead, Examples } from "./document.ts";
@@ -70,7 +71,7 @@ export function asyncApi(protocol: ProtocolModel, options: AsyncApiOptions): obj
     components: {
       messages: Object.fromEntries(spoken.map((entry) => [entry.model, messageObject(protocol, entry, options)])),
       schemas: schemas(protocol, spoken, channels.used),
-      ...(Object.keys(securitySchemes).length > 0 ? { securitySchemes: mapped(securitySchemes, security) } : {}),
+      ...(Object.keys(securitySchemes).length > 0 ? { securitySchemes: mapValues(securitySchemes, security) } : {}),
     },
     ...tables(protocol),
   };
@@ -277,8 +278,4 @@ function tagsOf(chapter: string): object[] {
 
 function firstSentence(doc: string): string {
   return (/^[\s\S]*?[.!?](?=\s|$)/.exec(doc)?.[0] ?? doc).replace(/\s+/g, " ");
-}
-
-function mapped<From, To>(values: Readonly<Record<string, From>>, change: (value: From) => To): Record<string, To> {
-  return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, change(value)]));
 }
