@@ -108,9 +108,12 @@ async function combine(
   const { output } = await build({
     input: paths.map((path) => join(ROOT, path)),
     platform: "node",
+    // The oldest Node.js on which the package runs. It lacks `using`, for example.
+    transform: { target: "node22.19" },
     external: (name, importer = "") =>
       [...EXTERNAL, ...UNUSED].includes(name) ||
-      (/^[@a-z]/.test(name) && !PACKAGE.test(importer.replace(ROOT, "/")) && !bundle.packages.test(name)),
+      // The bundler supplies the helpers for that target.
+      (/^(?!@oxc-project\/runtime)[@a-z]/.test(name) && !PACKAGE.test(importer.replace(ROOT, "/")) && !bundle.packages.test(name)),
     plugins: [{ name: "sources", transform, renderChunk: (code) => ({ code: requireBuiltins(code), map: null }) }],
     checks: { pluginTimings: false, ineffectiveDynamicImport: false },
     output: {
