@@ -1,7 +1,7 @@
 import { relative } from "node:path";
 
 /** Commands of npm that run `prepare` without packing their project. npm 10 reports `run` as `run-script`. */
-const LOCAL_COMMANDS = new Set(["ci", "install", "install-ci-test", "install-test", "run", "run-script"]);
+const LOCAL_COMMANDS = new Set(["ci", "install", "install-ci-test", "install-test", "link", "run", "run-script"]);
 
 /**
  * Returns whether npm runs `prepare` to work in the checkout, and not to make a package of it. In doubt the answer is no, because a
