@@ -1,11 +1,10 @@
 import { execFile } from "node:child_process";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
-import { startGateway } from "./gateway.ts";
+import { CHECKOUT, startGateway } from "./gateway.ts";
 import { RELEASED, releasesWith } from "./releases.ts";
 
 /*
@@ -13,7 +12,6 @@ import { RELEASED, releasesWith } from "./releases.ts";
  */
 
 const run = promisify(execFile);
-const CHECKOUT = fileURLToPath(new URL("../..", import.meta.url));
 /** Sources of the entry points that the programs import. */
 const ENTRIES = { index: "clients/typescript/src/index.ts", view: "clients/typescript/src/view/index.ts" };
 const TSC = join(CHECKOUT, "node_modules/typescript/bin/tsc");

@@ -6,10 +6,12 @@ import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { readIfExists } from "../../server/core/util/files.ts";
-import { startGateway } from "./gateway.ts";
+import { IdentityGateway } from "../../server/test/fixtures/identity-gateway.ts";
+import { CHECKOUT, startGateway } from "./gateway.ts";
 import { readData } from "./read-data.ts";
 import { packFolder } from "./releases.ts";
 import { readSurface } from "./surface.ts";
+import { teamEnvironment, workAsTeam } from "./testing/team.ts";
 import { restRequest, User } from "./user.ts";
 
 /*
@@ -19,20 +21,19 @@ import { restRequest, User } from "./user.ts";
  * node scripts/compatibility/record-release.ts 1.2.3
  * node scripts/compatibility/record-release.ts --data registry-4
  *
- * Writes the archive of a data folder, the data that this version reads from it and, without `--data`, the names that programs use and the example
- * programs of the SDK's README. The gateway is killed while a turn waits for an answer, so that the folder contains a journal that has
- * not been applied.
+ * Writes the archive of a data folder, and the data that this version reads from it. The gateway is killed while a turn waits for an
+ * answer, so that the folder contains a journal that has not been applied. A release also has the names that programs use, the
+ * programs of the SDK's README, and the data of a team, which needs bubblewrap.
  */
 
 const { values: options, positionals } = parseArgs({ options: { data: { type: "boolean", default: false } }, allowPositionals: true });
 const [version] = positionals;
 if (version === undefined) throw new Error("Missing version. Usage: node scripts/compatibility/record-release.ts [--data] 1.2.3");
-const checkout = fileURLToPath(new URL("../..", import.meta.url));
 const out = fileURLToPath(new URL(`released/${version}`, import.meta.url));
 const TEXT = 'ünïcödé 👩‍👩‍👧 "quoted" \\ \u2028 עברית 漢字 \t tab\nnew line </script>';
 
 const dataDir = await mkdtemp(join(tmpdir(), "diminuendo-data-"));
-const gateway = await startGateway(checkout, dataDir);
+const gateway = await startGateway(CHECKOUT, dataDir);
 const user = new User(gateway.url);
 await configure(gateway.url);
 await talk("echo", TEXT, "again");
@@ -47,23 +48,44 @@ const expected = await readData(gateway.url);
 expected.sessions[id] = { events: expected.sessions[id]?.events ?? [] };
 await gateway.end("SIGKILL");
 user.close();
-// The embedded Concordance exits shortly after the gateway, and empties its write-ahead log.
-while (existsSync(join(dataDir, "concordance/state.db-wal"))) await delay(50);
-await removeReserves(join(dataDir, "concordance"));
-for (const name of await readdir(dataDir)) if (name.includes("lock")) await rm(join(dataDir, name));
-// With this machine's boot ID, the folder would look like that of a crashed machine everywhere else.
-const openLogs = join(dataDir, "open-logs");
-const listed = await readIfExists(openLogs);
-if (listed !== null) await writeFile(openLogs, listed.replaceAll(/ .+/g, " renewed"));
+await makePortable(dataDir);
 
 await rm(out, { recursive: true, force: true });
 packFolder(version, "folder", dataDir);
 await writeFile(join(out, "expected.json"), `${JSON.stringify(expected, null, 1)}\n`);
 if (!options.data) {
-  await cp(join(checkout, "clients/typescript/README.md"), join(out, "sdk.md"));
+  await cp(join(CHECKOUT, "clients/typescript/README.md"), join(out, "sdk.md"));
   await writeFile(join(out, "surface.json"), `${JSON.stringify(await readSurface(), null, 1)}\n`);
+  await recordTeam(version);
 }
 await rm(dataDir, { recursive: true });
+
+async function recordTeam(release: string): Promise<void> {
+  const root = await mkdtemp(join(tmpdir(), "team-"));
+  const server = await IdentityGateway.startWithoutEnd(await teamEnvironment(root));
+  try {
+    await writeFile(join(out, "team.json"), `${JSON.stringify(await workAsTeam(server, root), null, 1)}\n`);
+    await server.process.end("SIGTERM");
+    await makePortable(server.process.dataDir);
+    packFolder(release, "team-folder", server.process.dataDir);
+    packFolder(release, "team-repository", join(root, "projects/shop"));
+  } finally {
+    await server.remove();
+    await rm(root, { recursive: true });
+  }
+}
+
+/** Removes locks, reserved space and the machine's identity from the data folder of a gateway that has ended. */
+async function makePortable(folder: string): Promise<void> {
+  // The embedded Concordance exits shortly after the gateway, and empties its write-ahead log.
+  while (existsSync(join(folder, "concordance/state.db-wal"))) await delay(50);
+  await removeReserves(join(folder, "concordance"));
+  for (const name of await readdir(folder)) if (name.includes("lock")) await rm(join(folder, name));
+  // With this machine's boot ID, the folder would look like that of a crashed machine everywhere else.
+  const openLogs = join(folder, "open-logs");
+  const listed = await readIfExists(openLogs);
+  if (listed !== null) await writeFile(openLogs, listed.replaceAll(/ .+/g, " renewed"));
+}
 
 /** Truncates the files of Concordance's log, which are allocated in advance. */
 async function removeReserves(folder: string): Promise<void> {

@@ -14,13 +14,13 @@ const DOWNTIME_MS = 3_600_000;
 
 /** Returns the names of the recorded versions that have a file. Those of a data format have no `surface.json` and `sdk.md`. */
 export async function releasesWith(
-  file: "expected.json" | "database.sql.gz" | "bucket.sql.gz" | "surface.json" | "sdk.md",
+  file: "expected.json" | "database.sql.gz" | "bucket.sql.gz" | "surface.json" | "sdk.md" | "team.json",
 ): Promise<string[]> {
   return (await readdir(RELEASED)).filter((version) => existsSync(new URL(`${version}/${file}`, RELEASED)));
 }
 
-/** The data folder of a gateway, or the shared folder of a cluster. */
-type RecordedFolder = "folder" | "files";
+/** The data folder of a gateway, the shared folder of a cluster, or the data folder and the repository of a team. */
+type RecordedFolder = "folder" | "files" | "team-folder" | "team-repository";
 
 /** Records a folder of a version as an archive. */
 export function packFolder(version: string, name: RecordedFolder, folder: string): void {

@@ -1,14 +1,14 @@
 import { execFile } from "node:child_process";
-import { existsSync } from "node:fs";
+import { existsSync, globSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { join, posix } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { basename, join, posix } from "node:path";
+import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import type { Command } from "../../clients/cli/command.ts";
 import { COMMANDS } from "../../clients/cli/commands.ts";
+import { CHECKOUT } from "./gateway.ts";
 
 const run = promisify(execFile);
-const CHECKOUT = fileURLToPath(new URL("../..", import.meta.url));
 const PACKAGES = ["clients/typescript", "clients/concordance", "packages/rooms"];
 const PROGRAMS = [
   ["clients/cli/diminuendo.js"],
@@ -21,7 +21,7 @@ const PROGRAMS = [
 /** Lists the names that programs, scripts and operators use, apart from the wire protocol, which `npm run spec:diff` checks. */
 export async function readSurface(): Promise<string[]> {
   const found = await Promise.all([...PACKAGES.map(entriesOf), pythonExports(), ...PROGRAMS.map(flagsOf), variables(), metrics()]);
-  return [...new Set([...found, ...COMMANDS.map(usagesOf)].flat())].sort();
+  return [...new Set([...found, ...COMMANDS.map(usagesOf), goExports(), javaExports()].flat())].sort();
 }
 
 /** Returns the entry points of a package, and their exports. */
@@ -67,6 +67,24 @@ async function pythonExports(): Promise<string[]> {
   const source = await readFile(join(CHECKOUT, "clients/python/src/diminuendo/__init__.py"), "utf8");
   const [, list = ""] = /^__all__ = \[(.*?)\]/ms.exec(source) ?? [];
   return [...list.matchAll(/\w+/g)].map(([name]) => `clients/python exports ${name}`);
+}
+
+/** Returns the types, functions and methods of the Go SDK, except for the types of the spec. */
+function goExports(): string[] {
+  const declaration = /^(?:func|type|var|const) (?:\(\w+ \*?([A-Z]\w*)[^)]*\) )?([A-Z]\w*)/gm;
+  return globSync(join(CHECKOUT, "clients/go/!(*_test|types_generated).go"))
+    .flatMap((file) => [...readFileSync(file, "utf8").matchAll(declaration)])
+    .map(([, receiver, name]) => `clients/go exports ${receiver === undefined ? "" : `${receiver}.`}${name}`);
+}
+
+/** Returns the hand-written public classes of the Java SDK, and their methods. */
+function javaExports(): string[] {
+  return globSync(join(CHECKOUT, "clients/java/src/main/java/diminuendo/*.java")).flatMap((file) => {
+    const source = readFileSync(file, "utf8");
+    if (!/^public /m.test(source)) return [];
+    const methods = [...source.matchAll(/^ +public [^(\n=]*?(\w+)\(/gm)].map(([, name]) => `.${name}`);
+    return ["", ...methods].map((member) => `clients/java exports ${basename(file, ".java")}${member}`);
+  });
 }
 
 /** Returns a command of `diminuendo` alone, with each of its options, and with each value that an option lists. */
