@@ -7,6 +7,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import Database from "better-sqlite3";
+import { expect } from "vitest";
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 const run = promisify(execFile);
@@ -36,7 +37,11 @@ export class InstalledPackage implements AsyncDisposable {
     this.manifest = manifest;
   }
 
-  /** Builds, packs and installs a package. @param path folder of the package in the repository; empty for the root package */
+  /**
+   * Builds, packs and installs a package. Fails if it lacks the licence or contains code of tests.
+   *
+   * @param path folder of the package in the repository; empty for the root package
+   */
   static async make(path = ""): Promise<InstalledPackage> {
     const source = join(ROOT, path);
     const project = await mkdtemp(join(tmpdir(), "diminuendo-installed-"));
@@ -46,6 +51,9 @@ export class InstalledPackage implements AsyncDisposable {
     const folder = join(project, "node_modules", name);
     await mkdir(folder, { recursive: true });
     await run("tar", ["-xzf", join(project, archive), "-C", folder, "--strip-components=1"]);
+    const files = await readdir(folder, { recursive: true });
+    expect(files).toContain("LICENSE");
+    expect(files.filter((file) => /\/testing\/|\.test\./.test(file))).toEqual([]);
     const manifest = await manifestOf(folder);
     for (const dependency of Object.keys(manifest.dependencies ?? {})) {
       const link = join(project, "node_modules", dependency);
