@@ -135,6 +135,7 @@ async def test_a_rejection_says_all_that_the_gateway_said(gateway: GatewayProces
     assert (missing.value.status, missing.value.code, missing.value.retryable) == (404, "SESSION_NOT_FOUND", False)
     assert missing.value.request_id
     assert (invalid.value.status, invalid.value.details[0]["path"]) == (400, "/query/limit")
+    assert "(/query/limit must " in str(invalid.value)
 
 
 async def test_pages_are_read_one_after_the_other(gateway: GatewayProcess) -> None:

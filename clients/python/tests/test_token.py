@@ -9,7 +9,7 @@ from types import SimpleNamespace
 import pytest
 
 from diminuendo import ConcordanceClient, RestClient
-from diminuendo._token import TokenRenewal, expiry_of, token_of
+from diminuendo._token import TokenRenewal, bearer_of, expiry_of, token_of
 
 
 def token(claims: object) -> str:
@@ -42,7 +42,11 @@ async def test_a_source_may_be_a_text_a_function_or_a_coroutine_function() -> No
     async def later() -> str:
         return "c"
 
-    assert [await token_of(source) for source in (None, "a", lambda: "b", later)] == [None, "a", "b", "c"]
+    assert [await token_of(source) for source in (None, "", "a", lambda: "b", later)] == [None, None, "a", "b", "c"]
+
+
+def test_a_header_has_no_final_space() -> None:
+    assert [bearer_of("secret "), bearer_of("")] == ["Bearer secret", "Bearer"]
 
 
 async def test_a_token_is_renewed_before_it_expires_and_again_when_that_fails(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -24,9 +24,9 @@ class NoTokenError(TimeoutError):
 
 
 async def token_of(source: TokenSource | None) -> str | None:
-    """Returns a token from a source; None if there is no source."""
+    """Returns a token from a source; None if there is no source, or it is an empty string."""
     if source is None or isinstance(source, str):
-        return source
+        return source or None
     token = source()
     return await token if inspect.isawaitable(token) else token
 
@@ -35,7 +35,8 @@ def bearer_of(token: str) -> str:
     """Returns the authorization header for a token. Raises ValueError, without revealing the token, if a header cannot contain it."""
     if not (token.isascii() and token.isprintable()):
         raise ValueError("The token contains characters that are not allowed in an HTTP header, for example a line break.")
-    return f"Bearer {token}"
+    # httpx rejects a final space with an error that contains the token.
+    return f"Bearer {token}".rstrip()
 
 
 class TokenRenewal:

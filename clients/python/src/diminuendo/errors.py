@@ -49,7 +49,8 @@ class GatewayError(DiminuendoError):
         return facts is not None and facts.retryable
 
     def __str__(self) -> str:
-        return f"{self.code}: {super().__str__()}"
+        fields = "".join(f" ({field['path']} {field['message']})" for field in self.details)
+        return f"{self.code}: {super().__str__()}{fields}"
 
 
 class ConnectionLostError(DiminuendoError):

@@ -88,9 +88,9 @@ test("a client that is closed while its token is on the way does not connect", a
   expect(client.state).toBe("closed");
 });
 
-test("a gateway that asks for a token that there is none of closes the client", async () => {
+test.each([{}, { token: "" }])("a gateway that requires a token closes a client with %j", async (options) => {
   const gateway = await ScriptedGateway.start();
-  const client = testClient(gateway.url);
+  const client = testClient(gateway.url, options);
   const refused = rejection(client.connect());
   (await gateway.accept()).welcome({ requiresAuth: true });
   expect((await refused).cause).toMatchObject({ code: "UNAUTHENTICATED" });

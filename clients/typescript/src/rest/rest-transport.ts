@@ -100,7 +100,7 @@ export class RestTransport implements RestCaller {
   /** @throws TypeError if `url`, `requestTimeoutMs` or `patienceMs` is invalid */
   constructor(options: RestOptions) {
     this.#base = httpUrl(options.url);
-    this.#token = options.token;
+    this.#token = options.token || undefined;
     this.onRetry = options.onRetry;
     this.#onProgress = options.onProgress;
     this.timeoutMs = timeLimit("requestTimeoutMs", options.requestTimeoutMs ?? 30_000);

@@ -60,7 +60,7 @@ export function resolveConnectionOptions(options: ConnectingOptions, path: strin
   const url = webSocketUrl(options.url, path);
   return {
     url,
-    token: options.token,
+    token: options.token || undefined,
     requestTimeoutMs: timeLimit("requestTimeoutMs", options.requestTimeoutMs ?? 30_000),
     handshakeTimeoutMs: timeLimit("handshakeTimeoutMs", options.handshakeTimeoutMs ?? 10_000),
     silenceGraceMs,
