@@ -92,7 +92,8 @@ export function markdownHtml(markdown: string, resolve: ResolveLink): string {
         const cells = (tag: string, row: typeof header) =>
           row.map(({ tokens }) => `<${tag}>${this.parser.parseInline(tokens)}</${tag}>`).join("");
         const body = rows.map((row) => `<tr>${cells("td", row)}</tr>`).join("\n");
-        return `<div class="table" tabindex="0" role="region" aria-label="Table"><table>\n<thead><tr>${cells("th", header)}</tr></thead>\n<tbody>\n${body}\n</tbody></table></div>\n`;
+        const classes = header.length > 2 && header.at(-1)?.text === "meaning" ? "table described" : "table";
+        return `<div class="${classes}" tabindex="0" role="region" aria-label="Table"><table>\n<thead><tr>${cells("th", header)}</tr></thead>\n<tbody>\n${body}\n</tbody></table></div>\n`;
       },
     },
   });
