@@ -22,5 +22,5 @@ const {
   ...manifest
 } = JSON.parse(await readFile(join(FOLDER, "package.json"), "utf8"));
 const exported = { ".": { types: "./index.d.ts", default: "./index.js" } };
-await writeFile(join(DIST, "package.json"), `${JSON.stringify({ ...manifest, exports: exported }, null, 2)}\n`);
+await writeFile(join(DIST, "package.json"), `${JSON.stringify({ ...manifest, main: "./index.js", exports: exported }, null, 2)}\n`);
 await copyFile(join(FOLDER, "README.md"), join(DIST, "README.md"));
