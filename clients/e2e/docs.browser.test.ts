@@ -91,6 +91,8 @@ test("the search finds messages, fields and close codes, and keeps the query for
     await page.getByRole("searchbox").fill(query);
     await results.filter({ hasText: first }).first().waitFor();
   }
+  await page.getByRole("searchbox").fill("upload file");
+  await expect.poll(() => results.first().locator("strong").textContent()).toBe("POST /api/v1/files");
   await page.getByRole("searchbox").fill("run_turn");
   await expect.poll(() => results.first().locator("strong").textContent()).toBe("run_turn");
   await page.keyboard.press("Enter");

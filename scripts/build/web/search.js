@@ -25,7 +25,10 @@ function rankOf({ title, page, summary, names }, query, words) {
   const text = `${name} ${names} ${summary} ${page}`.toLowerCase();
   if (!words.every((word) => text.includes(word))) return undefined;
   if (name === query) return 0;
-  if (name.startsWith(query)) return 1;
+  // A task, such as "upload file", begins with the verb of the summary of its endpoint or message.
+  const [verb, ...objects] = summary.toLowerCase().split(/[.,:]/)[0].split(" ", words.length + 3);
+  const isTask = words.length > 1 && verb === `${words[0]}s` && words.slice(1).every((word) => objects.some((one) => one.startsWith(word)));
+  if (isTask || name.startsWith(query)) return 1;
   if (words.every((word) => name.includes(word))) return 2;
   return words.every((word) => names.toLowerCase().includes(word)) ? 3 : 4;
 }
