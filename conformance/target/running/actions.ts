@@ -27,7 +27,8 @@ export function actionOfMessage({ messages }: ProtocolModel, message: JsonObject
   const model = messages.find(({ type }) => type === message["type"]);
   if (model === undefined || model.type === "ping") return HARMLESS;
   if (model.type === "authenticate") return { ...HARMLESS, token: message["token"] };
-  const permissions = neededPermissions(model);
+  const conditional = model.permissionWhen?.byValue[String(message[model.permissionWhen.property])];
+  const permissions = neededPermissions({ ...model, permission: conditional ?? model.permission });
   if (model.type !== "create_session") return { isConfined: model.sessionProperty !== null, permissions };
   // Without a `ref`, the reply looks like the announcement of somebody else's session.
   return { isConfined: "ref" in message, permissions, creates: true, agentType: message["agentType"] ?? null };
