@@ -5,14 +5,15 @@ import { omitUndefined } from "../../core/util/objects.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { shortened } from "../../core/util/text.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
+import { runJobTurn } from "../../sessions/api/background/job-turn.ts";
+import { memberCall } from "../../sessions/api/background/member-call.ts";
 import type { SessionOperation } from "../../sessions/directory/owner-calls.ts";
 import { lacksFiles } from "../../sessions/errors.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
-import { type ComparisonParts, callFor } from "./comparison-parts.ts";
+import type { ComparisonParts } from "./comparison-parts.ts";
 import { lastingFailure } from "./job-failure.ts";
-import { runJobTurn } from "./job-turn.ts";
 import { ATTEMPT_JOB, type AttemptInput, TURN_JOB } from "./job-types.ts";
 import { attemptAt, updateAttempt } from "./progress.ts";
 import type { AttemptStep, ComparisonKey, StoredAttempt, StoredComparison } from "./stored-comparison.ts";
@@ -57,7 +58,7 @@ async function work(
   let comparison = await store.read(input);
   const attempt = attemptAt(comparison?.progress, input);
   if (comparison === null || attempt === undefined) return {};
-  const call = await callFor(parts, input, attempt.step.requester, session);
+  const call = await memberCall(parts, session, attempt.step.requester, input.comparisonId);
   const files = await parts.files();
   if (attempt.state === "starting") {
     await sessions.forker.whenCloned(call);
@@ -98,7 +99,7 @@ async function fork(parts: ComparisonParts, origin: SessionRuntime, input: Compa
   const isComplete = attempt.fork === "begun" && (await sessions.background.summary(planned).catch(nullIfDeleted)) !== null;
   if (!isComplete) {
     if (attempt.step.isStopped) return;
-    const call = await callFor(parts, input, attempt.step.requester, origin);
+    const call = await memberCall(parts, origin, attempt.step.requester, input.comparisonId);
     await origin.workspace.restoreFolder();
     const seq = progress.seq ?? (await presentSeq(parts, call));
     await origin.workspace.storeFolder();
@@ -146,7 +147,7 @@ async function runAttemptTurn(parts: ComparisonParts, { call, input, task, attem
     async prompt() {
       const attachments = attempt.step.kind === "task" ? await store.attachments(input) : [];
       // The member may have lost their access while the fork was cloned.
-      await callFor(parts, input, attempt.step.requester, call.session);
+      await memberCall(parts, call.session, attempt.step.requester, input.comparisonId);
       return { text: attempt.step.text ?? task.text, ...(attachments.length > 0 && { attachments }) };
     },
     permissions: task.permissions,

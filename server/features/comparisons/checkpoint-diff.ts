@@ -33,6 +33,7 @@ export class CheckpointDiff {
   readonly #git: Git;
   readonly #from: string;
   readonly #to: string;
+  #paths: Promise<TreeChange[]> | undefined;
 
   private constructor(git: Git, from: string, to: string) {
     this.#git = git;
@@ -74,7 +75,8 @@ export class CheckpointDiff {
 
   /** Returns the paths that differ with the IDs of their contents, without detecting renames. */
   paths(): Promise<TreeChange[]> {
-    return changedPaths(this.#git, this.#from, this.#to);
+    this.#paths ??= changedPaths(this.#git, this.#from, this.#to);
+    return this.#paths;
   }
 
   /** Returns a page of the files for a review, and the totals of all. @throws GatewayError INVALID_MESSAGE for a cursor of other checkpoints */
@@ -94,7 +96,7 @@ export class CheckpointDiff {
   /** Returns both texts of some of `files`. Both are empty if `readTexts` leaves one out. */
   async contents(files: readonly DiffPaths[]): Promise<FileChange[]> {
     if (files.length === 0) return [];
-    const changes = new Map((await changedPaths(this.#git, this.#from, this.#to)).map((change) => [change.path, change]));
+    const changes = new Map((await this.paths()).map((change) => [change.path, change]));
     const pairs = files.map(({ path, oldPath }) => ({
       paths: { path, ...(oldPath !== undefined && { oldPath }) },
       ids: [changes.get(oldPath ?? path)?.before?.id, changes.get(path)?.after?.id],

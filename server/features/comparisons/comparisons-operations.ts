@@ -9,6 +9,7 @@ import { listed, pageNewestFirst } from "../../core/request/paging.ts";
 import { created, found, versioned } from "../../core/request/resource.ts";
 import { type EntryDraft, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { requesterOf } from "../../sessions/api/background/member-call.ts";
 import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import { CredentialScopeGuard } from "../../sessions/credential-scope.ts";
 import { sessionArchived } from "../../sessions/errors.ts";
@@ -25,7 +26,7 @@ import { END_JOB } from "./job-types.ts";
 import { cellId, presentComparison, presentRun } from "./present-comparison.ts";
 import { resultsOf } from "./progress.ts";
 import type { EndAttempts } from "./session-jobs.ts";
-import { checkNewComparison, newComparison, requesterOf } from "./start-comparison.ts";
+import { checkNewComparison, newComparison } from "./start-comparison.ts";
 import type { Progress, StoredComparison } from "./stored-comparison.ts";
 
 export interface ComparisonsOptions extends ComparisonParts {

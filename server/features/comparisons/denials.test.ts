@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import type { Member } from "../../core/request/membership.ts";
 import { expectNeeds, memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
+import { memberCall } from "../../sessions/api/background/member-call.ts";
 import { Approvers } from "../../sessions/approvers.ts";
 import { openTestSessions } from "../../sessions/testing/test-sessions.ts";
-import { callFor } from "./comparison-parts.ts";
 import { ComparisonsOperations } from "./comparisons-operations.ts";
 
 /** Returns the operations on a comparison whose attempt has ended. Only owners approve requests. */
@@ -32,7 +32,7 @@ async function prepared(permissions: "ask" | "allow", role = "member") {
 test("each later step of a comparison needs session:write", async () => {
   const { session } = await prepared("ask");
   const step = (member: Member) =>
-    callFor(stub({ members: { current: async () => member } }), stub({}), { userId: "bob", isAutomatic: false }, session);
+    memberCall(stub({ members: { current: async () => member } }), session, { userId: "bob", isAutomatic: false }, "comparison");
   await expectNeeds(["session:write"], step);
   session.record.visibility = "private";
   expect(await outcomeOf(() => step(memberWithout()))).toMatch(/^SESSION_NOT_FOUND/);

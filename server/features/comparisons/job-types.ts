@@ -1,5 +1,5 @@
 import type { JobType } from "../../core/jobs/job.ts";
-import type { Requester } from "./stored-comparison.ts";
+import type { Requester } from "../../sessions/api/background/member-call.ts";
 
 export interface ComparisonInput {
   readonly comparisonId: string;

@@ -3,8 +3,9 @@ import { untilAborted } from "../../../packages/async/timeout.ts";
 import type { JobDefinition } from "../../core/jobs/job.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
+import { memberCall } from "../../sessions/api/background/member-call.ts";
 import { openTurnsOf, stopTurn } from "../../sessions/runtime/stop-turns.ts";
-import { type ComparisonParts, callFor } from "./comparison-parts.ts";
+import type { ComparisonParts } from "./comparison-parts.ts";
 import { ANNOUNCE_JOB, type ComparisonInput, END_JOB, type EndInput, SHORT_JOB } from "./job-types.ts";
 import type { ComparisonKey } from "./stored-comparison.ts";
 
@@ -21,7 +22,7 @@ export function attemptEnds(parts: ComparisonParts): EndAttempts {
     await Promise.all(turns.map(({ turnId }) => stopTurn(session, turnId, requester.userId)));
     if (!archives) return null;
     await untilAborted(session.whenNoTurnRuns(), signal);
-    const call = await callFor(parts, input, requester, session);
+    const call = await memberCall(parts, session, requester, input.comparisonId);
     await archiving.run(sessionId, () => sessions.sessions.archiveSession({ type: "archive_session", sessionId }, call));
     return null;
   });

@@ -1,15 +1,11 @@
 import { randomUUID } from "node:crypto";
 import type { NewAttempt, NewComparison } from "../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
-import type { Membership } from "../../core/request/membership.ts";
+import { requesterOf } from "../../sessions/api/background/member-call.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { promptTitle } from "../../sessions/session-naming.ts";
 import type { ComparisonParts } from "./comparison-parts.ts";
-import type { Requester, StoredAttempt, StoredComparison, TestSettings } from "./stored-comparison.ts";
-
-export function requesterOf({ userId, key }: Membership): Requester {
-  return { userId, isAutomatic: key !== null };
-}
+import type { StoredAttempt, StoredComparison, TestSettings } from "./stored-comparison.ts";
 
 /** Rejects a request for which a fork or its turn would be rejected, before anything is created. @throws GatewayError */
 export async function checkNewComparison(

@@ -1,4 +1,5 @@
 import type { Attempt, Comparison, NewComparison, TestRun } from "../../../generated/gateway/types.ts";
+import type { Requester } from "../../sessions/api/background/member-call.ts";
 
 /** Name of the code and the tests from which the attempts begin. Those of an attempt are named by its session ID. */
 export const BASE = "base";
@@ -6,13 +7,6 @@ export const BASE = "base";
 export interface ComparisonKey {
   readonly tenantId: string;
   readonly comparisonId: string;
-}
-
-/** The member on whose behalf a job forks, prompts or archives. */
-export interface Requester {
-  readonly userId: string;
-  /** True for an API key, which cannot use personal credentials. */
-  readonly isAutomatic: boolean;
 }
 
 /** The test settings of the repository at the start of a round. */

@@ -2,11 +2,12 @@ import { untilAborted } from "../../../packages/async/timeout.ts";
 import type { JobContext, JobDefinition } from "../../core/jobs/job.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
+import { costOf, runJobTurn } from "../../sessions/api/background/job-turn.ts";
+import { memberCall } from "../../sessions/api/background/member-call.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { stopTurns } from "../../sessions/runtime/stop-turns.ts";
-import { abortUnless, callFor } from "../comparisons/comparison-parts.ts";
+import { abortUnless } from "../comparisons/comparison-parts.ts";
 import { lastingFailure } from "../comparisons/job-failure.ts";
-import { costOf, runJobTurn } from "../comparisons/job-turn.ts";
 import { COMMAND_JOB, SHORT_JOB, TURN_JOB } from "../comparisons/job-types.ts";
 import { onTestWorker } from "../comparisons/test-worker.ts";
 import { ANNOUNCE_JOB, ASK_JOB, FIX_JOB, type StepInput, TEST_JOB } from "./review-store.ts";
@@ -31,7 +32,9 @@ export function askJob(parts: ReviewParts): JobDefinition<StepInput> {
     await stopTurns(reviewer, () => true);
     await untilAborted(reviewer.whenNoTurnRuns(), signal);
     // The member may have lost their access.
-    const call = await callFor(parts, step, { userId: reviewer.record.createdBy, isAutomatic: true }, reviewer).catch(() => null);
+    const call = await memberCall(parts, reviewer, { userId: reviewer.record.createdBy, isAutomatic: true }, step.reviewId).catch(
+      () => null,
+    );
     if (call === null) reviewer.closeIdleAgent();
     else await sessions.archiveSession({ type: "archive_session", sessionId: step.sessionId }, call);
     return null;
@@ -133,7 +136,7 @@ async function runFix(parts: ReviewParts, author: SessionRuntime, step: Step, si
   const review = await store.read(step);
   if (review?.step !== step.step) return;
   const { state, error, usage, end } = await runJobTurn(parts, {
-    call: await callFor(parts, step, review.requester, author),
+    call: await memberCall(parts, author, review.requester, step.reviewId),
     id: `${review.id}.${step.step}`,
     prompt: async (isRepeated) => {
       if (review.prompt !== undefined) return { text: review.prompt };

@@ -40,7 +40,7 @@ const JOBS: Partial<Record<ReviewState, JobType<StepInput>>> = {
 const RECENT_REVIEWS = 20;
 
 /** Returns further statements of the transaction that stores a review. */
-export type AlsoStore = (changed: StoredReview) => readonly Statement[] | Promise<readonly Statement[]>;
+export type AlsoStore = (changed: StoredReview) => readonly Statement[];
 
 /** Stores reviews. Each change is committed together with the jobs that follow from it. */
 export class ReviewStore {
@@ -106,11 +106,7 @@ export class ReviewStore {
       const after = { ...edited, updatedAt: now(), version: before.version + 1 };
       const sql = "UPDATE reviews SET reviewer_session_id = ?, state = ?, step = ?, version = ?, document = ? WHERE id = ? AND version = ?";
       const update = { sql, params: [...valuesOf(after), before.version], expectChanges: 1 };
-      await storage.transact({ kind: "registry", tenantId: key.tenantId }, [
-        update,
-        ...(await also(after)),
-        ...consequences(before, after),
-      ]);
+      await storage.transact({ kind: "registry", tenantId: key.tenantId }, [update, ...also(after), ...consequences(before, after)]);
       return after;
     };
     return this.#changes.run(key.reviewId, () => retryOnConflict(change));

@@ -8,12 +8,12 @@ import { safeMessage } from "../../core/security/error-message.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { codePointCount, shortened } from "../../core/util/text.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
+import { costOf, runJobTurn } from "../../sessions/api/background/job-turn.ts";
+import { memberCall } from "../../sessions/api/background/member-call.ts";
 import { upToDateQuery } from "../../sessions/history/history.ts";
 import { readLastMessage } from "../../sessions/history/turn-report.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { CheckpointDiff } from "../comparisons/checkpoint-diff.ts";
-import { callFor } from "../comparisons/comparison-parts.ts";
-import { costOf, runJobTurn } from "../comparisons/job-turn.ts";
 import { testPathMatcher } from "../comparisons/verdicts/test-paths.ts";
 import { correctionPrompt, promptWithSchema } from "../turn-calls/output/prompts.ts";
 import type { StepInput } from "./review-store.ts";
@@ -30,7 +30,7 @@ export async function forkReviewer(parts: ReviewParts, author: SessionRuntime, k
   const { agentType, settings, restrictions, work, isForked } = review;
   let sessionId = review.reviewerSessionId;
   if (sessionId === undefined || !(isForked || (await sessions.background.summary({ ...key, sessionId }).catch(nullIfDeleted)))) {
-    const call = await callFor(parts, key, review.requester, author);
+    const call = await memberCall(parts, author, review.requester, key.reviewId);
     await author.workspace.restoreFolder();
     // An incomplete fork has been deleted, and the ID of a deleted session cannot be used again.
     sessionId = randomUUID();
@@ -62,7 +62,7 @@ export async function askReviewer(
   for (let correction = 0; correction <= MAX_CORRECTIONS; correction++) {
     const turn = await runJobTurn(parts, {
       ...{ usage, signal, permissions: review.permissions, maxCost: review.allowance.cost },
-      call: await callFor(parts, key, review.requester, reviewer),
+      call: await memberCall(parts, reviewer, review.requester, key.reviewId),
       id: `${review.id}.${key.step}.${correction}`,
       prompt: async () => ({ text }),
       isStopped: async () => !(await store.isAt(key)),

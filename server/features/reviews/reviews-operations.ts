@@ -1,13 +1,13 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import { hashVersion } from "../../core/request/etag.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
-import { listed, pageNewestFirst } from "../../core/request/paging.ts";
+import { pageNewestFirst } from "../../core/request/paging.ts";
 import { created, found, versioned } from "../../core/request/resource.ts";
 import { journalEntry } from "../../core/storage/journal-entry.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
+import { requesterOf } from "../../sessions/api/background/member-call.ts";
 import { noRepository, reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
-import { requesterOf } from "../comparisons/start-comparison.ts";
 import { aboutReview } from "./review-store.ts";
 import { fixPrompt } from "./review-texts.ts";
 import type { ReviewParts, Reviews } from "./reviews.ts";
@@ -51,12 +51,14 @@ export class ReviewsOperations implements rest.ReviewsOperations<SessionCall> {
 
   async list({ sessionId, ...request }: rest.ReviewsListInput, { session, membership }: SessionCall) {
     const page = await pageNewestFirst(request, (before, limit) => this.#parts.store.list(membership.tenantId, sessionId, before, limit));
-    return listed(page, (review) => this.#reviews.present(session, review));
+    // Most sessions have no reviews, and the presenter reads the whole log.
+    const items = page.items.length === 0 ? [] : page.items.map(await this.#reviews.presenter(session));
+    return { status: 200, body: { items, nextCursor: page.nextCursor } } as const;
   }
 
   async read({ reviewId }: rest.ReviewsReadInput, call: SessionCall) {
     const review = await this.#find(reviewId, call);
-    const view = await this.#reviews.present(call.session, review);
+    const view = (await this.#reviews.presenter(call.session))(review);
     return versioned(`${review.version}.${hashVersion(view)}`, view);
   }
 
@@ -118,10 +120,11 @@ export class ReviewsOperations implements rest.ReviewsOperations<SessionCall> {
     type: `review.${"sent" | "changed" | "retested" | "stopped"}`,
     edit: (review: StoredReview) => void,
   ) {
-    const respond = async (review: StoredReview) => ({ status: 200, body: await this.#reviews.present(call.session, review) }) as const;
-    const changed = await this.#parts.store.change({ tenantId: call.membership.tenantId, reviewId: before.id }, edit, async (after) => [
+    const present = await this.#reviews.presenter(call.session);
+    const respond = (review: StoredReview) => ({ status: 200, body: present(review) }) as const;
+    const changed = await this.#parts.store.change({ tenantId: call.membership.tenantId, reviewId: before.id }, edit, (after) => [
       journalEntry(call.actor, { type, ...aboutReview(after), before: auditedState(before), after: auditedState(after) }),
-      ...call.keepAnswer(await respond(after)),
+      ...call.keepAnswer(respond(after)),
     ]);
     return respond(found(changed, "review"));
   }

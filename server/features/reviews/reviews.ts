@@ -115,7 +115,7 @@ export class Reviews {
       };
       if (failure !== undefined) interrupt(review, failure);
       const entry = journalEntry(call.actor, { type: "review.created", ...aboutReview(review), after: { agentType } });
-      await store.insert(membership.tenantId, review, [entry, ...(await also(review))]);
+      await store.insert(membership.tenantId, review, [entry, ...also(review)]);
       return review;
     });
   }
@@ -128,12 +128,16 @@ export class Reviews {
     });
   }
 
-  async present(session: SessionRuntime, stored: StoredReview): Promise<Review> {
+  /** Returns a function that presents reviews of a session, as its log is now. */
+  async presenter(session: SessionRuntime): Promise<(stored: StoredReview) => Review> {
     const { sessions, checkpoints } = this.#parts;
-    const [review, rewound] = [structuredClone(stored), await sessions.history.rewound(session)];
-    forgetRewound(review, rewound);
-    const { checkpoint, seq } = review.fix === undefined || isRewound(review.fix.seq, rewound) ? review.work : review.fix;
-    return presentReview(review, isRewound(seq, rewound) || (await checkpoints.hasChangedSince(session, checkpoint)));
+    const [rewound, outdated] = await Promise.all([sessions.history.rewound(session), checkpoints.outdated(session)]);
+    return (stored) => {
+      const review = structuredClone(stored);
+      forgetRewound(review, rewound);
+      const { checkpoint, seq } = review.fix === undefined || isRewound(review.fix.seq, rewound) ? review.work : review.fix;
+      return presentReview(review, isRewound(seq, rewound) || outdated.has(checkpoint));
+    };
   }
 
   /** Returns the section with the findings of a session for the description of its pull request; empty if there are none. */
@@ -219,9 +223,12 @@ export class Reviews {
   }
 }
 
+let schema: string | undefined;
+
 /** Returns the JSON Schema of a reviewer's answer, in one line. */
 export async function answerSchema(): Promise<string> {
-  return JSON.stringify(JSON.parse(await readFile(new URL("ReviewerAnswer.json", SCHEMAS), "utf8")));
+  schema ??= JSON.stringify(JSON.parse(await readFile(new URL("ReviewerAnswer.json", SCHEMAS), "utf8")));
+  return schema;
 }
 
 function restrictionsFor(record: SessionRecord): SessionRestrictions {

@@ -10,9 +10,10 @@ import type {
 } from "../../../generated/gateway/types.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { isoTime } from "../../core/util/text.ts";
+import type { Requester } from "../../sessions/api/background/member-call.ts";
 import type { LogRange } from "../../sessions/history/history.ts";
 import type { TestFile } from "../comparisons/runs/test-run.ts";
-import type { Requester, TestSettings } from "../comparisons/stored-comparison.ts";
+import type { TestSettings } from "../comparisons/stored-comparison.ts";
 
 export interface ReviewKey {
   readonly tenantId: string;

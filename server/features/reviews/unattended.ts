@@ -1,3 +1,4 @@
+import { memberCall } from "../../sessions/api/background/member-call.ts";
 import { lacksFiles } from "../../sessions/errors.ts";
 /* Reviews that a repository or an automation starts. */
 
@@ -12,6 +13,7 @@ import { subscriberLookup } from "../../core/jobs/routine-entries.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
+import { costOf, isJobTurn } from "../../sessions/api/background/job-turn.ts";
 import { sessionMadePrivate, sessionNotFound } from "../../sessions/errors.ts";
 import { upToDateQuery } from "../../sessions/history/history.ts";
 import { readTurnOrigin } from "../../sessions/history/prompts.ts";
@@ -20,8 +22,6 @@ import { isReviewer, isUnattended } from "../../sessions/session-kinds.ts";
 import { readSessions } from "../../sessions/session-store.ts";
 import { NOTHING } from "../automations/answer.ts";
 import type { ReviewRun } from "../automations/turns/agent-turns.ts";
-import { callFor } from "../comparisons/comparison-parts.ts";
-import { costOf, isJobTurn } from "../comparisons/job-turn.ts";
 import { SHORT_JOB } from "../comparisons/job-types.ts";
 import { AUTOMATIC_JOB, type AutomaticInput, aboutReview } from "./review-store.ts";
 import { reviewReport } from "./review-texts.ts";
@@ -107,7 +107,7 @@ async function startAutomatically(
   }
   // Unless the session is shared, only its creator has directed it, with their own keys.
   const requester = { userId: origin.userId ?? record.createdBy, isAutomatic: record.credentialScope === "shared" };
-  await reviews.start(await callFor(parts, input, requester, session), { id: reviewId, agentType, allowance });
+  await reviews.start(await memberCall(parts, session, requester, input.reviewId), { id: reviewId, agentType, allowance });
   return "done";
 }
 
@@ -117,7 +117,7 @@ export function reviewRuns(parts: ReviewParts, reviews: Reviews): ReviewRun {
   const start = sessions.owners.define<ReviewKey & { userId: string; request: NewReview & { task: string } }, boolean>(
     "review.run",
     async (session, { userId, request, ...key }) => {
-      const call = await callFor(parts, key, { userId, isAutomatic: true }, session);
+      const call = await memberCall(parts, session, { userId, isAutomatic: true }, key.reviewId);
       await sessions.forker.whenCloned(call);
       const { source, agentType } = session.record;
       if (source?.state === "failed") throw new GatewayError("INVALID_STATE", source.message ?? "Cloning the repository has failed.");

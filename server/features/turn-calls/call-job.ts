@@ -1,13 +1,13 @@
 import { type JobDefinition, JobError, LaterError } from "../../core/jobs/job.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Queue } from "../../core/util/queues.ts";
+import { memberCall } from "../../sessions/api/background/member-call.ts";
 import type { SessionsService } from "../../sessions/api/sessions-service.ts";
 import type { OwnerCalls } from "../../sessions/directory/owner-calls.ts";
 import { unlessDeleted } from "../../sessions/errors.ts";
 import { hasOtherTurns, hasTurn, upToDateQuery } from "../../sessions/history/history.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { isOpenTurn, openTurnsOf } from "../../sessions/runtime/stop-turns.ts";
-import { memberCall } from "./member-call.ts";
 import { CALL_JOB, type StoredCall } from "./stored-call.ts";
 import { isOutcome, nullIfDenied, TurnCall, type TurnCallOptions } from "./turn-call.ts";
 
@@ -60,8 +60,7 @@ async function wasAccepted({ storage }: CallJobOptions, session: SessionRuntime,
 
 /** Deletes the session of a call whose gateway was killed before it accepted the turn, unless somebody has used it since. */
 async function deleteUnused(options: CallJobOptions, session: SessionRuntime, { sessionId, turnId, userId }: StoredCall): Promise<void> {
-  const creator = { tenantId: session.log.tenantId, userId, isAutomatic: true, correlationId: turnId };
-  const call = await memberCall(options, creator, session).catch(nullIfDenied);
+  const call = await memberCall(options, session, { userId, isAutomatic: true }, turnId).catch(nullIfDenied);
   const wasUsed = session.log.lastSeq > 0 && (await hasOtherTurns(await upToDateQuery(options.storage, sessionId), turnId));
   if (call === null || wasUsed || openTurnsOf(session).length > 0 || session.deletion !== null) return;
   await options.sessions.deleteSession({ type: "delete_session", sessionId }, call);

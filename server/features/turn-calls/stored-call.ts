@@ -2,7 +2,7 @@ import type { TurnRequest } from "../../../generated/gateway/types.ts";
 import { addJob, removeWaitingJob } from "../../core/jobs/add-job.ts";
 import type { JobType } from "../../core/jobs/job.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import type { RequestPolicy } from "./request-policy.ts";
+import type { RequestPolicy } from "../../sessions/api/background/request-policy.ts";
 import type { CallStart } from "./turn-result.ts";
 
 /** The fields of a request that matter once its turn is accepted, and its caller. */

@@ -3,6 +3,9 @@ import { startTimeout } from "../../../packages/async/timeout.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { ApiKeyDirectory } from "../../identity/people/api-keys/api-key-directory.ts";
+import { type MemberCallParts, memberCall } from "../../sessions/api/background/member-call.ts";
+import { answerRequests } from "../../sessions/api/background/request-policy.ts";
+import { findTurn, type SupervisorParts, TurnSupervisor } from "../../sessions/api/background/turn-supervisor.ts";
 import type { OwnerCalls } from "../../sessions/directory/owner-calls.ts";
 import { unlessDeleted } from "../../sessions/errors.ts";
 import { isRewound, upToDateQuery } from "../../sessions/history/history.ts";
@@ -10,13 +13,10 @@ import { readTurnReport, type TurnReport } from "../../sessions/history/turn-rep
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { isOpenTurn } from "../../sessions/runtime/stop-turns.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
-import { type MemberCallParts, memberCall } from "./member-call.ts";
 import { errorMessage, type OutputChecker } from "./output/output-checker.ts";
 import { correctionPrompt } from "./output/prompts.ts";
-import { answerRequests } from "./request-policy.ts";
 import { addCallJob, type StoredCall } from "./stored-call.ts";
 import { turnResult } from "./turn-result.ts";
-import { type SupervisorParts, TurnSupervisor } from "./turn-supervisor.ts";
 
 export interface TurnCallOptions extends SupervisorParts, MemberCallParts, Pick<ModuleContext, "now"> {
   readonly owners: Pick<OwnerCalls, "whileOwned">;
@@ -91,7 +91,7 @@ export class TurnCall {
       if (end.stopReason === "refusal") throw new GatewayError("OUTPUT_INVALID", "The agent declined to answer.");
       if (corrections === maxCorrections) throw invalidOutput(corrections, checked.problems);
       const correction = { clientTurnId: `${turnId}.${corrections + 1}`, text: correctionPrompt(checked.problems, schema) };
-      const earlier = await supervisor.find(correction.clientTurnId);
+      const earlier = await findTurn(storage, this.#session, correction.clientTurnId);
       this.#turnId = earlier ?? (await supervisor.begin(await this.#prepareCorrection(interrupted), correction));
     }
   }
@@ -128,7 +128,7 @@ export class TurnCall {
     if (keyId !== null && !(await this.#options.apiKeys.permissionsOf({ tenantId, userId, keyId })).includes("session:write")) {
       throw new GatewayError("FORBIDDEN", "The API key of the call can no longer run turns.");
     }
-    return memberCall(this.#options, { tenantId, userId, isAutomatic: keyId !== null, correlationId: turnId }, this.#session);
+    return memberCall(this.#options, this.#session, { userId, isAutomatic: keyId !== null }, turnId);
   }
 
   /** @param time Unix milliseconds */

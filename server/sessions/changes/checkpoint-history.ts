@@ -62,8 +62,13 @@ export class CheckpointHistory {
 
   /** Whether the newest checkpoint has other working files than an earlier one. */
   async hasChangedSince(session: CheckpointedSession, id: string): Promise<boolean> {
+    return (await this.outdated(session)).has(id);
+  }
+
+  /** Returns the checkpoints with other working files than the newest one. */
+  async outdated(session: CheckpointedSession): Promise<Set<string>> {
     const rows = await this.#query<{ checkpoint: string; tree: string }>(session, TREES, []);
-    return rows.some(({ checkpoint, tree }) => checkpoint === id && tree !== rows.at(-1)?.tree);
+    return new Set(rows.filter(({ tree }) => tree !== rows.at(-1)?.tree).map(({ checkpoint }) => checkpoint));
   }
 
   /** Returns the commits that users have made. */

@@ -1,8 +1,8 @@
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { type BackgroundSessions, nullIfDeleted } from "../../../sessions/api/background/background-sessions.ts";
+import type { AgentTurnResult } from "../../../sessions/api/background/turn-outcome.ts";
 import type { StepStore } from "../steps/step-store.ts";
 import type { AgentTurn, AgentTurns } from "../turns/agent-turns.ts";
-import type { AgentTurnResult } from "../turns/turn-outcome.ts";
 
 export interface RunAgentsOptions extends Pick<ModuleContext, "logger"> {
   readonly agents: Pick<AgentTurns, "run" | "open">;

@@ -9,6 +9,7 @@ import type { Member } from "../../../core/request/membership.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { fromScaled, toScaled } from "../../../core/util/money.ts";
 import { excerpt, shortened } from "../../../core/util/text.ts";
+import type { AgentTurnResult } from "../../../sessions/api/background/turn-outcome.ts";
 import { EMPTY_PROMPT, reportedPrompt } from "../answer.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
 import { stepAgent } from "../automation.ts";
@@ -17,7 +18,6 @@ import { askForDecision, withdrawQuestions } from "../run-notices.ts";
 import { type RunEnd, resumeRun, suspendRun } from "../run-store.ts";
 import { renderTemplate } from "../template.ts";
 import type { AgentTurns } from "../turns/agent-turns.ts";
-import type { AgentTurnResult } from "../turns/turn-outcome.ts";
 import type { Decisions } from "./decisions.ts";
 import { planRun } from "./plan.ts";
 import {

@@ -8,15 +8,16 @@ import type { Statement } from "../../../core/storage/requests.ts";
 import { type Peer, Unreachable } from "../../../core/util/gateways.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
 import { type BackgroundSessions, nullIfDeleted, requireMember } from "../../../sessions/api/background/background-sessions.ts";
+import type { AgentTurnResult } from "../../../sessions/api/background/turn-outcome.ts";
+import { needsRestart } from "../../../sessions/api/background/turn-outcome.ts";
 import type { SessionsService } from "../../../sessions/api/sessions-service.ts";
 import type { OwnerCalls, SessionKey } from "../../../sessions/directory/owner-calls.ts";
 import type { Subscriber } from "../../../sessions/log/broadcaster.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { type LocalTurn, type LocalTurnOptions, runLocalTurn } from "./local-turn.ts";
-import type { AgentTurnResult } from "./turn-outcome.ts";
 
-/** Topic of the news about those credits. */
+/** Topic of the news about the credits that a turn has cost so far. */
 const SPENT_TOPIC = "turn.spent";
 
 export interface AgentTurnsOptions extends RemoteTurnsOptions {
@@ -49,9 +50,6 @@ export type ReviewRun = (
   report: AutomationReport,
 ) => Promise<Omit<AgentTurnResult, "sessionId" | "turnId">>;
 
-/** Number of times that a turn is started if the gateway is restarted while it runs. */
-const MAX_TURN_STARTS = 3;
-
 /** Runs turns for members who are not connected, and waits for their end, on whichever gateway their sessions are. */
 export class AgentTurns {
   readonly #options: AgentTurnsOptions;
@@ -78,8 +76,7 @@ export class AgentTurns {
     for (let attempt = 1; ; attempt++) {
       const clientTurnId = attempt === 1 ? turn.clientTurnId : `${turn.clientTurnId}.${attempt}`;
       const result = await this.#runOnce(sessionId, { ...turn, ...terms, clientTurnId });
-      const isInterrupted = result.error?.code === "GATEWAY_RESTARTED" || result.error?.code === "SHUTTING_DOWN";
-      if (!isInterrupted || attempt === MAX_TURN_STARTS) return result;
+      if (!needsRestart(result, attempt)) return result;
     }
   }
 

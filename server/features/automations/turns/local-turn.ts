@@ -1,12 +1,15 @@
 import type { SessionRestrictions, SettingValues } from "../../../../generated/gateway/types.ts";
+import { toMicros } from "../../../billing/credits.ts";
 import { LaterError } from "../../../core/jobs/job.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { Call } from "../../../core/request/call.ts";
 import type { Member } from "../../../core/request/membership.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import { toScaled } from "../../../core/util/money.ts";
 import { currentSettings } from "../../../sessions/agent/settings/chosen-settings.ts";
+import type { RequestPolicy } from "../../../sessions/api/background/request-policy.ts";
+import { type AgentTurnResult, turnOutcome } from "../../../sessions/api/background/turn-outcome.ts";
+import { runSupervised, type SupervisorParts } from "../../../sessions/api/background/turn-supervisor.ts";
 import { sessionMadePrivate } from "../../../sessions/errors.ts";
 import { upToDateQuery } from "../../../sessions/history/history.ts";
 import { readLastMessage } from "../../../sessions/history/turn-report.ts";
@@ -14,9 +17,6 @@ import type { Subscriber } from "../../../sessions/log/broadcaster.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import { readFailedPush } from "../../repositories/remotes/session-pushes.ts";
-import { answerRequests, type RequestPolicy } from "../../turn-calls/request-policy.ts";
-import { type SupervisorParts, TurnSupervisor } from "../../turn-calls/turn-supervisor.ts";
-import { type AgentTurnResult, turnOutcome } from "./turn-outcome.ts";
 
 export type LocalTurnOptions = SupervisorParts & Pick<ModuleContext, "logger">;
 
@@ -54,47 +54,45 @@ export interface LocalTurn {
   readonly signal: AbortSignal;
 }
 
-/** Number of decimal places of credits. */
-const CREDIT_DECIMALS = 6;
-
 /** Runs a turn in a session that this gateway owns, and waits for its end. Throws like `AgentTurns.run`. */
 export async function runLocalTurn(options: LocalTurnOptions, session: SessionRuntime, turn: LocalTurn): Promise<AgentTurnResult> {
   const { storage } = options;
-  const { signal, maxCost } = turn;
+  const { owner: membership, correlationId, clientTurnId, terms, assignment, signal, maxCost, onSpent } = turn;
   const sessionId = session.record.id;
-  const overspent = new AbortController();
-  const limit = maxCost === null ? null : toScaled(maxCost, CREDIT_DECIMALS);
-  const onSpent = (credits: string) => {
-    turn.onSpent?.(credits);
-    if (limit !== null && toScaled(credits, CREDIT_DECIMALS) > limit) overspent.abort();
-  };
-  const { owner: membership, correlationId, terms } = turn;
   const call = Call.forMember<SessionRuntime, Subscriber>({ membership, session, correlationId, logger: () => options.logger });
   const later = new AbortController();
   const onAbort = () => signal.reason instanceof LaterError && later.abort(signal.reason);
   signal.addEventListener("abort", onAbort);
   onAbort();
-  const supervisor = new TurnSupervisor(options, session);
-  try {
-    const turnId = await beginTurn(options, supervisor, call, turn);
-    const onChange = () => terms && answerRequests(call, turnId, terms.requests);
-    const stop = AbortSignal.any([signal, overspent.signal]);
-    const end = await supervisor.end({ turnId, userId: membership.userId, stop, interrupted: later.signal, onChange, onSpent });
-    const ended = turnOutcome(end);
-    if (ended.outcome !== "stopped" && session.record.visibility === "private" && !turn.isPrivate) {
-      const { code, message } = sessionMadePrivate();
-      return { sessionId, turnId, ...ended, outcome: "failed", text: "", error: { code, message } };
-    }
-    const text = ended.outcome === "completed" ? await readLastMessage(await upToDateQuery(storage, sessionId), end) : "";
-    const result = { sessionId, turnId, ...ended, text };
-    if (result.outcome === "completed") return terms?.failsWithPush ? await withPushOutcome(options, result) : result;
-    if (!overspent.signal.aborted) return result;
-    const message = `The agent was stopped because it exceeded the limit of ${maxCost} credits.`;
-    return { ...result, outcome: "failed", error: { code: "BUDGET_EXCEEDED", message } };
-  } finally {
-    signal.removeEventListener("abort", onAbort);
-    supervisor.close();
+  const { end, isOverspent } = await runSupervised(options, call, {
+    clientTurnId,
+    async prompt() {
+      await restoreSettings(call, terms?.settings ?? {});
+      return { text: turn.prompt };
+    },
+    async onAccepted(turnId) {
+      if (assignment === undefined) return;
+      const statement = { sql: assignment.sql, params: [sessionId, turnId, ...assignment.params] };
+      await storage.transact({ kind: "registry", tenantId: membership.tenantId }, [statement]);
+    },
+    policy: terms?.requests,
+    maxCost: maxCost === null ? Number.POSITIVE_INFINITY : toMicros(maxCost),
+    stop: signal,
+    interrupted: later.signal,
+    onSpent,
+  }).finally(() => signal.removeEventListener("abort", onAbort));
+  const { turnId } = end;
+  const ended = turnOutcome(end);
+  if (ended.outcome !== "stopped" && session.record.visibility === "private" && !turn.isPrivate) {
+    const { code, message } = sessionMadePrivate();
+    return { sessionId, turnId, ...ended, outcome: "failed", text: "", error: { code, message } };
   }
+  const text = ended.outcome === "completed" ? await readLastMessage(await upToDateQuery(storage, sessionId), end) : "";
+  const result = { sessionId, turnId, ...ended, text };
+  if (result.outcome === "completed") return terms?.failsWithPush ? await withPushOutcome(options, result) : result;
+  if (!isOverspent) return result;
+  const message = `The agent was stopped because it exceeded the limit of ${maxCost} credits.`;
+  return { ...result, outcome: "failed", error: { code: "BUDGET_EXCEEDED", message } };
 }
 
 /** Returns a complete turn as failed if a push of its agent has failed, whatever the agent has answered. */
@@ -105,25 +103,16 @@ async function withPushOutcome({ storage }: LocalTurnOptions, result: AgentTurnR
   return { ...result, outcome: "failed", error: { code: "OUTPUT_INVALID", message } };
 }
 
-async function beginTurn({ storage }: LocalTurnOptions, supervisor: TurnSupervisor, call: SessionCall, turn: LocalTurn): Promise<string> {
-  const { owner, prompt, clientTurnId, assignment, terms: { settings } = { settings: {} } } = turn;
-  if (Object.keys(settings).length > 0 && (await supervisor.find(clientTurnId)) === undefined) {
-    await call.session.scope.admit(call);
-    await restoreSettings(call.session, settings, owner.userId);
-  }
-  return supervisor.begin(call, { text: prompt, clientTurnId }, async (turnId) => {
-    if (assignment === undefined) return;
-    const statement = { sql: assignment.sql, params: [call.session.record.id, turnId, ...assignment.params] };
-    await storage.transact({ kind: "registry", tenantId: owner.tenantId }, [statement]);
-  });
-}
-
 /**
  * Gives a session that continues the settings of its next turn. An earlier step, a person or the agent may have chosen others.
  *
  * @throws GatewayError as `AgentControl.changeSettings`
  */
-async function restoreSettings(session: SessionRuntime, { modeId, options = {} }: SettingValues, userId: string): Promise<void> {
+async function restoreSettings(call: SessionCall, { modeId, options = {} }: SettingValues): Promise<void> {
+  if (modeId === undefined && Object.keys(options).length === 0) return;
+  const { session } = call;
+  const { userId } = call.membership;
+  await session.scope.admit(call);
   await session.lastSettings.load();
   const differs = (optionId: string | null, value: unknown) => currentSettings(session.lastSettings.current).get(optionId)?.value !== value;
   // The model is the first, because it determines which other options exist.

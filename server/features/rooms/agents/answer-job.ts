@@ -12,9 +12,9 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Member } from "../../../core/request/membership.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
+import type { AgentTurnResult } from "../../../sessions/api/background/turn-outcome.ts";
 import { hasNothingToReport } from "../../automations/answer.ts";
 import type { AgentTurns } from "../../automations/turns/agent-turns.ts";
-import type { AgentTurnResult } from "../../automations/turns/turn-outcome.ts";
 import { type AgentEvent, answerData } from "./agent-events.ts";
 import { AGENT_SENDER_PREFIX, FAILED_EVENT } from "./agent-names.ts";
 import {

@@ -1,16 +1,16 @@
-import type { NewTurn, TurnUsage } from "../../../generated/gateway/types.ts";
-import { toMicros } from "../../billing/credits.ts";
-import { readTurnDuration, type TurnEnd, upToDateQuery } from "../../sessions/history/history.ts";
-import type { SessionCall } from "../../sessions/session-call.ts";
-import { type AgentTurnResult, turnOutcome } from "../automations/turns/turn-outcome.ts";
-import { answerByPolicy, answerRequests, type RequestPolicy } from "../turn-calls/request-policy.ts";
-import { addUsage } from "../turn-calls/turn-result.ts";
-import { TurnSupervisor } from "../turn-calls/turn-supervisor.ts";
-import type { JobParts } from "./comparison-parts.ts";
+import type { NewTurn, TurnUsage } from "../../../../generated/gateway/types.ts";
+import { toMicros } from "../../../billing/credits.ts";
+import { readTurnDuration, type TurnEnd, upToDateQuery } from "../../history/history.ts";
+import type { SessionCall } from "../../session-call.ts";
+import { answerByPolicy, type RequestPolicy } from "./request-policy.ts";
+import { type AgentTurnResult, addUsage, needsRestart, turnOutcome } from "./turn-outcome.ts";
+import { findTurn, runSupervised, type SupervisorParts } from "./turn-supervisor.ts";
 
-/** Number of times that a turn is started if its agent exits with the gateway. */
-const MAX_TURN_STARTS = 3;
 const CLIENT_TURN_ID = /^[0-9a-f-]{36}(\.\d+){2,}$/;
+
+interface JobTurnParts extends Pick<SupervisorParts, "storage"> {
+  readonly sessions: Omit<SupervisorParts, "storage">;
+}
 
 /** A turn that a comparison or a review runs for a member. */
 export interface JobTurn {
@@ -51,7 +51,7 @@ export function costOf(usage: TurnUsage | undefined): number {
 }
 
 /** Runs a turn to its end, on the owner of its session. A repeated call waits for the same turn. @throws GatewayError */
-export async function runJobTurn(parts: JobParts, turn: JobTurn): Promise<JobTurnResult> {
+export async function runJobTurn(parts: JobTurnParts, turn: JobTurn): Promise<JobTurnResult> {
   const { maxCost = Number.POSITIVE_INFINITY } = turn;
   let [usage, durationMs] = [turn.usage, 0];
   for (let start = 1; ; start++) {
@@ -64,36 +64,20 @@ export async function runJobTurn(parts: JobParts, turn: JobTurn): Promise<JobTur
     const { outcome: state, error } = end === null ? ({ outcome: "stopped", error: null } as const) : turnOutcome(end);
     const totals = { end, durationMs, ...(usage && { usage }) };
     if (state === "stopped" && costOf(usage) >= maxCost) return { ...totals, state: "failed", error: "The cost limit is reached." };
-    const isInterrupted = error?.code === "GATEWAY_RESTARTED" || error?.code === "SHUTTING_DOWN";
-    if (!isInterrupted || start === MAX_TURN_STARTS) return { ...totals, state, ...(error && { error: error.message }) };
+    if (!needsRestart({ error }, start)) return { ...totals, state, ...(error && { error: error.message }) };
   }
 }
 
-async function runOnce({ storage, sessions, logger }: JobParts, turn: JobTurn, start: number, allowance: number): Promise<TurnEnd | null> {
-  const { call, permissions, isStopped, signal } = turn;
-  const { session, membership } = call;
-  const [sessionId, clientTurnId] = [session.record.id, `${turn.id}.${start}`];
+async function runOnce({ storage, sessions }: JobTurnParts, turn: JobTurn, start: number, maxCost: number): Promise<TurnEnd | null> {
+  const { call, permissions, isStopped, signal: interrupted } = turn;
+  const { session } = call;
+  const clientTurnId = `${turn.id}.${start}`;
+  if ((await isStopped()) && (await findTurn(storage, session, clientTurnId)) === undefined) return null;
   const policy = { permissions, questions: permissions === "ask" ? "ask" : "dismiss" } as const;
-  const warn = (error: unknown) => logger.warn({ sessionId, error }, "following the turn of a job failed");
-  const supervisor = new TurnSupervisor({ storage, turns: sessions.turns, broadcaster: sessions.broadcaster }, session);
-  try {
-    const earlier = await supervisor.find(clientTurnId);
-    if (earlier === undefined && (await isStopped())) return null;
-    signal.throwIfAborted();
-    const turnId = earlier ?? (await supervisor.begin(call, { clientTurnId, ...(await turn.prompt(start > 1)) }));
-    const stop = new AbortController();
-    const ending = supervisor.end({
-      ...{ turnId, userId: membership.userId, stop: stop.signal, interrupted: signal },
-      onSpent: (credits) => toMicros(credits) > allowance && stop.abort(),
-      onChange() {
-        answerRequests(call, turnId, policy);
-        turn.onWaiting?.([...session.state.requests.values()].some((request) => answerByPolicy(request, policy) === null)).catch(warn);
-      },
-    });
-    // A stop during the acceptance has found no turn.
-    const [end] = await Promise.all([ending, isStopped().then((wasStopped) => wasStopped && stop.abort())]);
-    return end;
-  } finally {
-    supervisor.close();
-  }
+  const prompt = () => turn.prompt(start > 1);
+  const warn = (error: unknown) => call.logger.warn({ sessionId: session.record.id, error }, "following the turn of a job failed");
+  const onChange = () =>
+    void turn.onWaiting?.([...session.state.requests.values()].some((request) => answerByPolicy(request, policy) === null)).catch(warn);
+  return (await runSupervised({ ...sessions, storage }, call, { clientTurnId, prompt, policy, maxCost, isStopped, interrupted, onChange }))
+    .end;
 }

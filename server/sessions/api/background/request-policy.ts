@@ -1,8 +1,8 @@
-import type { TurnRequest } from "../../../generated/gateway/types.ts";
-import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { SessionCall } from "../../sessions/session-call.ts";
-import type { OpenRequest } from "../../sessions/state/session-state.ts";
+import type { TurnRequest } from "../../../../generated/gateway/types.ts";
+import type { RequestAnswer } from "../../../agents/runtime/turn-outcome.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import type { SessionCall } from "../../session-call.ts";
+import type { OpenRequest } from "../../state/session-state.ts";
 
 export type RequestPolicy = Required<Pick<TurnRequest, "permissions" | "questions">>;
 

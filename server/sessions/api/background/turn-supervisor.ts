@@ -1,0 +1,200 @@
+import type { NewTurn, UsageUpdated } from "../../../../generated/gateway/types.ts";
+import { untilAborted } from "../../../../packages/async/timeout.ts";
+import type { Committed } from "../../../../packages/event-log/event-log.ts";
+import { payloads } from "../../../../packages/event-log/text-frame.ts";
+import { toMicros } from "../../../billing/credits.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import { readTurnEnd, readTurnId, type TurnEnd, upToDateQuery } from "../../history/history.ts";
+import type { Broadcaster, Subscriber } from "../../log/broadcaster.ts";
+import type { SessionRuntime } from "../../runtime/session-runtime.ts";
+import { isOpenTurn, stopTurn } from "../../runtime/stop-turns.ts";
+import type { SessionCall } from "../../session-call.ts";
+import type { TurnsService } from "../turns-service.ts";
+import { answerRequests, type RequestPolicy } from "./request-policy.ts";
+
+const OF_INTEREST = /^\{"type":"(?:turn_complete|turn_stopped|turn_error|usage\.updated)"/;
+const CHANGE = /^\{"type":"(?:permission_requested|question_requested|approval_resolved|question_answered|queue\.updated)"/;
+
+export interface SupervisorParts extends Pick<ModuleContext, "storage"> {
+  readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
+  readonly turns: Pick<TurnsService, "acceptTurn">;
+}
+
+/** The reactions to a turn until it ends. */
+interface Supervision {
+  readonly turnId: string;
+  /** User in whose name the turn is stopped. */
+  readonly userId: string;
+  /** Stops the turn. */
+  readonly stop: AbortSignal;
+  /** Ends the waiting with its reason, and leaves the turn as it is. */
+  readonly interrupted: AbortSignal;
+  /** Called at first, and after each request of the agent, each answer and each change of the queue. */
+  readonly onChange: () => void;
+  /** Receives the credits that the turn has cost so far, whether or not they are charged. */
+  readonly onSpent?: ((credits: string) => void) | undefined;
+}
+
+type Prompt = Pick<NewTurn, "text" | "attachments">;
+
+/** A turn for `runSupervised`. */
+interface SupervisedTurn extends Pick<Supervision, "interrupted" | "onSpent">, Partial<Pick<Supervision, "stop" | "onChange">> {
+  readonly clientTurnId: string;
+  /** Called only if the turn has not been accepted yet. */
+  readonly prompt: () => Promise<Prompt>;
+  /** Runs before the turn begins, and again in a repeated call. */
+  readonly onAccepted?: (turnId: string) => Promise<unknown>;
+  /** Checked once after the start, because a stop during the acceptance has found no turn. */
+  readonly isStopped?: () => Promise<boolean>;
+  /** Undefined if people answer all requests. */
+  readonly policy: RequestPolicy | undefined;
+  /** Millionths of a credit beyond which the turn is stopped. */
+  readonly maxCost: number;
+}
+
+/**
+ * Runs turns without a client, one at a time, on the owner of their session: those of calls, automations, comparisons and reviews. Each
+ * step can be repeated after a restart. It keeps the session in memory until `close`.
+ */
+export class TurnSupervisor implements Subscriber {
+  readonly #parts: SupervisorParts;
+  readonly #session: SessionRuntime;
+  readonly #ends = new Map<string, TurnEnd>();
+  #change = Promise.withResolvers<void>();
+  #isDeleted = false;
+  #current: Supervision | null = null;
+
+  constructor(parts: SupervisorParts, session: SessionRuntime) {
+    this.#parts = parts;
+    this.#session = session;
+    parts.broadcaster.joinLog(session.record.id, this);
+  }
+
+  close(): void {
+    this.#parts.broadcaster.leaveLog(this.#session.record.id, this);
+  }
+
+  /** Starts or queues a turn, unless it exists, and returns its ID. @param onAccepted runs before the turn begins */
+  async begin(
+    call: SessionCall,
+    turn: Prompt & { readonly clientTurnId: string },
+    onAccepted?: (turnId: string) => Promise<unknown>,
+  ): Promise<string> {
+    const message = { type: "run_turn", sessionId: this.#session.record.id, whenBusy: "queue", ...turn } as const;
+    const { turnId } = await this.#parts.turns.acceptTurn(message, call);
+    try {
+      await onAccepted?.(turnId);
+    } finally {
+      call.replied();
+    }
+    return turnId;
+  }
+
+  /** Returns the last event of a turn. @throws GatewayError SESSION_NOT_FOUND */
+  async end(supervision: Supervision): Promise<TurnEnd> {
+    const { turnId, userId, stop, interrupted } = supervision;
+    const session = this.#session;
+    this.#current = supervision;
+    supervision.onChange();
+    const stored = isOpenTurn(session, turnId)
+      ? null
+      : await readTurnEnd(await upToDateQuery(this.#parts.storage, session.record.id), turnId);
+    if (stored !== null) return stored;
+    return this.#nextEnd(turnId, AbortSignal.any([interrupted, stop])).catch(async (error: unknown) => {
+      interrupted.throwIfAborted();
+      if (error !== stop.reason) throw error;
+      await stopTurn(session, turnId, userId);
+      return this.#nextEnd(turnId, interrupted);
+    });
+  }
+
+  deliverEvents({ frames }: Committed): void {
+    for (const json of payloads(frames)) {
+      if (OF_INTEREST.test(json)) this.#apply(JSON.parse(json) as TurnEnd | UsageUpdated);
+      // Not during the delivery, because the callback may append events.
+      if (CHANGE.test(json)) queueMicrotask(() => this.#current?.onChange());
+    }
+  }
+
+  deliverMessage(): void {
+    // Only events of the log say how a turn ends.
+  }
+
+  flush(): void {
+    // Nothing is buffered.
+  }
+
+  leave(): void {
+    this.#isDeleted = true;
+    this.#wake();
+  }
+
+  #apply(event: TurnEnd | UsageUpdated): void {
+    if (event.type === "usage.updated") {
+      const credits = event.creditsSpent ?? event.unchargedCredits;
+      if (credits !== undefined && event.turnId === this.#current?.turnId) this.#current.onSpent?.(credits);
+    } else {
+      this.#ends.set(event.turnId, event);
+      this.#wake();
+    }
+  }
+
+  async #nextEnd(turnId: string, signal: AbortSignal): Promise<TurnEnd> {
+    for (;;) {
+      const end = this.#ends.get(turnId);
+      if (end !== undefined) return end;
+      if (this.#isDeleted) throw new GatewayError("SESSION_NOT_FOUND", "The session was deleted.", { sessionId: this.#session.record.id });
+      signal.throwIfAborted();
+      // An end that arrives together with the abort takes precedence.
+      await untilAborted(this.#change.promise, signal).catch(() => undefined);
+    }
+  }
+
+  #wake(): void {
+    this.#change.resolve();
+    this.#change = Promise.withResolvers();
+  }
+}
+
+/** Returns the ID of a turn that was accepted earlier; undefined if there is none. */
+export async function findTurn(storage: Storage, { log }: SessionRuntime, clientTurnId: string): Promise<string | undefined> {
+  // A session without events has no database yet.
+  return log.lastSeq === 0 ? undefined : readTurnId(await upToDateQuery(storage, log.id), clientTurnId);
+}
+
+/** Runs one turn for the member of a call to its end. A repeated call waits for the same turn. @throws GatewayError */
+export async function runSupervised(
+  parts: SupervisorParts,
+  call: SessionCall,
+  turn: SupervisedTurn,
+): Promise<{ end: TurnEnd; isOverspent: boolean }> {
+  const { clientTurnId, policy, interrupted, onAccepted } = turn;
+  const [overspent, stopped] = [new AbortController(), new AbortController()];
+  const supervisor = new TurnSupervisor(parts, call.session);
+  try {
+    const earlier = await findTurn(parts.storage, call.session, clientTurnId);
+    interrupted.throwIfAborted();
+    if (earlier !== undefined) await onAccepted?.(earlier);
+    const turnId = earlier ?? (await supervisor.begin(call, { clientTurnId, ...(await turn.prompt()) }, onAccepted));
+    const ending = supervisor.end({
+      turnId,
+      userId: call.membership.userId,
+      interrupted,
+      stop: AbortSignal.any([overspent.signal, stopped.signal, ...(turn.stop ? [turn.stop] : [])]),
+      onSpent(credits) {
+        turn.onSpent?.(credits);
+        if (toMicros(credits) > turn.maxCost) overspent.abort();
+      },
+      onChange() {
+        if (policy !== undefined) answerRequests(call, turnId, policy);
+        turn.onChange?.();
+      },
+    });
+    const [end] = await Promise.all([ending, turn.isStopped?.().then((isStopped) => isStopped && stopped.abort())]);
+    return { end, isOverspent: overspent.signal.aborted };
+  } finally {
+    supervisor.close();
+  }
+}
