@@ -17,7 +17,7 @@ import { SideQuestions } from "./api/background/side-questions.ts";
 import { WorkspaceReducer } from "./api/background/workspace-reducer.ts";
 import { ConversationsOperations, ConversationsService } from "./api/conversations-service.ts";
 import { EventStreams } from "./api/event-streams.ts";
-import { SessionForker } from "./api/forking/session-forker.ts";
+import { SessionForker, type SessionForkerOptions } from "./api/forking/session-forker.ts";
 import { PreparedSessions } from "./api/prepared-sessions.ts";
 import { SessionFoldersOperations } from "./api/session-folders-operations.ts";
 import { SessionRemover, type SessionRemoverOptions } from "./api/session-remover.ts";
@@ -76,7 +76,8 @@ interface Needs {
   /** See `SessionHomesOptions`. */
   readonly developerTenant: string | null;
   readonly people: { readonly members: MemberNames & BackgroundSessionsOptions["members"] };
-  readonly settings: Pick<SessionsServiceOptions, "defaultsOf" | "defaultVisibility"> & Pick<SessionRemoverOptions, "configuration">;
+  readonly settings: Pick<SessionsServiceOptions, "defaultsOf" | "defaultVisibility"> &
+    Pick<SessionRemoverOptions & SessionForkerOptions, "configuration">;
   readonly repositories: Pick<SessionsServiceOptions, "repositories"> & { readonly preparedClones: PreparedRepositories };
   readonly credentials: {
     readonly store: {
@@ -205,6 +206,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
   const conversations = new ConversationsService({ ...parts, storage, copies, mcpServers, questions, defaultsOf: settings.defaultsOf });
   const { approvers, git } = parts;
   const forker = new SessionForker({
+    configuration,
     catalogues,
     defaultsOf: settings.defaultsOf,
     logger,

@@ -61,14 +61,15 @@ export class AgUiOperations implements rest.AgUiOperations<SessionCall> {
     const { text, files, clientTurnId, replaces, isRepeated } = turn;
     const sessionId = session.record.id;
     const attachments = isRepeated ? [] : await Promise.all(files.map((file) => this.#attachment(file, sessionId)));
-    if (replaces !== undefined) await rewindPrompt(this.#services, replaces, confirmRewind, call);
-    const waiting = ownCalls(call).map(threadCallId);
+    const prepare = replaces && (() => rewindPrompt(this.#services, replaces, confirmRewind, call));
+    // The rewind ends the calls.
+    const waiting = replaces ? [] : ownCalls(call).map(threadCallId);
     const { whenBusy = resume.length + waiting.length === 0 ? "reject" : "queue" } = forwardedProps;
     const unknown = difference.unknown.filter(({ toolCallId }) => !waiting.includes(toolCallId ?? ""));
     // A rewound turn must also disappear for those who replay the events of earlier runs, as the runtime of CopilotKit does.
     const hasAll = session.state.active === null && resume.length === 0 && !difference.isStale && replaces === undefined;
     const request = { type: "run_turn", sessionId, text, clientTurnId, whenBusy, ...(attachments.length > 0 && { attachments }) } as const;
-    const accepted = await this.#services.turns.acceptTurn(request, call, { frontEnd: frontEndTurn(run, message?.id, unknown) });
+    const accepted = await this.#services.turns.acceptTurn(request, call, { prepare, frontEnd: frontEndTurn(run, message?.id, unknown) });
     const { turnId, duplicate = false, queued = false } = accepted;
     const interrupts = !duplicate && whenBusy === "interrupt";
     return { turnId, prompt: message?.given, duplicate, isNext: hasAll && !duplicate && !queued, interrupts };

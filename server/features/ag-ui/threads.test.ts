@@ -5,6 +5,8 @@ import type { UserMessage } from "@ag-ui/client";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { TurnCharges } from "../../billing/turn-charges.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import { SessionsService } from "../../sessions/api/sessions-service.ts";
 import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
@@ -101,6 +103,16 @@ test("an edit replaces its turn, a retry starts none, and a tab that is out of d
   expect(page.agent.messages[1]?.id).not.toBe(answer?.id);
   expect(await tab.say("Tab")).toEqual(["user: Uno", "assistant: Uno", "user: Tab", "assistant: Tab"]);
   expect(await open().say("New", { forwardedProps: { replacesMessageId: prompt?.id } })).toEqual(["user: New", "assistant: New"]);
+});
+
+test("an edit whose turn has no credits rewinds nothing", async () => {
+  const { open } = await setUp("echo");
+  const page = open();
+  await page.say("One");
+  vi.spyOn(TurnCharges.prototype, "reserve").mockRejectedValueOnce(new GatewayError("BUDGET_EXCEEDED", "The budget is used up."));
+  await expect(page.edit(0, "Uno")).rejects.toThrow("BUDGET_EXCEEDED");
+  expect(await open().run()).toEqual(["user: One", "assistant: One"]);
+  expect(await page.run()).toEqual(["user: Uno", "assistant: Uno"]);
 });
 
 test("an edit needs a confirmation to undo the prompt of another member, or a file", async () => {

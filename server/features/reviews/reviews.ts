@@ -231,7 +231,8 @@ export async function answerSchema(): Promise<string> {
   return schema;
 }
 
-function restrictionsFor(record: SessionRecord): SessionRestrictions {
+/** Returns the restrictions of a session's reviewer. Pure. */
+export function restrictionsFor(record: SessionRecord): SessionRestrictions {
   const isOfOthers = record.source?.pullRequest !== undefined || isUnattended(record);
   return { ...record.restrictions, git: "read", ...(isOfOthers && { credentials: "none" }) };
 }

@@ -1,3 +1,4 @@
+import type { EntryPage } from "features/settings/#concordance-client";
 import type { OperationResult } from "#concordance-client";
 import type {
   ConfigBatchReceived,
@@ -136,6 +137,25 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
   /** Ends the subscriptions to a session's entries of those who cannot see it any longer. */
   restrict({ tenantId, sessionId, readers }: Restriction): void {
     this.#register.restrict(sessionNamespace(tenantId, sessionId), readers);
+  }
+
+  /** Gives a fork the entries of its original if the store is available. Never rejects. */
+  async copySession(tenantId: string, sessionId: string, forkId: string): Promise<void> {
+    const { store, logger } = this.#options;
+    try {
+      if (!(await store.mayHaveEntries())) return;
+      const tenant = await store.tenant(tenantId);
+      let cursor: string | null = null;
+      do {
+        const page: EntryPage = await tenant.list(sessionNamespace(tenantId, sessionId), cursor === null ? {} : { cursor });
+        for (const { key, value, expiresAt } of page.items) {
+          await tenant.set(sessionNamespace(tenantId, forkId), key, value, { expiresAt: expiresAt ?? undefined, actor: GATEWAY_ACTOR });
+        }
+        cursor = page.nextCursor;
+      } while (cursor !== null);
+    } catch (error) {
+      logger.warn({ tenantId, sessionId, error }, "copying the configuration of a session failed");
+    }
   }
 
   /** Removes the entries of a deleted session if the store is available. Never rejects. */

@@ -65,6 +65,15 @@ test("a check waits too, and an agent without an answer gives way", async () => 
   expect(await gauges(gateway)).toEqual([0, 0, 1]);
 });
 
+test("an agent with background work gives way after 30 minutes", async () => {
+  const { clock, client } = await startWithOneSlot();
+  await begin(client, BACKGROUND, "turn_complete");
+  const { turnId, event } = await begin(client, "say hi", "agent.starting");
+  expect(event).toMatchObject({ isWaiting: true });
+  clock.ahead = 30 * MINUTE;
+  expect(await client.turnEnd(turnId)).toMatchObject({ finalText: "hi" });
+});
+
 test("a session with queued turns gives way to another tenant, and then continues", async () => {
   const { gateway, client } = await startWithOneSlot();
   const other = await gateway.connect("other~bob");

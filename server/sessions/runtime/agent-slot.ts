@@ -14,7 +14,7 @@ import type { SessionLoop } from "./session-loop.ts";
 
 /** Time for which an agent keeps its slot after it had background work, or was started without a turn, in ms. */
 const KEEP_MS = 5000;
-/** Time after which an agent that waits for a person gives way to a waiting one, in ms. */
+/** Time after which an agent that waits for a person, or has only background work, gives way to a waiting one, in ms. */
 const UNANSWERED_MS = 30 * 60_000;
 const UNANSWERED = {
   code: "AGENT_UNAVAILABLE",
@@ -69,8 +69,12 @@ export class AgentSlot implements Claimant {
     const now = this.#options.services.now();
     if (this.#isStopping || status === "deactivating" || active?.phase === "stopping") return "ending";
     if (now < this.#keptUntil) return "working";
-    if (status === "waiting" && now - this.since >= UNANSWERED_MS) return "unanswered";
+    if ((status === "waiting" || this.#hadWork) && this.#isOverdue) return "unanswered";
     return status === "ready" ? "idle" : "working";
+  }
+
+  get #isOverdue(): boolean {
+    return this.#options.services.now() - this.since >= UNANSWERED_MS;
   }
 
   /** Whether a turn has begun for which no agent was started yet, so that another gateway can continue it. */
@@ -211,7 +215,8 @@ export class AgentSlot implements Claimant {
   #stopUnless(hasWork: boolean): void {
     const { services, loop } = this.#options;
     // After its work has ended, an agent gets one more interval to report the result.
-    const isKept = hasWork || this.#hadWork;
+    // One whose work is first found is kept in any case, so that the next plan prefers an idle one.
+    const isKept = this.#hadWork ? !this.#isOverdue : hasWork;
     this.#hadWork = hasWork;
     this.#keptUntil = services.now() + KEEP_MS;
     const { active } = loop.state;

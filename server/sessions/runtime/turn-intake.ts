@@ -49,6 +49,8 @@ export interface AcceptTerms {
    */
   readonly mayStart?: boolean;
   readonly frontEnd?: FrontEndTurn;
+  /** A change of the session that must not happen without the turn. It runs once the credits are reserved, and not for a duplicate. */
+  readonly prepare?: (() => Promise<void>) | undefined;
 }
 
 export interface TurnIntakeOptions {
@@ -127,6 +129,21 @@ export class TurnIntake {
   }
 
   async #acceptNew(request: RunTurnReceived, userId: string, terms: AcceptTerms): Promise<TurnAcceptance> {
+    if (terms.prepare === undefined) return this.#acceptNow(request, userId, terms);
+    const { loop, charges } = this.#options;
+    const { turnId = randomUUID() } = terms;
+    if (loop.state.isDraining) throw closingError("shutdown");
+    try {
+      await charges.reserve({ turnId, userId });
+      await terms.prepare();
+      return await this.#acceptNow(request, userId, { ...terms, turnId });
+    } catch (error) {
+      if (charges.has(turnId)) charges.release(turnId);
+      throw error;
+    }
+  }
+
+  async #acceptNow(request: RunTurnReceived, userId: string, terms: AcceptTerms): Promise<TurnAcceptance> {
     const { services, loop, log, charges, logger } = this.#options;
     for (let change = this.#options.change(); change !== null; change = this.#options.change()) await change;
     const rejection = turnRejection(loop.state, request.whenBusy, this.#recording);

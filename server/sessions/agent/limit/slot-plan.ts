@@ -3,7 +3,7 @@ const KINDS = ["check", "person", "background"] as const;
 /** States in which an agent gives up its slot, the cheapest first. */
 const YIELDING: readonly SlotUse[] = ["ending", "idle", "unanswered"];
 
-/** State of an agent with a slot. `unanswered`: it has waited too long for a person. */
+/** State of an agent with a slot. `unanswered`: it has waited too long for a person, or for its background work. */
 export type SlotUse = "working" | "ending" | "idle" | "unanswered";
 
 /** An agent that has or needs one of the slots that the limit permits. */

@@ -59,6 +59,7 @@ export interface SessionForkerOptions
   defaultVisibility: SessionsServiceOptions["defaultVisibility"];
   attemptAccess: Pick<AttemptAccess, "exclusively">;
   git: SessionGit;
+  configuration: { copySession(tenantId: string, sessionId: string, forkId: string): Promise<void> };
   repositories: Pick<SessionsServiceOptions["repositories"], "findSource" | "branchNaming" | "keepUncommitted" | "whenCloned">;
 }
 
@@ -187,6 +188,7 @@ export class SessionForker {
       },
       keep,
     );
+    if (!filesOnly) await this.#options.configuration.copySession(tenantId, source.record.id, fork.record.id);
     return this.#options.sessions.announceCreation(call, fork);
   }
 
