@@ -80,7 +80,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
   const { catalogues, podium, sandboxPolicy, cluster, hooks } = needs;
   const { credits } = needs.billing;
   const { uploads } = needs.files;
-  const { storage, config, gate, gateways, metrics, logger, now } = context;
+  const { storage, config, gateways, metrics, logger, now } = context;
   const broadcaster = new Broadcaster(gateways);
   const eventLog = new EventLog({
     target: storage,
@@ -118,29 +118,16 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
   const checkpoints = new Checkpoints({ storage, sandboxes, logger });
   const approvers = new Approvers(hooks);
   const agentLimit = new AgentLimit({ ...context, hosts });
+  const shared = { catalogues, sandboxPolicy, broadcaster, eventLog, credits, approvers, placement, agentLimit, launchSettings, hosts };
   const directory = new SessionDirectory({
+    ...context,
+    ...shared,
     hooks,
-    approvers,
-    placement,
-    agentLimit,
-    storage,
-    gate,
     uploads,
-    eventLog,
-    broadcaster,
-    catalogues,
-    launchSettings,
     checkpoints,
     workspaces,
-    hosts,
-    sandboxPolicy,
     owners: cluster?.sessions,
-    credits,
-    metrics,
-    tracing: context.tracing,
     onActivity: (tenantId, session) => activity.changed(tenantId, session),
-    logger,
-    now,
   });
   const mcpStore = new McpServerStore(storage, context.secrets);
   const owners = new OwnerCalls(directory, gateways);
@@ -148,26 +135,17 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
   const records = new SessionRecords(storage, directory);
   const activity = new ActivityFeed({ broadcaster, directory, list, hooks });
   return {
-    catalogues,
+    ...shared,
     podium,
-    sandboxPolicy,
-    broadcaster,
-    eventLog,
-    credits,
-    approvers,
-    placement,
     demandOf,
-    agentLimit,
     directory,
     owners,
     storeFiles: filesStorer(storage, owners, cluster?.sessions),
     list,
     records,
     activity,
-    launchSettings,
     mcpStore,
     outdateAgents: agentOutdater(directory, mcpStore, gateways, logger),
-    hosts,
     git: {
       sandboxes,
       checkpoints,

@@ -12,6 +12,7 @@ import type {
   SessionVisibility,
 } from "../../generated/gateway/types.ts";
 import type { Layout } from "../core/storage/data-folder/layout.ts";
+import { omitNull, omitUndefined } from "../core/util/objects.ts";
 import { projectFolder } from "../files/workspace/project-folder.ts";
 
 /**
@@ -120,6 +121,7 @@ export function newRecord(id: string, session: NewSession, now: number): Session
 
 /** Converts a record to the representation sent to clients. */
 export function toSession(record: SessionRecord): Session {
+  const { attemptOf, instructions, restrictions, cwd, repository, source, changes, pullRequest } = record;
   return {
     id: record.id,
     name: record.name,
@@ -134,15 +136,8 @@ export function toSession(record: SessionRecord): Session {
     createdBy: record.createdBy,
     usage: { inputTokens: record.inputTokens, outputTokens: record.outputTokens, cost: record.cost },
     ...accessFields(record),
-    ...(record.attemptOf === null ? {} : { attemptOf: record.attemptOf }),
-    ...(record.instructions === null ? {} : { instructions: record.instructions }),
-    ...(record.restrictions === null ? {} : { restrictions: record.restrictions }),
-    ...(record.cwd === null ? {} : { cwd: record.cwd }),
+    ...omitNull({ attemptOf, instructions, restrictions, cwd, repository, source, changes, pullRequest }),
     ...(record.inPlaceFolder === null ? {} : { inPlace: true }),
-    ...(record.repository === null ? {} : { repository: record.repository }),
-    ...(record.source === null ? {} : { source: record.source }),
-    ...(record.changes === null ? {} : { changes: record.changes }),
-    ...(record.pullRequest === null ? {} : { pullRequest: record.pullRequest }),
     ...(record.credentialScope === "personal" ? { isPersonal: true } : {}),
   };
 }
@@ -172,12 +167,7 @@ export type SessionChange = Partial<Pick<SessionRecord, "name" | "projectId" | "
 export function applyChange(record: SessionRecord, change: SessionChange, now: number): void {
   const { name, projectId, metadata, archived, visibility, members } = change;
   const before = { ...record };
-  if (name !== undefined) record.name = name;
-  if (projectId !== undefined) record.projectId = projectId;
-  if (metadata !== undefined) record.metadata = metadata;
-  if (archived !== undefined) record.archived = archived;
-  if (visibility !== undefined) record.visibility = visibility;
-  if (members !== undefined) record.members = members;
+  Object.assign(record, omitUndefined({ name, projectId, metadata, archived, visibility, members }));
   if (changesAccess(before, record)) {
     record.hasOwnAccess = record.attemptOf !== null && record.visibility === "private";
     record.excludesCreator &&= record.visibility === "private";

@@ -27,6 +27,13 @@ export function objectsIn(list: unknown): Fields[] {
   return Array.isArray(list) ? list.filter(isRecord) : [];
 }
 
+/** Returns a copy of an object without its null properties. */
+export function omitNull<T extends object>(properties: T): { [Key in keyof T]?: Exclude<T[Key], null> } {
+  return Object.fromEntries(Object.entries(properties).filter(([, value]) => value !== null)) as {
+    [Key in keyof T]?: Exclude<T[Key], null>;
+  };
+}
+
 /** Returns a copy of an object without its undefined properties. */
 export function omitUndefined<T extends object>(properties: T): { [Key in keyof T]?: Exclude<T[Key], undefined> } {
   const defined = Object.entries(properties).filter(([, value]) => value !== undefined);

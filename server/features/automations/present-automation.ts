@@ -1,4 +1,5 @@
 import type { Automation, AutomationStep, RecordedRun, RecordedStep } from "../../../generated/gateway/types.ts";
+import { omitNull } from "../../core/util/objects.ts";
 import { isoTime } from "../../core/util/text.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
 import { toPost } from "./github/stored-post.ts";
@@ -23,10 +24,7 @@ export function toAutomation(automation: StoredAutomation, lastRun: RecordedRun 
     effectivePolicy: effectivePolicy(definition),
     triggers: [...definition.triggers],
     state,
-    ...(problem === null ? {} : { problem }),
-    ...(webhookUrl === null ? {} : { webhookUrl }),
-    ...(nextAt === null ? {} : { nextRunAt: isoTime(nextAt) }),
-    ...(lastRun === null ? {} : { lastRun }),
+    ...omitNull({ problem, webhookUrl, nextRunAt: timeOrNull(nextAt), lastRun }),
     createdBy,
     createdAt: isoTime(createdAt),
     updatedAt: isoTime(updatedAt),
@@ -36,26 +34,18 @@ export function toAutomation(automation: StoredAutomation, lastRun: RecordedRun 
 /** Converts a run to the representation sent to clients. @param steps those of a workflow; omitted in lists */
 export function toRun(run: StoredRun, steps?: readonly StoredStep[]): RecordedRun {
   const { id, automationId, status, cause, plannedAt, sessionId, turnId, startedAt, endedAt, cost, error, answer, definition } = run;
+  const { heldBy, retryOf, retriedBy, github } = run;
   return {
     id,
     automationId,
     status,
     cause,
     plannedAt: isoTime(plannedAt),
-    ...(run.heldBy === null ? {} : { heldBy: run.heldBy }),
-    ...(run.retryOf === null ? {} : { retryOf: run.retryOf }),
-    ...(run.retriedBy === null ? {} : { retriedBy: run.retriedBy }),
+    ...omitNull({ heldBy, retryOf, retriedBy, sessionId, turnId }),
     ...(obstacleToRepeat(run) === null ? { retryable: true } : {}),
-    ...(sessionId === null ? {} : { sessionId }),
-    ...(turnId === null ? {} : { turnId }),
     ...(steps === undefined || definition.steps === undefined ? {} : { steps: toSteps(definition.steps, steps) }),
-    ...(answer === null ? {} : { answer }),
     ...(run.nothingToReport ? { nothingToReport: true } : {}),
-    ...(run.github === null ? {} : { github: toPost(run.github) }),
-    ...(startedAt === null ? {} : { startedAt: isoTime(startedAt) }),
-    ...(endedAt === null ? {} : { endedAt: isoTime(endedAt) }),
-    ...(cost === null ? {} : { cost }),
-    ...(error === null ? {} : { error }),
+    ...omitNull({ answer, github: github && toPost(github), startedAt: timeOrNull(startedAt), endedAt: timeOrNull(endedAt), cost, error }),
   };
 }
 
@@ -72,15 +62,11 @@ function toStepFields(step: StoredStep | undefined): Partial<RecordedStep> {
   const { status, sessionId, turnId, question, comment, decidedBy, decideUntil, startedAt, endedAt, cost, error } = step;
   return {
     status,
-    ...(sessionId === null ? {} : { sessionId }),
-    ...(turnId === null ? {} : { turnId }),
-    ...(question === null ? {} : { question }),
-    ...(comment === null || comment === "" ? {} : { comment }),
-    ...(decidedBy === null ? {} : { decidedBy }),
-    ...(decideUntil === null ? {} : { decideUntil: isoTime(decideUntil) }),
-    ...(startedAt === null ? {} : { startedAt: isoTime(startedAt) }),
-    ...(endedAt === null ? {} : { endedAt: isoTime(endedAt) }),
-    ...(cost === null ? {} : { cost }),
-    ...(error === null ? {} : { error }),
+    ...omitNull({ sessionId, turnId, question, comment: comment || null, decidedBy, decideUntil: timeOrNull(decideUntil) }),
+    ...omitNull({ startedAt: timeOrNull(startedAt), endedAt: timeOrNull(endedAt), cost, error }),
   };
+}
+
+function timeOrNull(time: number | null): string | null {
+  return time === null ? null : isoTime(time);
 }

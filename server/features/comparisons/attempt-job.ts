@@ -9,7 +9,7 @@ import { runJobTurn } from "../../sessions/api/background/job-turn.ts";
 import { memberCall } from "../../sessions/api/background/member-call.ts";
 import type { SessionOperation } from "../../sessions/directory/owner-calls.ts";
 import { lacksFiles } from "../../sessions/errors.ts";
-import { GitError } from "../../sessions/git/git.ts";
+import { returnGitError } from "../../sessions/git/git.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import type { ComparisonParts } from "./comparison-parts.ts";
@@ -120,9 +120,7 @@ async function fork(parts: ComparisonParts, origin: SessionRuntime, input: Compa
 async function presentSeq({ sessions }: ComparisonParts, call: SessionCall): Promise<number> {
   const { session, membership } = call;
   await sessions.forker.whenCloned(call);
-  await sessions.git.checkpoints.take(membership.tenantId, session).catch((error: unknown) => {
-    if (!(error instanceof GitError)) throw error;
-  });
+  await sessions.git.checkpoints.take(membership.tenantId, session).catch(returnGitError);
   await session.log.whenPersisted();
   return session.log.committedSeq;
 }

@@ -119,8 +119,7 @@ async function runStep(
   const { store } = parts;
   const left = abortUnless(parts, step.tenantId, () => store.isAt(step));
   try {
-    const review = await store.read(step);
-    if (review?.step === step.step) await work(AbortSignal.any([context.signal, left.signal]));
+    if (await store.isAt(step)) await work(AbortSignal.any([context.signal, left.signal]));
   } catch (error) {
     if (left.signal.aborted) return;
     const failure = lastingFailure(error, context, parts);

@@ -2,6 +2,7 @@ import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, expect, inject, test } from "vitest";
 import { openTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
+import { sessionNamespace } from "./namespaces.ts";
 import { useSharedStore } from "./testing/shared-store.ts";
 import { testCaller, testConfiguration } from "./testing/test-configuration.ts";
 
@@ -30,6 +31,18 @@ async function ask(method: string, path: string, body?: unknown, headers: Record
     body: (text === "" ? null : JSON.parse(text)) as any,
   };
 }
+
+test("a fork starts with a copy of the values of its session", async () => {
+  const client = await gateway.connect(tokenOf("ada"));
+  const sessionId = await client.createSession("echo");
+  const tenant = await (await testConfiguration(store.addresses)).store.tenant(store.tenantId);
+  const expiresAt = Date.now() + 3_600_000;
+  await tenant.set(sessionNamespace(store.tenantId, sessionId), "ticket", 4711, { expiresAt });
+  const { body: fork } = await ask("POST", `/sessions/${sessionId}/fork`, {});
+  expect((await tenant.contents(sessionNamespace(store.tenantId, fork.id))).entries).toMatchObject([
+    { key: "ticket", value: 4711, expiresAt },
+  ]);
+});
 
 test("preferences and settings are the very entries that config/* has, both ways", async () => {
   const config = await otherGateway();

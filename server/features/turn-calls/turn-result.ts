@@ -1,13 +1,12 @@
-import type { TurnFile, TurnResult, TurnUsage } from "../../../generated/gateway/types.ts";
+import type { TurnFile, TurnResult } from "../../../generated/gateway/types.ts";
 import { addUsage } from "../../sessions/api/background/turn-outcome.ts";
 import type { TurnReport } from "../../sessions/history/turn-report.ts";
+import { NO_USAGE } from "../../sessions/state/session-state.ts";
 
 /* Combines the turn of a call and its corrections to one result. Pure. */
 
 /** Identifies a call. It is stored with the `Idempotency-Key`. */
 export type CallStart = Pick<TurnResult, "sessionId" | "turnId" | "acceptedAt">;
-
-const NO_USAGE: TurnUsage = { inputTokens: 0, outputTokens: 0 };
 
 /** @param reports the turn and its corrections, as far as they have ended */
 export function turnResult(

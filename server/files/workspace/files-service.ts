@@ -21,7 +21,7 @@ import { type Download, openDownload } from "./download.ts";
 import { listPaths, PathSearch } from "./path-search.ts";
 import { projectFolder } from "./project-folder.ts";
 import type { VersionBlobs } from "./versions/version-blobs.ts";
-import { fileContents, listFolder, readWorkspaceFile } from "./workspace.ts";
+import { fileContents, fileNotFound, listFolder, readWorkspaceFile } from "./workspace.ts";
 import { normalizePath, openInside, resolveInside } from "./workspace-path.ts";
 
 /** The event that has stored a version has its mode, either as its own or as that of its baseline. */
@@ -160,10 +160,6 @@ async function isFile(workspace: string, path: string): Promise<boolean> {
   const file = await openInside(workspace, path);
   await file?.close();
   return file !== null;
-}
-
-function fileNotFound(): GatewayError {
-  return new GatewayError("FILE_NOT_FOUND", "File not found in the workspace of the session.");
 }
 
 /** REST operations of `/api/v1/sessions/{sessionId}/files`. They use the same service as `/ws`. */

@@ -154,3 +154,10 @@ export function nullIfOutside(error: unknown): null {
   if (error instanceof GatewayError && error.code === "PATH_OUTSIDE_WORKSPACE") return null;
   throw error;
 }
+
+/** Returns the folders in which some relative paths lie, with their parents before them. Pure. */
+export function foldersAbove(paths: Iterable<string>): Set<string> {
+  const folders = new Set<string>();
+  for (const path of paths) for (let end = path.indexOf("/"); end > 0; end = path.indexOf("/", end + 1)) folders.add(path.slice(0, end));
+  return folders;
+}

@@ -45,7 +45,7 @@ export async function listFolder(
   const entries: FileEntry[] = [];
   const listed = await withFolder(workspace, path, {}, (folder) => walk(folder, path, depth, { limit, opens }, entries));
   // The workspace is created when the agent starts. Until then it counts as empty.
-  if (listed === null && path !== "") throw notFound();
+  if (listed === null && path !== "") throw fileNotFound();
   return entries.sort((left, right) => (left.path < right.path ? -1 : 1));
 }
 
@@ -91,7 +91,7 @@ export async function readWorkspaceFile(workspace: string, given: string): Promi
 export async function readWorkspaceBytes(workspace: string, given: string): Promise<Buffer> {
   const path = normalizePath(given);
   const file = path === "" ? null : await openInside(workspace, path);
-  if (file === null) throw notFound();
+  if (file === null) throw fileNotFound();
   if (file.size <= LIMITS.fileBytes) return file.read(LIMITS.fileBytes);
   await file.close();
   throw tooLarge();
@@ -215,7 +215,7 @@ async function withTarget(
   write: (folder: OpenFolder, mode: number | undefined, place: (source: string) => Promise<void>) => Promise<void>,
 ): Promise<void> {
   const path = normalizePath(given);
-  if (path === "") throw notFound();
+  if (path === "") throw fileNotFound();
   await whenNotHeld();
   const written = await withEntry(workspace, path, { createsFolders: true }, ({ folder, location, facts }) =>
     write(folder, facts?.isFile() ? facts.mode & PERMISSIONS : undefined, async (source) => {
@@ -224,7 +224,7 @@ async function withTarget(
       await rename(source, location);
     }),
   );
-  if (written === null) throw notFound();
+  if (written === null) throw fileNotFound();
 }
 
 /**
@@ -243,7 +243,7 @@ function decodeUtf8(bytes: Buffer): string | null {
   }
 }
 
-function notFound(): GatewayError {
+export function fileNotFound(): GatewayError {
   return new GatewayError("FILE_NOT_FOUND", "File not found in the workspace of the session.");
 }
 

@@ -32,7 +32,7 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
   /** Like `runTurn`, but by default the session does not change until the call has replied. */
   async acceptTurn(message: RunTurnReceived, call: SessionCall, terms: AcceptTerms = {}) {
     const { sessionId } = message;
-    rejectArchived(call);
+    if (call.session.record.archived) throw sessionArchived(sessionId);
     await call.session.scope.admit(call);
     const { tenantId, userId } = call.membership;
     const { turnId, duplicate, queued, position, begin } = await call.session.accept(message, userId, call.connection, terms);
@@ -43,9 +43,7 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
       messageType: message.type,
       sessionId,
       turnId,
-      ...(duplicate ? { duplicate } : {}),
-      ...(queued ? { queued } : {}),
-      ...(position === undefined ? {} : { position }),
+      ...omitUndefined({ duplicate, queued, position }),
     };
   }
 
@@ -81,15 +79,9 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
     keep?: KeepAnswer<string>,
   ) {
     await call.session.scope.admit(call);
-    const answer = { dismissed, ...(answers === undefined ? {} : { answers }), ...(optionId === undefined ? {} : { optionId }) };
+    const answer = { dismissed, ...omitUndefined({ answers, optionId }) };
     await call.session.turn.answer(requestId, answer, call.membership.userId, keep);
     return { messageType: type, sessionId };
-  }
-}
-
-function rejectArchived({ session }: SessionCall): void {
-  if (session.record.archived) {
-    throw sessionArchived(session.record.id);
   }
 }
 

@@ -4,7 +4,7 @@ import type { Checkpoint } from "../git/checkpoint.ts";
 import { EMPTY_TREE } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
-import { GitError } from "../git/git.ts";
+import { GitError, returnGitError } from "../git/git.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { BaseRemotes, BranchBases } from "./branch-bases.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
@@ -131,11 +131,6 @@ export class Diffs {
     if (checkpoint === null) throw taken;
     return { store, checkpoint, warnings: [`These are the changes of an earlier checkpoint. ${taken.message}`] };
   }
-}
-
-function returnGitError(error: unknown): GitError {
-  if (error instanceof GitError) return error;
-  throw error;
 }
 
 /** @throws GatewayError INVALID_STATE if the clone of a session is not complete */

@@ -12,7 +12,7 @@ import { type NewSession, newRecord, type SessionRecord } from "../session-recor
 import { insertSession, readSession, setSessionFields, tenantsWithLiveSessions } from "../session-store.ts";
 import type { ReadTurn } from "../state/open-turn.ts";
 import { RestartRecovery } from "./restart-recovery.ts";
-import { SessionBuilder, SessionLoader } from "./session-loader.ts";
+import { SessionLoader } from "./session-loader.ts";
 import { SessionMemory } from "./session-memory.ts";
 
 const NO_TURNS = { queued: [], withdrawn: [], hadTurns: false, hasRunTurns: false };
@@ -22,14 +22,12 @@ export class SessionDirectory {
   readonly recovery: RestartRecovery;
   readonly #services: DirectoryServices;
   readonly #tenants = new Map<string, Promise<void>>();
-  readonly #builder: SessionBuilder;
   readonly #loader: SessionLoader;
   readonly #memory: SessionMemory;
 
   constructor(services: DirectoryServices) {
     this.#services = services;
-    this.#builder = new SessionBuilder(services);
-    this.#loader = new SessionLoader(services, this.#builder);
+    this.#loader = new SessionLoader(services);
     this.#memory = new SessionMemory(services);
     this.recovery = new RestartRecovery({
       ...services,
@@ -143,7 +141,7 @@ export class SessionDirectory {
   create(tenantId: string, session: NewSession, also: (record: SessionRecord) => Statement[] = () => []): Promise<SessionRuntime> {
     return this.#register(tenantId, session, also, (record) => {
       this.#services.storage.expectEvents(record.id);
-      const runtime = this.#builder.build(record, new SessionLog(this.#services.eventLog, tenantId, record.id, 0), NO_TURNS, true);
+      const runtime = this.#loader.build(record, new SessionLog(this.#services.eventLog, tenantId, record.id, 0), NO_TURNS, true);
       this.#memory.add(tenantId, record.id, Promise.resolve(runtime));
       return runtime;
     });
@@ -169,7 +167,7 @@ export class SessionDirectory {
       const log = new SessionLog(this.#services.eventLog, tenantId, record.id, 0);
       try {
         const openTurn = await fill(record, log);
-        const runtime = this.#builder.build(record, log, NO_TURNS, log.lastSeq === 0);
+        const runtime = this.#loader.build(record, log, NO_TURNS, log.lastSeq === 0);
         runtime.endForkedTurn(openTurn);
         this.#memory.add(tenantId, record.id, Promise.resolve(runtime));
         await Promise.all([log.whenCommitted(log.lastSeq), runtime.workspace.storeFolder()]);
@@ -238,7 +236,7 @@ export class SessionDirectory {
 
   /** Lets no session start a further turn, including those that are loaded later. Returns the sessions in memory. */
   async drain(): Promise<SessionRuntime[]> {
-    this.#builder.drain();
+    this.#loader.drain();
     const sessions = await this.all();
     for (const session of sessions) session.drain();
     return sessions;

@@ -16,14 +16,25 @@ import { incompleteForks, readSession, type StoredSession } from "../session-sto
 import type { OpenTurn } from "../state/open-turn.ts";
 import { reportLoss } from "./report-loss.ts";
 
-/** Loads stored sessions. */
+/** Creates the sessions in memory, and loads stored ones. */
 export class SessionLoader {
   readonly #services: DirectoryServices;
-  readonly #builder: SessionBuilder;
+  #isDraining = false;
 
-  constructor(services: DirectoryServices, builder: SessionBuilder) {
+  constructor(services: DirectoryServices) {
     this.#services = services;
-    this.#builder = builder;
+  }
+
+  /** Lets no session that is built from now on start a turn. */
+  drain(): void {
+    this.#isDraining = true;
+  }
+
+  /** @param isNew whether its log is empty */
+  build(record: SessionRecord, log: SessionLog, openTurns: SessionRuntimeOptions["openTurns"], isNew: boolean): SessionRuntime {
+    const runtime = new SessionRuntime({ services: this.#services, record, log, openTurns, isNew });
+    if (this.#isDraining) runtime.drain();
+    return runtime;
   }
 
   /** Deletes incomplete forks, and releases the credits of turns that will never end. No turn of the tenant may be running. */
@@ -53,7 +64,7 @@ export class SessionLoader {
     const { status, lastSeq, inputTokens, outputTokens, cost, epoch } = hydrated.row;
     const isDenied = row.inPlaceFolder !== null && !(await this.#services.hooks.permitsProject(tenantId, row.inPlaceFolder));
     const record = { ...row, status, lastSeq, inputTokens, outputTokens, cost, epoch, ...(isDenied && { isProjectDenied: true }) };
-    const runtime = this.#builder.build(record, new SessionLog(eventLog, tenantId, sessionId, lastSeq), hydrated, false);
+    const runtime = this.build(record, new SessionLog(eventLog, tenantId, sessionId, lastSeq), hydrated, false);
     const wasInterrupted = running !== null || LIVE_SESSION_STATUS.has(status);
     const query: Query = (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
     const open = wasInterrupted ? await readOpenTurn(query) : null;
@@ -154,27 +165,5 @@ export class SessionLoader {
     await credits
       .releaseOrphans(tenantId, openTurns, only)
       .catch((error: unknown) => logger.warn({ tenantId, error }, "releasing credits failed"));
-  }
-}
-
-/** Creates the sessions in memory. */
-export class SessionBuilder {
-  readonly #services: DirectoryServices;
-  #isDraining = false;
-
-  constructor(services: DirectoryServices) {
-    this.#services = services;
-  }
-
-  /** Lets no session that is built from now on start a turn. */
-  drain(): void {
-    this.#isDraining = true;
-  }
-
-  /** @param isNew whether its log is empty */
-  build(record: SessionRecord, log: SessionLog, openTurns: SessionRuntimeOptions["openTurns"], isNew: boolean): SessionRuntime {
-    const runtime = new SessionRuntime({ services: this.#services, record, log, openTurns, isNew });
-    if (this.#isDraining) runtime.drain();
-    return runtime;
   }
 }

@@ -10,6 +10,7 @@ import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import type { CheckpointReading, CheckpointSource, TreeDifference, TreeFile } from "../../files/workspace/versions/checkpoint-source.ts";
 import { type Content, type StoredObjects, type Version, VersionBlobs } from "../../files/workspace/versions/version-blobs.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
+import { foldersAbove } from "../../files/workspace/workspace-path.ts";
 import type { TakenCheckpoint } from "./checkpoint.ts";
 import { STORED_LFS_CONTENT } from "./checkpoint-store.ts";
 import { Git, splitBytes } from "./git.ts";
@@ -108,6 +109,7 @@ export class CheckpointFiles implements CheckpointSource {
     workspace: string,
     blobs: VersionBlobs,
   ): Promise<Map<string, Version>> {
+    if (files.size === 0) return new Map();
     const entries = [...files];
     const attributes = attributeFiles(files.keys()).map((path) => `${tree}:${path}`);
     const versions = new Map<string, Version>();
@@ -187,12 +189,8 @@ function treeFile(gitMode = "", object = ""): TreeFile | undefined {
 
 /** Returns the paths of the `.gitattributes` that would apply to some files, except those that a line cannot name. Pure. */
 function attributeFiles(paths: Iterable<string>): string[] {
-  const folders = new Set<string>();
-  for (const path of paths) {
-    folders.add("");
-    for (let end = path.indexOf("/"); end > 0; end = path.indexOf("/", end + 1)) folders.add(path.slice(0, end + 1));
-  }
-  return [...folders].filter((folder) => !folder.includes("\n")).map((folder) => `${folder}.gitattributes`);
+  const folders = [...foldersAbove(paths)].filter((folder) => !folder.includes("\n"));
+  return [".gitattributes", ...folders.map((folder) => `${folder}/.gitattributes`)];
 }
 
 /** Returns the SHA-256 hash of a content, and its start as text. */

@@ -13,6 +13,12 @@ export class GitError extends Error {
   override readonly name = "GitError";
 }
 
+/** Handler for errors: returns a `GitError`. @throws any other error */
+export function returnGitError(error: unknown): GitError {
+  if (error instanceof GitError) return error;
+  throw error;
+}
+
 type Variables = Readonly<Record<string, string>>;
 
 export interface GitCall {

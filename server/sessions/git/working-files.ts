@@ -6,7 +6,7 @@ import type { OpenFolder } from "../../core/util/open-folder.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
 import { stampOf } from "../../files/workspace/open-file.ts";
 import { PERMISSIONS, removeFromWorkspace, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
-import { nullIfOutside, openInFolder, withEntry, withFolder } from "../../files/workspace/workspace-path.ts";
+import { foldersAbove, nullIfOutside, openInFolder, withEntry, withFolder } from "../../files/workspace/workspace-path.ts";
 import { nullIfUnreadable } from "../reduction/rebuildable.ts";
 import { expectSuccess, type Git, GitError } from "./git.ts";
 import { streamObjects } from "./read-objects.ts";
@@ -51,9 +51,7 @@ export async function listTree(store: Git, checkpoint: string): Promise<TreeEntr
 
 /** Returns the folders in which entries lie, with their parents before them. Pure. */
 export function foldersOf(entries: readonly TreeEntry[]): Set<string> {
-  const folders = new Set<string>();
-  for (const { path } of entries) for (const { index } of path.matchAll(/\//g)) folders.add(path.slice(0, index));
-  return folders;
+  return foldersAbove(entries.map(({ path }) => path));
 }
 
 /** Compares the files with a tree. Returns the description of a removal, and the function that carries it out. */

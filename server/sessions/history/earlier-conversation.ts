@@ -3,7 +3,7 @@ import type { Conversation, ConversationEvent, EarlierMessage } from "../../agen
 import { addCost } from "../../core/storage/projections/session-totals.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { readLinkedFile } from "../../files/workspace/kept-files.ts";
-import { countMessagesBefore, type Query, readConversationStart, readHistoryBefore, readTurnStartAt } from "./history.ts";
+import { countMessagesBefore, type Query, readConversationStart, readHistoryBefore, readTurnStartAt, upToDateQuery } from "./history.ts";
 
 const PAGE_MESSAGES = 100;
 /** Number of the newest messages that include the output of their tool calls. */
@@ -106,10 +106,8 @@ export class EarlierConversation implements Conversation {
     return readLinkedFile(this.#storage, this.#sessionId, url);
   }
 
-  async #upToDate(): Promise<Query> {
-    const sessionId = this.#sessionId;
-    await this.#storage.applyWal({ sessionId });
-    return (sql, params) => this.#storage.query({ kind: "session", sessionId }, sql, params);
+  #upToDate(): Promise<Query> {
+    return upToDateQuery(this.#storage, this.#sessionId);
   }
 }
 

@@ -112,13 +112,10 @@ export function callClient(
     case "create":
       return terminals?.create(args[0] as HostCommand);
     case "output":
-      return terminals?.output(first);
     case "waitForExit":
-      return terminals?.waitForExit(first);
     case "kill":
-      return terminals?.kill(first);
     case "release":
-      return terminals?.release(first);
+      return terminals?.[method](first);
     default:
       return undefined;
   }

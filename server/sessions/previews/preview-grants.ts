@@ -1,7 +1,7 @@
-import { randomBytes } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Permission } from "../../../generated/gateway/types.ts";
 import type { Membership } from "../../core/request/membership.ts";
+import { newToken } from "../../core/security/tokens.ts";
 import type { Restriction } from "../log/broadcaster.ts";
 
 /** Grants of one user. A further one ends the one that was used least recently. */
@@ -58,7 +58,7 @@ export class PreviewGrants {
   /** Returns the secret of a new link, and the time until which it can be opened. */
   add(grant: PreviewGrant): { secret: string; expiresAt: number } {
     const expiresAt = this.#now() + LIMITS.previewLink;
-    const entry: Entry = { grant, secret: newSecret(), isOpened: false, expiresAt, open: new Set(), accessEnded: () => this.#end(entry) };
+    const entry: Entry = { grant, secret: newToken(), isOpened: false, expiresAt, open: new Set(), accessEnded: () => this.#end(entry) };
     const ofUser = this.#byUser.get(userKey(grant)) ?? new Set();
     this.#byUser.set(userKey(grant), ofUser.add(entry));
     this.#byGrant.set(grant, entry);
@@ -73,7 +73,7 @@ export class PreviewGrants {
     const entry = this.#find(link, hostName);
     if (entry === null || entry.isOpened) return null;
     this.#bySecret.delete(link);
-    Object.assign(entry, { secret: newSecret(), isOpened: true, expiresAt: this.#now() + LIMITS.previewAccess });
+    Object.assign(entry, { secret: newToken(), isOpened: true, expiresAt: this.#now() + LIMITS.previewAccess });
     this.#hold(entry);
     return { grant: entry.grant, cookie: entry.secret };
   }
@@ -129,8 +129,4 @@ export class PreviewGrants {
 
 function userKey({ membership }: PreviewGrant): string {
   return `${membership.tenantId} ${membership.userId}`;
-}
-
-function newSecret(): string {
-  return randomBytes(32).toString("base64url");
 }

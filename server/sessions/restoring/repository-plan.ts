@@ -4,7 +4,7 @@ import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import type { Checkpoint, TakenCheckpoint } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
-import { GitError } from "../git/git.ts";
+import { GitError, returnGitError } from "../git/git.ts";
 import type { Query } from "../history/history.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { SessionRecord } from "../session-record.ts";
@@ -44,10 +44,7 @@ export async function planRepository(options: RepositoryPlanOptions, query: Quer
   const first = marks.find(({ kind }) => kind !== "change");
   if (first === undefined) return null;
   // A rewind must also repair a repository that git cannot read.
-  const taken = await checkpoints.take(tenantId, session).catch((error: unknown) => {
-    if (error instanceof GitError) return error;
-    throw error;
-  });
+  const taken = await checkpoints.take(tenantId, session).catch(returnGitError);
   const [present, failure] = taken instanceof GitError ? [null, taken] : [taken, null];
   const store = await checkpoints.storeOf(tenantId, session.record);
   const id = checkpointBefore(marks, start.turnId);

@@ -1,6 +1,6 @@
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
-import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { isDelayed } from "../../../packages/event-log/storage-error.ts";
 import { MISSING_AGENT } from "../../agents/driven-agent.ts";
 import type { PodiumAccess } from "../../agents/podium/podium.ts";
 import {
@@ -285,7 +285,7 @@ export class RemoteDriver implements SessionDriver, HostListener {
    */
   async #versionsCommitted(): Promise<void> {
     await this.#options.log.whenPersisted().catch((error: unknown) => {
-      if (!(error instanceof StorageError) || error.failure !== "delayed") throw error;
+      if (!isDelayed(error)) throw error;
     });
   }
 

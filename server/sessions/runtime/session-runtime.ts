@@ -459,11 +459,6 @@ export class SessionRuntime {
     }
   }
 
-  /** See `SessionWorkspace`. */
-  filesPlaced(folder: string): Promise<void> {
-    return this.workspace.filesPlaced(folder);
-  }
-
   /** Shuts down an idle agent. No-op while the agent is starting or a turn is running or queued. */
   closeIdleAgent(): void {
     if (!this.isBusy) this.#loop.dispatch({ kind: "idle" });

@@ -114,7 +114,7 @@ export class FileVersions {
   storeTurnStart(turnId: string): Promise<void> | null {
     if (!this.#tracked.tree && !this.#listing?.present.size && !this.#listing?.unlisted.size) return null;
     return this.exclusively(async () => {
-      const [listing, { tree, absent }, paths] = [this.#listing, this.#tracked, await this.#readPrivatePaths()];
+      const [listing, paths] = [this.#listing, await this.#readPrivatePaths()];
       if (listing === undefined) return;
       const { present, unlisted, isWhole } = listing;
       for (const [path, permissions] of paths.all) {
@@ -125,7 +125,7 @@ export class FileVersions {
       }
       paths.update(permissionsIn(listing));
       await paths.save();
-      const files = { present: [...present], unlisted: [...unlisted], isWhole, tree, absent: absent && [...absent] };
+      const files = { present: [...present], unlisted: [...unlisted], isWhole, ...this.#tracked.stored };
       await writeTurnStart(this.places, { turnId, startedAt: await this.#turnStartedAt, ...files });
     });
   }
@@ -138,8 +138,7 @@ export class FileVersions {
       if (start?.turnId !== turnId) return;
       this.#turnStartedAt = Promise.resolve(start.startedAt);
       this.#listing = { present: new Map(start.present), unlisted: new Map(start.unlisted), isWhole: start.isWhole };
-      this.#tracked.tree = start.tree;
-      this.#tracked.absent = start.absent && new Set(start.absent);
+      this.#tracked.stored = start;
     });
   }
 
@@ -327,8 +326,9 @@ export class FileVersions {
   ): Promise<void> {
     const known = await this.newest.all();
     this.#listing = listing;
-    const skipped = new SkippedCount();
-    if (!listing.isWhole) skipped.add("files");
+    const skipped = new Map<string, number>();
+    const skip = (reason: string, count = 1) => skipped.set(reason, (skipped.get(reason) ?? 0) + count);
+    if (!listing.isWhole) skip("files");
     let changed = changedFiles(listing, known);
     // The user also edits a project between turns.
     const isUsers = (file: PresentFile) => this.#isInPlace && earlier?.isUntouched(file);
@@ -344,11 +344,11 @@ export class FileVersions {
       this.#capture(path, file, earlier, differences.get(path)?.after?.object, differences.get(path)?.isMoved).catch(skipReason);
     let bytes = 0;
     for (let at = 0; at < changed.length; at += CONCURRENCY) {
-      if (stop.aborted) skipped.add("stopped", changed.length - at);
-      else if (bytes > LIMITS.turnVersionBytes) skipped.add("bytes", changed.length - at);
+      if (stop.aborted) skip("stopped", changed.length - at);
+      else if (bytes > LIMITS.turnVersionBytes) skip("bytes", changed.length - at);
       if (stop.aborted || bytes > LIMITS.turnVersionBytes) break;
       for (const outcome of await Promise.all(changed.slice(at, at + CONCURRENCY).map(capture))) {
-        if (typeof outcome === "string") skipped.add(outcome);
+        if (typeof outcome === "string") skip(outcome);
         else if (outcome !== null) report.changed(outcome);
         if (outcome !== null && typeof outcome !== "string") bytes += outcome.size;
       }
@@ -357,8 +357,8 @@ export class FileVersions {
       if (file.deleted || !(await this.#isDeleted(path, listing))) continue;
       report.changed({ ...(await this.#captureDeletion(path, file)), ...earlier?.notePermissions(path, undefined) });
     }
-    for (const files of skipped.all) report.skipped(files);
-    this.#hasUnreported = skipped.all.some(({ reason }) => reason !== "files" && reason !== "unreadable");
+    for (const [reason, count] of skipped) report.skipped({ reason, count });
+    this.#hasUnreported = skipped.keys().some((reason) => reason !== "files" && reason !== "unreadable");
   }
 
   /** Records all files of a folder without events. */
@@ -517,19 +517,6 @@ function changedFiles({ present }: PresentFiles, known: ReadonlyMap<string, Know
 /** Returns the files that the later of two trees has at the paths in which they differ. */
 function newFiles(differences: Comparison["differences"]): Map<string, TreeFile> {
   return new Map([...differences].flatMap(([path, { after }]) => (after === undefined ? [] : [[path, after] as const])));
-}
-
-/** Counts the files whose version could not be stored, by reason. */
-class SkippedCount {
-  readonly #counts = new Map<string, number>();
-
-  add(reason: string, count = 1): void {
-    this.#counts.set(reason, (this.#counts.get(reason) ?? 0) + count);
-  }
-
-  get all(): SkippedFiles[] {
-    return [...this.#counts].map(([reason, count]) => ({ reason, count }));
-  }
 }
 
 /** Returns the reason why a file version could not be stored. Rethrows errors that do not come from the file system. */

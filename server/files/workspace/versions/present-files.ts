@@ -6,7 +6,7 @@ import type { OpenFolder } from "../../../core/util/open-folder.ts";
 import { isVersioned, modeOf, privatePermissions } from "../file-mode.ts";
 import type { IgnoredFolders } from "../ignored-folders.ts";
 import { foldCase } from "../spellings.ts";
-import { isWithin, nullIfMissing } from "../workspace-path.ts";
+import { foldersAbove, isWithin, nullIfMissing } from "../workspace-path.ts";
 import { FolderReader } from "./folder-reader.ts";
 
 /** Coarsest resolution of timestamps in common file systems. */
@@ -55,17 +55,14 @@ export interface PresentFiles {
 
 /** A part of a workspace: some files, and some folders with all that is in them. Ignores case, as the file system may. */
 export class Selection {
-  readonly #paths = new Set<string>();
+  readonly #paths: ReadonlySet<string>;
   /** The folders above the paths. */
-  readonly #ways = new Set<string>();
+  readonly #ways: ReadonlySet<string>;
 
   /** @param paths those of folders may end with a slash */
   constructor(paths: Iterable<string>) {
-    for (const given of paths) {
-      const path = foldCase(given.endsWith("/") ? given.slice(0, -1) : given);
-      this.#paths.add(path);
-      for (let end = path.lastIndexOf("/"); end > 0; end = path.lastIndexOf("/", end - 1)) this.#ways.add(path.slice(0, end));
-    }
+    this.#paths = new Set([...paths].map((path) => foldCase(path.replace(/\/$/, ""))));
+    this.#ways = foldersAbove(this.#paths);
   }
 
   /** Whether a path is selected, or is a folder above one that is. */

@@ -5,7 +5,7 @@ import { replaceFile } from "../../../core/util/durable-files.ts";
 import { privatePermissions } from "../file-mode.ts";
 import { IgnoredFolders } from "../ignored-folders.ts";
 import { statWorkspaceEntry } from "../workspace.ts";
-import { nullIfMissing, nullIfOutside } from "../workspace-path.ts";
+import { foldersAbove, nullIfMissing, nullIfOutside } from "../workspace-path.ts";
 import { listPresentFiles, type PresentFiles } from "./present-files.ts";
 import type { PathPermissions } from "./write-version.ts";
 
@@ -81,8 +81,7 @@ export function* permissionsIn({ present, folders = new Map() }: PresentFiles): 
 
 /** Returns the permissions of the private ones among some files and their folders, for `restorePermissions`. */
 export async function privateAmong(workspace: string, files: readonly string[]): Promise<PathPermissions> {
-  const paths = new Set(files);
-  for (const file of files) for (let end = file.indexOf("/"); end > 0; end = file.indexOf("/", end + 1)) paths.add(file.slice(0, end));
+  const paths = new Set([...files, ...foldersAbove(files)]);
   const permissions: [string, number][] = [];
   for (const path of paths) {
     const facts = await statWorkspaceEntry(workspace, path);

@@ -5,6 +5,7 @@ import type { CheckpointReading, CheckpointSource, TreeDifference, TreeFile } fr
 import type { KnownFile } from "./known-file.ts";
 import type { VersionPlaces } from "./newest-versions.ts";
 import { type PresentFile, type PresentFiles, Selection, unlistedReason } from "./present-files.ts";
+import type { StoredTurnStart } from "./turn-start.ts";
 import { openVersion } from "./version-blobs.ts";
 
 export interface TrackedFilesOptions extends VersionPlaces {
@@ -55,6 +56,16 @@ export class TrackedFiles {
   get mayExist(): boolean {
     const { storage, sessionId } = this.#options;
     return this.tree === undefined ? existsSync(storage.layout.checkpoints(sessionId)) : this.tree !== null;
+  }
+
+  /** The state with which another process continues a turn. */
+  get stored(): Pick<StoredTurnStart, "tree" | "absent"> {
+    return { tree: this.tree, absent: this.absent && [...this.absent] };
+  }
+
+  set stored({ tree, absent }) {
+    this.tree = tree;
+    this.absent = absent && new Set(absent);
   }
 
   /** Returns `tree`. For a turn that an earlier process has begun, the log has it. */

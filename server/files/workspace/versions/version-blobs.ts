@@ -100,9 +100,7 @@ export async function openContent(workspace: string, path: string, options?: Pic
 
 /** Returns the hash of the content of an open file, and closes it. */
 export async function hashContent(file: OpenVersion): Promise<string> {
-  const hash = createHash("sha256");
-  for await (const chunk of file.pieces()) hash.update(chunk);
-  return hash.digest("hex");
+  return (await measure(file, false)).version.hash;
 }
 
 /** Returns the version of a file or link without storing it; null if it cannot be opened. */

@@ -26,7 +26,7 @@ import { creationEntry } from "../../audited-session.ts";
 import type { InitialScope } from "../../credential-scope.ts";
 import type { SessionDirectory } from "../../directory/session-directory.ts";
 import { sessionNotFound } from "../../errors.ts";
-import { GitError } from "../../git/git.ts";
+import { GitError, returnGitError } from "../../git/git.ts";
 import { upToDateQuery } from "../../history/history.ts";
 import type { HistoryService } from "../../history/history-service.ts";
 import type { SessionLog } from "../../log/session-log.ts";
@@ -228,11 +228,9 @@ export class SessionForker {
   /** Returns the ID of a checkpoint of the present state; null if the workspace is no repository, or git fails. */
   async #takeCheckpoint(tenantId: string, source: SessionRuntime): Promise<string | null> {
     if ((await statWorkspaceEntry(workspaceOf(this.#options.storage.layout, source.record), ".git")) === null) return null;
-    const checkpoint = await this.#options.git.checkpoints.take(tenantId, source).catch((error: unknown) => {
-      if (!(error instanceof GitError)) throw error;
-    });
+    const checkpoint = await this.#options.git.checkpoints.take(tenantId, source).catch(returnGitError);
     await source.log.whenCommitted(source.log.lastSeq);
-    return checkpoint?.id ?? null;
+    return checkpoint instanceof GitError ? null : (checkpoint?.id ?? null);
   }
 
   async #fill(
