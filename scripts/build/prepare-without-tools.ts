@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -15,6 +15,12 @@ import { WEB_FOLDERS } from "./web/update.ts";
 
 const FILES = [".npmrc", "package.json", "package-lock.json", "tsconfig.json", "conformance/package.json"];
 const FOLDERS = ["clients", "generated", "packages", "scripts/build", "scripts/generate", "spec/protocol"];
+
+// For `npm install -g GIT-URL`, npm installs no tools, links its temporary clone, deletes that, and would report success.
+if (process.env["npm_config_global"] === "true" && !existsSync(join(ROOT, "node_modules"))) {
+  console.error("npm cannot build Diminuendo during a global installation. In a clone of its repository, run: npm ci && npm link");
+  process.exit(1);
+}
 
 if (isForCheckout(process.env, ROOT) && !WEB_FOLDERS.every(({ folder }) => isCurrent(folder))) {
   const copy = mkdtempSync(join(tmpdir(), "diminuendo-build-"));
