@@ -45,6 +45,7 @@ async function main(args: readonly string[]): Promise<string | null> {
   if (command?.name !== "start") process.stdout.on("error", endAfter);
   if (command === undefined) {
     process.exitCode = helpWithout(args);
+    if (opens) process.stderr.write("\nThis folder is not in a git repository. Change to one, or run: git init\n");
     return null;
   }
   try {

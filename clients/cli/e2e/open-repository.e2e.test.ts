@@ -43,6 +43,8 @@ testWith("Linux", "script")(
     });
     const inTerminal = async (cwd: string) => (await run("script", ["-qc", 'node "$COMMAND"', "/dev/null"], { cwd, env })).stdout;
 
+    const withoutGit = run(process.execPath, [COMMAND, "--no-sandbox"], { cwd: project, env: { ...env, PATH: bin } });
+    await expect(withoutGit).rejects.toMatchObject({ stderr: expect.stringContaining("Git is not on your PATH") });
     const outputs = await Promise.all([inTerminal(project), inTerminal(join(project, "src"))]);
 
     expect(
@@ -50,7 +52,11 @@ testWith("Linux", "script")(
       outputs.join(""),
     ).toHaveLength(1);
     expect(outputs[0]).toContain("Agents run without a sandbox");
-    expect(await diminuendo("--no-sandbox")).toMatch(/^A gateway runs.*\nAgents run without a sandbox/);
+    await mkdir(join(home, ".claude/local"), { recursive: true });
+    await writeFile(join(home, ".claude/local/claude"), "#!/bin/sh\n", { mode: 0o755 });
+    expect(await diminuendo("--no-sandbox")).toMatch(/^A gateway runs.*\nAgents run without a sandbox.*\n.*started without claude\./);
+    const report = await run(process.execPath, [COMMAND, "doctor"], { cwd: project, env: { PATH, HOME: home } }).catch((error) => error);
+    for (const fact of [`running at ${localGatewayUrl(env)}`, userDataFolder(env), "gemini"]) expect(report.stdout).toContain(fact);
     const others = { ...env, DIMINUENDO_PORT: "1", DIMINUENDO_ALLOWED_ORIGINS: env.ALLOWED_ORIGINS };
     await expect(run(process.execPath, [COMMAND, "--no-sandbox"], { cwd: project, env: others })).rejects.toMatchObject({
       stdout: expect.stringContaining("DIMINUENDO_PORT=1 is not used"),

@@ -4,6 +4,11 @@ import { command } from "../../command.ts";
 import { localGatewayUrl, userDataFolder } from "../../gateway/local-gateway.ts";
 import { DATA_DIR_OPTION, HOST_OPTIONS, JSON_OPTION } from "../../options/shared-options.ts";
 
+/** Whether the user has started a gateway in a repository, and neither `DATA_DIR` nor the working folder names another one. */
+function meansOwnGateway(): boolean {
+  return !process.env["DATA_DIR"] && !existsSync("data/process") && localGatewayUrl(process.env) !== null;
+}
+
 export const COMMANDS = [
   command({
     name: "doctor",
@@ -11,7 +16,10 @@ export const COMMANDS = [
     example: "PORT=9000 diminuendo doctor",
     details: "Reads the same environment variables as the gateway. Exits with 1 if something has to be repaired.",
     options: { ...JSON_OPTION, ...HELP_OPTION },
-    program: () => "server/app/commands/doctor/main",
+    program() {
+      if (meansOwnGateway()) process.env["DIMINUENDO_DATA_DIR"] = userDataFolder(process.env);
+      return "server/app/commands/doctor/main";
+    },
   }),
   command({
     name: "restart",
@@ -20,7 +28,7 @@ export const COMMANDS = [
     details: `Run it on the gateway's host, as the gateway's user. The gateway starts with the installed version, which may be a newer one. Without DATA_DIR and ./data, it restarts the gateway that diminuendo has started in a repository.`,
     options: HOST_OPTIONS,
     program() {
-      if (!existsSync("data/process") && localGatewayUrl(process.env) !== null) process.env["DATA_DIR"] ||= userDataFolder(process.env);
+      if (meansOwnGateway()) process.env["DATA_DIR"] = userDataFolder(process.env);
       return "server/app/commands/restart/main";
     },
   }),

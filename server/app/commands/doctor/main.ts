@@ -1,6 +1,7 @@
 import { styleText } from "node:util";
 import { type Config, ConfigError, readConfig } from "../../../core/config/environment.ts";
 import type { Finding } from "../../../core/observability/finding.ts";
+import { recordedSettings } from "../open/local-gateway.ts";
 import { checkAgents } from "./check-agents.ts";
 import { checkDisk } from "./check-disk.ts";
 import { checkRepositoryRoots, checkRooms } from "./check-paths.ts";
@@ -11,7 +12,9 @@ import { checkSizes } from "./check-sizes.ts";
 
 const MARKS = { ok: ["green", "✓"], warning: ["yellow", "!"], failed: ["red", "✗"] } as const;
 
-const findings = await examine(process.env);
+// `diminuendo` sets this variable for the gateway that it has started in a repository.
+const { DIMINUENDO_DATA_DIR: ownFolder } = process.env;
+const findings = await examine({ ...(ownFolder && (await recordedSettings(ownFolder))), ...process.env });
 const isHealthy = findings.every(({ status }) => status !== "failed");
 if (process.argv.includes("--json")) process.stdout.write(`${JSON.stringify({ ok: isHealthy, findings }, null, 2)}\n`);
 else process.stdout.write(findings.map(lines).join(""));

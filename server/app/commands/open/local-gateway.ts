@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { accessSync, constants, existsSync } from "node:fs";
-import { open, readFile, writeFile } from "node:fs/promises";
+import { open, readFile, rm, writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
 import { homedir } from "node:os";
 import { delimiter, isAbsolute, join } from "node:path";
@@ -21,6 +21,7 @@ import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { forgetProcess, markStopped, type RecordedGateway, readEarlierGateway, readGateway, readProcess } from "../../gateway-process.ts";
 import { CommandFailure } from "../command-failure.ts";
 import { signalGateway } from "../signal-gateway.ts";
+import { readSwitch } from "./sandbox-switch.ts";
 import { ensurePrivateFolder, placeWorkspaces } from "./workspace-folder.ts";
 
 const GATEWAY = fileURLToPath(new URL("../../../serve.js", import.meta.url));
@@ -29,6 +30,8 @@ const DEFAULT_PORT = 8080;
 const TIMEOUT_MS = 60_000;
 const PAUSE_MS = 50;
 const SHOWN_LOG_LINES = 10;
+/** Folders of the home in which the vendors' installers leave a command that the shell may know only by an alias. */
+const INSTALLER_FOLDERS = [".local/bin", ".claude/local"];
 
 /** Settings that are taken from the user's environment. Others, such as `DATABASE_URL`, may be meant for the user's project. */
 const INHERITED_VARIABLE =
@@ -59,6 +62,8 @@ export async function ensureGateway(dataDir: string, user: Environment): Promise
 
 /** Returns a function that throws if the gateway has exited. */
 async function start(dataDir: string, user: Environment): Promise<() => Promise<void>> {
+  // A gateway keeps its PATH, so it would still fail after the user has corrected theirs.
+  if (onPath("git", user) === null) throw new CommandFailure("Git is not on your PATH. Install it, and run the command again.");
   const earlier = await readEarlierGateway(dataDir);
   const wanted = Number(process.env["DIMINUENDO_PORT"] || (earlier && new URL(earlier.url).port) || DEFAULT_PORT);
   const notice = await placeWorkspaces(dataDir, homedir());
@@ -144,10 +149,13 @@ async function gatewayEnvironment(user: Env, dataDir: string): Promise<Env> {
     INHERITED_VARIABLE.test(name) || !(name in VARIABLES || name.startsWith("OTEL_") || name === "NODE_ENV");
   const inherited = Object.fromEntries(Object.entries(user).filter(([name]) => isInherited(name)));
   const env = { ...ALLOCATOR, ...inherited, DEV_MODE: "true", HOST: "127.0.0.1", DATA_DIR: dataDir };
-  const [own, found] = [join(dataDir, "agents.json"), join(dataDir, "found-agents.json")];
+  const [own, found] = cataloguesIn(dataDir);
   if (existsSync(own)) return { ...env, AGENTS_FILE: own };
   const programs = installedAgents(env);
-  if (programs.length === 0) return env;
+  if (programs.length === 0) {
+    await rm(found, { force: true });
+    return env;
+  }
   // The gateway offers the assistant beside a file only if that is recorded.
   const [source] = readAssistant(env, []).assistantSources;
   if (source !== undefined) await recordOfferedAssistant(new Layout(dataDir), { provider: source.provider });
@@ -155,8 +163,24 @@ async function gatewayEnvironment(user: Env, dataDir: string): Promise<Env> {
   return { ...env, AGENTS_FILE: found };
 }
 
-/** Returns the listed programs that are on the `PATH`, by themselves or as their vendor's command. The first one is the default. */
-function installedAgents(env: Env): (readonly [string, AgentConfig])[] {
+/** Returns the paths of the user's own agent catalogue, and of the one that is written without it. */
+function cataloguesIn(dataDir: string): [own: string, found: string] {
+  return [join(dataDir, "agents.json"), join(dataDir, "found-agents.json")];
+}
+
+/** Returns the variables that the gateway of a data folder has from that folder, and not from the user's shell. */
+export async function recordedSettings(dataDir: string): Promise<Env> {
+  const gateway = await readGateway(dataDir);
+  return {
+    DATA_DIR: dataDir,
+    PORT: gateway === null ? undefined : new URL(gateway.url).port,
+    AGENTS_FILE: cataloguesIn(dataDir).find(existsSync),
+    SANDBOX: await readSwitch(dataDir),
+  };
+}
+
+/** Returns the listed programs that the user has, by themselves or as their vendor's command. The first one is the default. */
+export function installedAgents(env: Env): (readonly [string, AgentConfig])[] {
   const found = PROGRAMS.flatMap((program) => {
     const { name: title, vendorCommand: name, credentials: keys, variables = [], authMethod: keyMethod } = program;
     // A key that is meant for another server must not go to the provider's default URL.
@@ -171,7 +195,9 @@ function installedAgents(env: Env): (readonly [string, AgentConfig])[] {
       ...(keyMethod && keys.some((key) => env[key]) ? { authMethod: keyMethod } : {}),
     };
     const own = onPath(program.command, env);
-    return own === null && onPath(name, env) === null ? [] : [{ name, entry: { ...entry, ...commandLineOf(program, own) } }];
+    const isInstalled =
+      own !== null || onPath(name, env) !== null || INSTALLER_FOLDERS.some((folder) => isExecutable(join(homedir(), folder, name)));
+    return isInstalled ? [{ name, entry: { ...entry, ...commandLineOf(program, own) } }] : [];
   });
   return found.map(({ name, entry }, index) => [name, { ...entry, default: index === 0 }]);
 }

@@ -23,7 +23,7 @@ import { ownerKey } from "../../../transports/http/owner-gate.ts";
 import { EXIT_FAILURE, NEEDS_WSL } from "../../bootstrap.ts";
 import { readGateway } from "../../gateway-process.ts";
 import { CommandFailure, explain } from "../command-failure.ts";
-import { ensureGateway, namedOrigins, stopGateway } from "./local-gateway.ts";
+import { ensureGateway, installedAgents, namedOrigins, stopGateway } from "./local-gateway.ts";
 import {
   describeSandbox,
   isolates,
@@ -65,7 +65,13 @@ async function openRepository(folder: string, dataDir: string, flag: SandboxSwit
   if (isNew && environment["IN_NIX_SHELL"]) {
     print("Sessions of all repositories get the tools of this Nix shell. To avoid that, stop the gateway and start it outside.");
   }
-  if (agents.every(({ runtime }) => runtime === "demo")) {
+  const hasOwnCatalogue = existsSync(join(dataDir, "agents.json"));
+  const missing = installedAgents(environment).flatMap(([name]) => (agents.some(({ agentType }) => agentType === name) ? [] : name));
+  if (missing.length > 0 && !hasOwnCatalogue) {
+    print(
+      `The gateway has started without ${missing.join(", ")}. To add agents that you have installed since, stop it and run diminuendo again.`,
+    );
+  } else if (agents.every(({ runtime }) => runtime === "demo")) {
     print("Only demo agents were found. Set up an agent in the browser.");
   }
   const page = `${url}/?repository=${(await register(`${url}/api/v1/repositories`, folder)).id}`;
@@ -76,7 +82,7 @@ async function openRepository(folder: string, dataDir: string, flag: SandboxSwit
   openBrowser(link, process.env);
   const program = PROGRAMS.find(({ vendorCommand }) => agents.some(({ agentType, isDefault }) => isDefault && agentType === vendorCommand));
   // In the user's own catalogue, the name can mean another program.
-  if (program === undefined || existsSync(join(dataDir, "agents.json"))) return;
+  if (program === undefined || hasOwnCatalogue) return;
   // A session tries again, so the command succeeds in any case.
   await installProgram(`${url}/api/v1/agent-programs`, program.id).catch((error: unknown) => print(explain(error)));
 }
