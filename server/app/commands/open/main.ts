@@ -8,6 +8,7 @@ import type {
   AgentProgram,
   AgentSandbox,
   ProgramInstallation,
+  Readiness,
   Repository,
   SessionActivity,
 } from "../../../../generated/gateway/types.ts";
@@ -58,6 +59,7 @@ async function openRepository(folder: string, dataDir: string, flag: SandboxSwit
   const { url, version, isNew } = await ensureGateway(dataDir, { ...environment, SANDBOX: mode });
   print(`${isNew ? "Started a gateway" : "A gateway runs"} at ${url}, with its data in ${dataDir}. Stop it with: diminuendo stop`);
   if (version !== ownVersion()) print(`It has version ${version}. To use ${ownVersion()}, stop it and run diminuendo again.`);
+  else if (!isNew) await reportFailedChecks(url);
   const agents = await listAll<Agent>(`${url}/api/v1/agents`);
   await checkNamedSettings(url);
   print(describeSandbox(sandboxStates(agents), environment["SANDBOX"]));
@@ -85,6 +87,12 @@ async function openRepository(folder: string, dataDir: string, flag: SandboxSwit
   if (program === undefined || hasOwnCatalogue) return;
   // A session tries again, so the command succeeds in any case.
   await installProgram(`${url}/api/v1/agent-programs`, program.id).catch((error: unknown) => print(explain(error)));
+}
+
+/** Reports why a running gateway cannot work, for example because an update has replaced its files. */
+async function reportFailedChecks(url: string): Promise<void> {
+  const { checks = [] } = (await (await send(`${url}/ready`)).json()) as Partial<Readiness>;
+  for (const { required, reason } of checks) if (required && reason !== undefined) print(reason);
 }
 
 /** Reports a port or an origin that the user has named, and the gateway does not use. @throws CommandFailure for an origin */
@@ -172,11 +180,15 @@ async function listAll<Item>(url: string, cursor?: string): Promise<Item[]> {
   return nextCursor ? [...items, ...(await listAll<Item>(url, nextCursor))] : items;
 }
 
-async function request<Body>(url: string, init: RequestInit = {}): Promise<Body> {
+async function send(url: string, init?: RequestInit): Promise<Response> {
   await expectOwnPort(url);
-  const response = await directFetch(url, { ...init, signal: AbortSignal.timeout(REQUEST_MS) }).catch(() => {
+  return directFetch(url, { ...init, signal: AbortSignal.timeout(REQUEST_MS) }).catch(() => {
     throw new CommandFailure("The gateway does not answer. Run diminuendo stop, and try again.");
   });
+}
+
+async function request<Body>(url: string, init?: RequestInit): Promise<Body> {
+  const response = await send(url, init);
   const body = (await response.json()) as Body & { detail?: string };
   if (!response.ok) throw new CommandFailure(body.detail ?? `The gateway has answered with status ${response.status}.`);
   return body;
