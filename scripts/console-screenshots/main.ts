@@ -64,6 +64,7 @@ async function review(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Line 8: comment", exact: true }).first().click();
   await page.getByPlaceholder("What should change here?").fill("Saved carts have no quantity. Default to 1.");
   await click("button", "Done");
+  await page.locator(".pane").getByText("cart.js", { exact: true }).first().click();
   await page
     .getByText(/^Edited \d files/)
     .first()
