@@ -3,7 +3,7 @@ import { WebSocket } from "ws";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { outgoingSocketOptions } from "../../../packages/network/agents.ts";
 import type { PodiumConfig } from "../../core/config/podium.ts";
-import { type Fields, isRecord } from "../../core/util/objects.ts";
+import { type Fields, isRecord, objectsIn } from "../../core/util/objects.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
 import { EndpointFetch, RedirectError } from "../model/requests/endpoint-fetch.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";

@@ -164,7 +164,7 @@ function describeOutput(output: string, isTruncated: boolean, end: CommandEnd, u
 }
 
 /** Returns the first output of a command that continues in the background. */
-function describeRunning(output: string, units: number): string {
+export function describeRunning(output: string, units: number): string {
   return withNote(textSuffix(plainText(output), units), "The command continues in the background. Use kill to stop it.");
 }
 
