@@ -86,7 +86,7 @@ spec:
             - { name: tmp, mountPath: /tmp }
             - { name: home, mountPath: /home/node }
       volumes:
-        # Only copies of event logs, which a gateway reads from the database when it needs them.
+        # Copies of what the database or the bucket has.
         - { name: data, emptyDir: {} }
         - { name: tmp, emptyDir: {} }
         - { name: home, emptyDir: {} }

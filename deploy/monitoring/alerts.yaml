@@ -77,3 +77,10 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: PostgreSQL does not store the heartbeats of {{ $labels.instance }} in time.
+
+      - alert: DiminuendoSessionsUnstored
+        expr: diminuendo_cluster_unstored_sessions > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The gateway {{ $labels.instance }} cannot store the files of sessions. Check the bucket.
