@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { GatewayStatus } from "#sdk";
-import { parseLabels, waitingTexts } from "./worker-labels.ts";
+import { isStarting, parseLabels, waitingTexts } from "./worker-labels.ts";
 
 test("labels are split without empty and repeated ones", () => {
   expect([parseLabels(" gpu, zone=eu,,gpu "), parseLabels("")]).toEqual([["gpu", "zone=eu"], []]);
@@ -12,4 +12,9 @@ test("the waiting turns of all gateways are added up by their labels", () => {
     "3 turns wait for a free slot on a worker with arm, gpu.",
     "1 turn waits for a free slot.",
   ]);
+});
+
+test("a gateway that does not answer is starting until it has reported a load", () => {
+  const changes = [{}, { load: {} }, { runningTurns: 0 }, { state: "silent" }, { version: "0.2.0" }];
+  expect(changes.filter((change) => isStarting({ state: "serving", version: "0.3.0", ...change } as GatewayStatus))).toEqual([{}]);
 });

@@ -1,4 +1,4 @@
-import { waitingTexts } from "../../../shared/worker-labels.ts";
+import { isStarting, waitingTexts } from "../../../shared/worker-labels.ts";
 import "../styles/gateways.css";
 import type { JSX } from "preact";
 import type { ClaimCount, GatewayState, GatewayStatus } from "#sdk";
@@ -96,6 +96,7 @@ interface GatewayRowProps {
 function GatewayRow({ gateway, latestHeartbeat, onDrain }: GatewayRowProps): JSX.Element {
   const { name, address, version, state, startedAt, lastBeatAt, owns, runningTurns } = gateway;
   const isMute = runningTurns === undefined;
+  const [stateName, dot] = shownState(gateway);
   const load = [...(isMute ? [] : [counted(runningTurns, "running turn")]), ...owns.map(claimCount)];
   const facts = [
     `Version ${version}`,
@@ -106,9 +107,9 @@ function GatewayRow({ gateway, latestHeartbeat, onDrain }: GatewayRowProps): JSX
     <div class="setting job">
       <div class="job-body">
         <p class="job-name">
-          <Dot state={isMute ? "failed" : STATE_DOTS[state]} />
+          <Dot state={dot} />
           <span class="breakable">{name}</span>
-          <span class={isMute ? "bad" : "soft"}>{isMute && state !== "silent" ? "Does not answer" : STATE_NAMES[state]}</span>
+          <span class={dot === "failed" ? "bad" : "soft"}>{stateName}</span>
         </p>
         {gateway.role !== undefined && <p class="breakable">{capacity(gateway).join(" · ")}</p>}
         {load.length > 0 && <p>{load.join(" · ")}</p>}
@@ -121,6 +122,12 @@ function GatewayRow({ gateway, latestHeartbeat, onDrain }: GatewayRowProps): JSX
       )}
     </div>
   );
+}
+
+function shownState(gateway: GatewayStatus): [name: string, dot: (typeof STATE_DOTS)[GatewayState]] {
+  const { state, runningTurns } = gateway;
+  if (isStarting(gateway)) return ["Starting", "working"];
+  return runningTurns === undefined && state !== "silent" ? ["Does not answer", "failed"] : [STATE_NAMES[state], STATE_DOTS[state]];
 }
 
 function capacity({ role, labels = [], load }: GatewayStatus): string[] {
