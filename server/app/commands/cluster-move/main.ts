@@ -9,6 +9,7 @@ import { readKeyRing, withoutLineEnds } from "../../../core/config/environment.t
 import { readObjects } from "../../../core/config/objects.ts";
 import { EXIT_CONFIG, EXIT_FAILURE } from "../../bootstrap.ts";
 import { counted } from "../backup/reports.ts";
+import { confineTemporaryFiles } from "../temporary-files.ts";
 
 // `diminuendo` has checked the arguments, and has set DATA_DIR.
 const action = process.argv[2] === "move-files" ? "move" : process.argv[2];
@@ -25,6 +26,7 @@ if (config === null || problems.length > 0) {
   process.exitCode = EXIT_CONFIG;
 } else {
   try {
+    if (transfer) confineTemporaryFiles();
     const [moved, done, next] = await run(config);
     const text = `${done} ${counted(moved.sessions, "session")} of ${counted(moved.tenants, "tenant")}. ${next}`;
     process.stdout.write(`${process.argv.includes("--json") ? JSON.stringify(moved) : text}\n`);
