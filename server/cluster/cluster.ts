@@ -123,6 +123,10 @@ export class Cluster implements Gateways {
     return this.membership.members.filter(({ id }) => id !== this.id);
   }
 
+  get hasLegacyPeer(): boolean {
+    return this.membership.members.some(({ slots }) => slots === null);
+  }
+
   /** Announces this gateway, and takes over from those that are gone. Called by `startCluster`. */
   async start(): Promise<void> {
     this.every(ADOPT_MS, "taking over from a gateway failed", () => this.adoption.run());

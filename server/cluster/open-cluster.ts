@@ -22,10 +22,10 @@ import { Cluster } from "./cluster.ts";
 import { prepareDatabase } from "./database/checks/check-database.ts";
 import { CONNECTIONS, Database } from "./database/database.ts";
 import { explainFailure, isMistake } from "./database/explain-failure.ts";
-import { migrate } from "./database/schema.ts";
+import { migrate, pendingMigrations } from "./database/schema.ts";
 import { watchDisk } from "./disk/watch-disk.ts";
 import { Fence } from "./fence.ts";
-import { checkFileStore } from "./files-folder.ts";
+import { checkFileStore, isUsed } from "./files-folder.ts";
 import { askOthersWhileSilent } from "./membership/ask-others.ts";
 import { connectionName, Membership } from "./membership/membership.ts";
 import { convertSnapshots } from "./move/convert-snapshots.ts";
@@ -92,15 +92,22 @@ export async function openCluster({
     const prepare = () => prepareDatabase(database, { ...config, hasAccounts }).catch((error: Error) => withMistake(error, databaseUrl));
     for (const { message, remedy } of await database.persist(prepare, START_MS))
       logger.warn({ problem: message, remedy }, "database check warns");
+    const bucket = filesBucket && new (await import("../files/uploads/objects/s3-store.ts")).S3Store({ bucket: filesBucket, logger });
+    undo.push(() => bucket?.close());
+    const checkSettings = async () => {
+      await checkFileStore(database.query, filesDir, bucket);
+      if (keys !== undefined) await checkKeys(database, config, keys);
+    };
+    const pending = await pendingMigrations(database.query);
+    // A gateway that cannot join must not migrate, because those of the previous version may not start afterwards.
+    if (pending > 0 && (await isUsed(database.query))) await checkSettings();
     const migration = {
       conversion: convertSnapshots(join(dataDir, "copies"), logger),
       onWaiting: () => logger.info("waiting for another gateway to migrate the database"),
     };
     await database.persist(() => migrate(database, migration).catch((error: Error) => withMistake(error, databaseUrl)), START_MS);
-    const bucket = filesBucket && new (await import("../files/uploads/objects/s3-store.ts")).S3Store({ bucket: filesBucket, logger });
-    undo.push(() => bucket?.close());
-    await checkFileStore(database.query, filesDir, bucket);
-    if (keys !== undefined) await checkKeys(database, config, keys);
+    if (pending > 1) logger.warn("migrated the database; gateways of the previous version cannot start again");
+    await checkSettings();
     const peerServer = await PeerServer.open(config);
     undo.push(() => peerServer.close());
     const membership = new Membership({

@@ -1,7 +1,12 @@
+import { randomUUID } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
+import { checkCluster } from "../app/commands/doctor/check-cluster.ts";
+import { readClusterOfCommand } from "../core/config/cluster.ts";
 import { ADA, apiOf } from "../features/tenants/testing/test-tenants.ts";
 import { Database } from "./database/database.ts";
 import { MIGRATIONS, migrate } from "./database/schema.ts";
+import { JOIN } from "./membership/membership.ts";
+import { whileStopped } from "./move/move.ts";
 import { startTestCluster } from "./testing/test-cluster.ts";
 
 const NEXT = [...MIGRATIONS, ["gateways", "changes", "registry_api_keys"].map((table) => `ALTER TABLE ${table} ADD newer text;`).join("")];
@@ -41,4 +46,15 @@ test("a migration does not keep the gateways waiting while a backup reads the ta
   });
   await migrate(database, { migrations: NEXT });
   expect(await database.query("SELECT newer FROM gateways")).toEqual([]);
+});
+
+test("a gateway or a command that is rejected leaves the tables of 0.2.0 alone, and the doctor warns of their migration", async () => {
+  const cluster = await startTestCluster({ hasTables: false, objectsUrl: "" });
+  await migrate(connect(cluster.databaseUrl), { migrations: MIGRATIONS.slice(0, 7) });
+  await cluster.query(JOIN, [randomUUID(), "http://older.invalid", "0.2.0", 600_000]);
+  await expect(cluster.start()).rejects.toThrow("Check that it is mounted");
+  await expect(whileStopped({ ...cluster, dataDir: cluster.filesDir }, async () => undefined)).rejects.toThrow("Stop them first");
+  const findings = await checkCluster(readClusterOfCommand(cluster.env, []) ?? expect.fail());
+  expect(findings).toContainEqual(expect.objectContaining({ check: "upgrade", status: "warning" }));
+  expect(await cluster.query("SELECT version FROM cluster")).toEqual([{ version: 7 }]);
 });

@@ -163,7 +163,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
   const { defaultVisibility } = settings;
   const { configuration } = settings;
   const remover = new SessionRemover({ storage, directory, repositories, credits, copies, configuration, podium, logger });
-  const reducer = new WorkspaceReducer({ ...parts, storage, platform, logger, now });
+  const reducer = new WorkspaceReducer({ ...parts, storage, gateways, platform, logger, now });
   const prepared = new PreparedSessions({ ...parts, config, storage, gateways, clones: preparedClones, remover, now, logger });
   const sessions = new SessionsService({
     onArchived: (key) => reducer.soon(key, "archived"),

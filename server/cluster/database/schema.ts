@@ -106,6 +106,13 @@ export async function migrate(database: Database, { attempts = ATTEMPTS, ...opti
   }
 }
 
+/** Returns the number of migrations that the database lacks; 0 if it is empty or has snapshots, beside which no upgrade is rolling. */
+export async function pendingMigrations(query: Query): Promise<number> {
+  if ((await query("SELECT FROM pg_tables WHERE schemaname = current_schema() AND tablename = 'cluster'")).length === 0) return 0;
+  const [{ version } = { version: 0 }] = await query<{ version: number }>("SELECT version FROM cluster");
+  return version > WITH_SNAPSHOTS ? Math.max(0, MIGRATIONS.length - version) : 0;
+}
+
 /** Polls for the lock, because a statement that waits for it would run into time limits. */
 async function migrateInTurn(database: Database, { migrations = MIGRATIONS, conversion, onWaiting }: MigrateOptions): Promise<void> {
   for (let polls = 1; ; polls++) {

@@ -9,7 +9,7 @@ import { prepareDatabase } from "../database/checks/check-database.ts";
 import type { DataPart } from "../database/data-part.ts";
 import { Database, type Query } from "../database/database.ts";
 import { explainFailure } from "../database/explain-failure.ts";
-import { MIGRATIONS, type MigrateOptions, migrate } from "../database/schema.ts";
+import { MIGRATIONS, type MigrateOptions, migrate, pendingMigrations } from "../database/schema.ts";
 import { checkFileStore, isUsed } from "../files-folder.ts";
 import { ACCOUNTS_PART } from "../identity/move-accounts.ts";
 import { ROOMS_PART } from "../rooms/rooms-part.ts";
@@ -68,12 +68,13 @@ export async function whileStopped<T>(
     // Copying the files may take hours.
     await query("SET LOCAL idle_in_transaction_session_timeout = 0");
     await query("LOCK gateways IN EXCLUSIVE MODE");
-    const running = await query("SELECT FROM beats JOIN gateways ON id = gateway WHERE at > now() - takeover_ms * interval '1 ms'");
-    if (running.length > 0) throw new StorageError("failed", `Gateways are using the database (${running.length}). Stop them first.`);
+    await checkIsStopped(query);
     return move(query);
   };
   try {
     await prepareDatabase(database, { databaseUrl, hasAccounts: existsSync(identityFolder(dataDir)) });
+    // A rejected command must not migrate the database of older gateways.
+    if ((await pendingMigrations(database.query)) > 0) await checkIsStopped(database.query);
     await migrate(database, migration);
     return await database.transaction(locked, { answerMs: STATEMENT_MS });
   } catch (error) {
@@ -81,6 +82,11 @@ export async function whileStopped<T>(
   } finally {
     database.close();
   }
+}
+
+async function checkIsStopped(query: Query): Promise<void> {
+  const running = await query("SELECT FROM beats JOIN gateways ON id = gateway WHERE at > now() - takeover_ms * interval '1 ms'");
+  if (running.length > 0) throw new StorageError("failed", `Gateways are using the database (${running.length}). Stop them first.`);
 }
 
 /** @throws StorageError unless the database has exactly the tables that this program knows */

@@ -62,6 +62,8 @@ export interface Gateways {
   readonly isCluster: boolean;
   /** The other gateways that are not known to be gone. */
   readonly others: readonly Peer[];
+  /** Whether one of them has version 0.2, which may take any resting session. */
+  readonly hasLegacyPeer: boolean;
 
   /** Resolves when this gateway has all changes and news that were committed before the call, and has called their listeners. */
   sync(): Promise<void>;
@@ -121,6 +123,7 @@ export const ALONE: Gateways = {
   id: "",
   isCluster: false,
   others: [],
+  hasLegacyPeer: false,
   sync: done,
   publish: done,
   subscribe: ignore,

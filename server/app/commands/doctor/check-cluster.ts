@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { checkDatabase } from "../../../cluster/database/checks/check-database.ts";
 import type { Database, Query } from "../../../cluster/database/database.ts";
+import { pendingMigrations } from "../../../cluster/database/schema.ts";
 import { CLUSTER_FILE, checkFileStore, IN_BUCKET, readStore } from "../../../cluster/files-folder.ts";
 import { withConnection } from "../../../cluster/operators/with-database.ts";
 import type { ClusterConfig } from "../../../core/config/cluster.ts";
@@ -11,6 +12,12 @@ import { checkDisk } from "./check-disk.ts";
 
 const HAS_TABLES = "SELECT FROM pg_tables WHERE schemaname = current_schema() AND tablename = 'gateways'";
 const USED = "SELECT id FROM cluster WHERE EXISTS (SELECT FROM gateways) OR EXISTS (SELECT FROM log)";
+const ONE_WAY_UPGRADE: Finding = {
+  check: "upgrade",
+  status: "warning",
+  message: "This version will migrate the database. Older gateways then keep running, but cannot start again.",
+  remedy: 'Only a backup lets you roll back. See "Upgrade" in docs/operate/cluster.md.',
+};
 
 /** Checks the database of a cluster, and its shared folder or bucket. Changes nothing. */
 export async function checkCluster(config: ClusterConfig, hasAccounts = false): Promise<Finding[]> {
@@ -26,6 +33,7 @@ async function runChecks(database: Database, config: ClusterConfig, hasAccounts:
   if (findings.some(({ check, status }) => status === "failed" && ["database", "schema"].includes(check))) return findings;
   const [used] = (await database.once(HAS_TABLES)).length > 0 ? await database.once<{ id: string }>(USED) : [];
   const query: Query = (sql, params) => database.once<never>(sql, params);
+  if ((await pendingMigrations(query)) > 1) findings.push(ONE_WAY_UPGRADE);
   if (config.filesBucket !== null) return used === undefined ? findings : [...findings, await checkOwnBucket(query, config.filesBucket)];
   if (used !== undefined && (await readStore(query)).hasBucket)
     return [...findings, { check: "files", status: "failed", message: IN_BUCKET }];

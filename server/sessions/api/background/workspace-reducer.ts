@@ -15,7 +15,7 @@ import type { SessionParts } from "../../session-parts.ts";
 import type { SessionRecord } from "../../session-record.ts";
 
 export interface WorkspaceReducerOptions
-  extends Pick<ModuleContext, "storage" | "platform" | "logger" | "now">,
+  extends Pick<ModuleContext, "storage" | "gateways" | "platform" | "logger" | "now">,
     Pick<SessionParts, "directory" | "owners" | "git" | "broadcaster"> {}
 
 /**
@@ -144,6 +144,8 @@ export class WorkspaceReducer {
     const { signal } = this.#closed;
     const { tenantId, id } = queued.log;
     if (signal.aborted) return true;
+    // Version 0.2 would take the files of a reduced workspace for deleted.
+    if (this.#options.gateways.hasLegacyPeer) return false;
     // It may have left the memory while it waited.
     const session = await directory.find(tenantId, id);
     const { record } = session;
