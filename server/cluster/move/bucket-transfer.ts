@@ -13,9 +13,10 @@ import { announceSegment } from "../bucket/sessions/state-rows.ts";
 import type { Query } from "../database/database.ts";
 import { sessionIdsIn } from "../operators/session-ids.ts";
 
-/** A session whose objects are missing or damaged. */
-export interface DamagedSession {
-  readonly sessionId: string;
+/** A session or mirror whose objects are missing or damaged. */
+export interface DamagedPart {
+  /** Absent for a mirror. */
+  readonly sessionId?: string;
   readonly problem: string;
 }
 
@@ -65,14 +66,14 @@ export class BucketTransfer {
     return { tenants: tenants.size, sessions };
   }
 
-  /** Writes all files but the uploaded ones to a new folder, as a single gateway has them. Returns the sessions that lack some. */
-  async fetch(query: Query, folder: string): Promise<DamagedSession[]> {
+  /** Writes all files but the uploaded ones to a new folder, as a single gateway has them. Returns the parts that lack some. */
+  async fetch(query: Query, folder: string): Promise<DamagedPart[]> {
     const places = { query, bucket: this.bucket, layout: new Layout(folder) };
-    const damaged: DamagedSession[] = [];
+    const damaged: DamagedPart[] = [];
     await this.fetchKeys(query, folder);
     for (const [tenantId, sessionIds] of await sessionIdsIn(query)) {
       await restoreContent(places, tenantId);
-      await restoreMirrors(places, tenantId);
+      for (const problem of await restoreMirrors(places, tenantId)) damaged.push({ problem });
       for (const sessionId of sessionIds) {
         await restoreSessionFolder(places, tenantId, sessionId).catch((error: unknown) => {
           if (!(error instanceof DamagedFilesError)) throw error;

@@ -65,7 +65,7 @@ export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
  * Writes the databases of a cluster, as they are at one moment, to a new data folder. Gateways may be running. Changes nothing in the
  * cluster, and leaves out the files of a shared folder, but not those of a bucket.
  *
- * @returns the problems of sessions whose files are incomplete
+ * @returns the problems of sessions and mirrors whose files are incomplete
  * @throws StorageError
  */
 export async function exportSnapshot(options: MoveOptions, signal: AbortSignal): Promise<string[]> {
@@ -84,8 +84,8 @@ export async function exportSnapshot(options: MoveOptions, signal: AbortSignal):
   return withConnection(options, async (database) => {
     const problems: string[] = [];
     for (const { sessionId, problem } of await database.transaction((query) => read(abortable(query, signal)), settings)) {
-      // Otherwise it was deleted meanwhile.
-      if ((await database.once("SELECT FROM session_files WHERE session_id = $1", [sessionId])).length > 0) problems.push(problem);
+      const wasDeleted = sessionId && (await database.once("SELECT FROM session_files WHERE session_id = $1", [sessionId])).length === 0;
+      if (!wasDeleted) problems.push(problem);
     }
     return problems;
   });

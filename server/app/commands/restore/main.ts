@@ -8,6 +8,7 @@ import { checkReport, restoreReport } from "../backup/reports.ts";
 import { restore } from "../backup/restore.ts";
 import { locateData, runCommand } from "../backup/run-command.ts";
 import { CommandFailure } from "../command-failure.ts";
+import { confineTemporaryFiles } from "../temporary-files.ts";
 
 // `diminuendo` has checked the arguments, and has set DATA_DIR.
 const { values, positionals } = parseArgs({
@@ -26,6 +27,7 @@ await runCommand(values.json, "Nothing was restored.", async (signal) => {
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) throw new CommandFailure(`There is no file ${file}.`);
   if (values.check) return checkReport(file, await readArchive(file, signal));
   const data = await locateData(withoutLineEnds(process.env), values["data-dir"]);
+  if (data.transfer) confineTemporaryFiles();
   const restored = await restore({ ...data, file, replaces: values.replace, signal });
   return restoreReport(data, restored, existsSync(join(data.dataDir, KEY_VARIABLE_FILE)));
 });

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname } from "node:path";
 import { namesIn, syncTree } from "../../../core/util/files.ts";
 import type { TransferPlaces } from "../places.ts";
-import { downloadPack, MIRRORS_FOLDER, type PackBucket, packsIn, uploadObjects, withScratch } from "./mirror-packs.ts";
+import { downloadPack, LostPackError, MIRRORS_FOLDER, type PackBucket, packsIn, uploadObjects, withScratch } from "./mirror-packs.ts";
 import { readRefs, writeRefs } from "./mirror-refs.ts";
 import { MirrorRows, type StoredMirror } from "./mirror-rows.ts";
 
@@ -21,13 +21,19 @@ export async function storeMirrors({ query, bucket, layout }: TransferPlaces, te
   }
 }
 
-/** Restores all mirrors of a tenant into a folder that has none. Only reads the database. */
-export async function restoreMirrors({ query, bucket, layout }: TransferPlaces, tenantId: string): Promise<void> {
+/** Restores all mirrors of a tenant into a folder that has none. Only reads the database. Returns the problems of those it skips. */
+export async function restoreMirrors({ query, bucket, layout }: TransferPlaces, tenantId: string): Promise<string[]> {
   const [rows, objects] = [new MirrorRows(query, null, tenantId), bucket.in(MIRRORS_FOLDER)];
+  const problems: string[] = [];
   for (const name of (await rows.sizes()).keys()) {
     const stored = await rows.read(name);
-    if (stored !== null) await downloadMirror({ objects, tenantId }, stored, layout.mirror(tenantId, name), layout.mirrors(tenantId));
+    if (stored === null) continue;
+    await downloadMirror({ objects, tenantId }, stored, layout.mirror(tenantId, name), layout.mirrors(tenantId)).catch((error: unknown) => {
+      if (!(error instanceof LostPackError)) throw error;
+      problems.push(`tenants/${tenantId}/mirrors/${name} is missing. ${error.message}`);
+    });
   }
+  return problems;
 }
 
 /** Creates a mirror below `scratchParent`, and moves it to its place once it is complete. */

@@ -111,7 +111,7 @@ test.each(["a new fetch", "a worker that has it"])("a lost pack is replaced by %
 });
 
 test("commands store and restore a mirror with loose objects, and a gateway that is gone cannot change it", async () => {
-  const { query, bucket, origin, worker, one, two } = await setUp();
+  const { query, objects, bucket, origin, worker, one, two } = await setUp();
   await one.fetchOnly();
   await git(one.path, "tag", "-m", "Loose", "v1");
   await git(one.path, "symbolic-ref", "refs/namespaces/origin/HEAD", "refs/heads/main");
@@ -123,4 +123,7 @@ test("commands store and restore a mirror with loose objects, and a gateway that
   await restoreMirrors({ query, bucket, layout: two.layout }, "acme");
   expect(await readRefs(two.path)).toEqual(await readRefs(one.path));
   expect(await git(two.path, "fsck")).toBe("");
+  for await (const { hash } of objects.list("acme")) await objects.remove("acme", hash);
+  const { layout } = await worker();
+  expect(await restoreMirrors({ query, bucket, layout }, "acme")).toEqual([expect.stringContaining("mirrors/shop is missing")]);
 });
