@@ -1,5 +1,4 @@
-import type { EntryPage } from "features/settings/#concordance-client";
-import type { OperationResult } from "#concordance-client";
+import type { EntryPage, OperationResult } from "#concordance-client";
 import type {
   ConfigBatchReceived,
   ConfigDeleteReceived,
