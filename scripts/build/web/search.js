@@ -26,7 +26,10 @@ function rankOf({ title, page, summary, names }, query, words) {
   if (!words.every((word) => text.includes(word))) return undefined;
   if (name === query) return 0;
   // A task, such as "upload file", begins with the verb of the summary of its endpoint or message.
-  const [verb, ...objects] = summary.toLowerCase().split(/[.,:]/)[0].split(" ", words.length + 3);
+  const [verb, ...objects] = summary
+    .toLowerCase()
+    .split(/[.,:]/)[0]
+    .split(" ", words.length + 3);
   const isTask = words.length > 1 && verb === `${words[0]}s` && words.slice(1).every((word) => objects.some((one) => one.startsWith(word)));
   if (isTask || name.startsWith(query)) return 1;
   if (words.every((word) => name.includes(word))) return 2;
