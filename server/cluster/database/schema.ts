@@ -106,9 +106,11 @@ export async function migrate(database: Database, { attempts = ATTEMPTS, ...opti
   }
 }
 
-/** Returns the number of migrations that the database lacks; 0 if it is empty or has snapshots, beside which no upgrade is rolling. */
+/** Returns the number of migrations that the database lacks; 0 if it is empty, has snapshots, or is being migrated. */
 export async function pendingMigrations(query: Query): Promise<number> {
-  if ((await query("SELECT FROM pg_tables WHERE schemaname = current_schema() AND tablename = 'cluster'")).length === 0) return 0;
+  const table = "SELECT FROM pg_tables WHERE schemaname = current_schema() AND tablename = 'cluster'";
+  // A running migration may lock the table for longer than a statement waits.
+  if ((await query(`${table} AND pg_try_advisory_xact_lock_shared(${MIGRATION_LOCK})`)).length === 0) return 0;
   const [{ version } = { version: 0 }] = await query<{ version: number }>("SELECT version FROM cluster");
   return version > WITH_SNAPSHOTS ? Math.max(0, MIGRATIONS.length - version) : 0;
 }
