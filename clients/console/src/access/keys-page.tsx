@@ -49,16 +49,7 @@ function Keys({ person }: { person: Identity }): JSX.Element {
           </Button>
         }
       >
-        {(apiKey) => (
-          <KeyRow
-            key={apiKey.id}
-            apiKey={apiKey}
-            owner={ownerOf(apiKey)}
-            onEdit={() => show({ name: "edit", apiKey })}
-            onRotate={() => show({ name: "rotate", apiKey })}
-            onDelete={() => show({ name: "delete", apiKey })}
-          />
-        )}
+        {(apiKey) => <KeyRow key={apiKey.id} apiKey={apiKey} owner={ownerOf(apiKey)} onTask={(name) => show({ name, apiKey })} />}
       </ListSection>
       {task?.name === "edit" && <KeyDialog apiKey={task.apiKey} offered={person.permissions} onDone={saved} onClose={close} />}
       {task?.name === "rotate" && <RotateKeyDialog apiKey={task.apiKey} onDone={saved} onClose={close} />}
@@ -77,13 +68,11 @@ interface KeyRowProps {
   readonly apiKey: ApiKey;
   /** Name of the member for whom the key acts; null for the person's own keys. */
   readonly owner: string | null;
-  readonly onEdit: () => void;
-  readonly onRotate: () => void;
-  readonly onDelete: () => void;
+  readonly onTask: (name: Task["name"]) => void;
 }
 
 /** An API key, and what can be done with it. Only its owner can change it. */
-function KeyRow({ apiKey, owner, onEdit, onRotate, onDelete }: KeyRowProps): JSX.Element {
+function KeyRow({ apiKey, owner, onTask }: KeyRowProps): JSX.Element {
   const { id, name, permissions, allowedAddresses, previousExpiresAt } = apiKey;
   const previousWorks = previousExpiresAt !== undefined && Date.parse(previousExpiresAt) > now.value;
   return (
@@ -101,11 +90,11 @@ function KeyRow({ apiKey, owner, onEdit, onRotate, onDelete }: KeyRowProps): JSX
       <Menu label={`Actions for ${name}`} icon="more">
         {owner === null && (
           <>
-            <MenuItem onClick={onEdit}>Edit</MenuItem>
-            <MenuItem onClick={onRotate}>Replace the secret</MenuItem>
+            <MenuItem onClick={() => onTask("edit")}>Edit</MenuItem>
+            <MenuItem onClick={() => onTask("rotate")}>Replace the secret</MenuItem>
           </>
         )}
-        <MenuItem onClick={onDelete}>Delete</MenuItem>
+        <MenuItem onClick={() => onTask("delete")}>Delete</MenuItem>
       </Menu>
     </div>
   );

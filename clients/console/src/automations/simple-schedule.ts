@@ -9,17 +9,6 @@ export const DAY_NAMES: Readonly<Record<Weekday, string>> = {
   SUN: "Sunday",
 };
 
-/** Short names of the days. */
-export const SHORT_DAY_NAMES: Readonly<Record<Weekday, string>> = {
-  MON: "Mon",
-  TUE: "Tue",
-  WED: "Wed",
-  THU: "Thu",
-  FRI: "Fri",
-  SAT: "Sat",
-  SUN: "Sun",
-};
-
 /** Days of the week, in the order and with the names of cron patterns. */
 export const WEEKDAYS = ["MON", "TUE", "WED", "THU", "FRI", "SAT", "SUN"] as const;
 

@@ -1,6 +1,6 @@
 import type { AutomationTrigger } from "#sdk";
 import { counted } from "../page/format.ts";
-import { DAY_NAMES, readCron, SHORT_DAY_NAMES, type SimpleSchedule } from "./simple-schedule.ts";
+import { DAY_NAMES, readCron, type SimpleSchedule } from "./simple-schedule.ts";
 
 /** Names of the services whose signatures a webhook trigger checks. */
 export const SCHEME_NAMES = { none: "any service", github: "GitHub", slack: "Slack", stripe: "Stripe", standard: "Standard Webhooks" };
@@ -33,7 +33,7 @@ export function triggerWords(trigger: AutomationTrigger): string {
       const words = `Every ${seconds === length ? unit : counted(seconds / length, unit)}`;
       if (activeHours === undefined) return words;
       const { from, to, days, timeZone } = activeHours;
-      const onDays = days === undefined ? "" : ` on ${days.map((day) => SHORT_DAY_NAMES[day]).join(", ")}`;
+      const onDays = days === undefined ? "" : ` on ${days.map((day) => DAY_NAMES[day].slice(0, 3)).join(", ")}`;
       return withZone(`${words}, ${from} to ${to}${onDays}`, timeZone);
     }
     case "event":
@@ -55,5 +55,5 @@ function scheduleWords(schedule: Exclude<SimpleSchedule, { every: "hour" }>): st
   if (days === "MON,TUE,WED,THU,FRI") return `On weekdays at ${schedule.time}`;
   const [first] = schedule.days;
   if (schedule.days.length === 1 && first !== undefined) return `Every ${DAY_NAMES[first]} at ${schedule.time}`;
-  return `${schedule.days.map((day) => SHORT_DAY_NAMES[day]).join(", ")} at ${schedule.time}`;
+  return `${schedule.days.map((day) => DAY_NAMES[day].slice(0, 3)).join(", ")} at ${schedule.time}`;
 }

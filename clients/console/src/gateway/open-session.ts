@@ -78,7 +78,7 @@ export class OpenSession implements WindowObserver {
 /** Open sessions, the last one shown last. */
 const open = new Map<string, OpenSession>();
 
-/** Those that have received their events at least once. */
+/** Sessions that have received their events at least once. */
 const synced = new WeakSet<OpenSession>();
 
 client.on("session_synced", ({ sessionId }) => {

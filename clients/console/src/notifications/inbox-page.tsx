@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { InboxEntry } from "#sdk";
+import { collect } from "../../../shared/collect.ts";
 import { Markdown } from "../content/markdown/markdown.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { changes, unread } from "../gateway/inbox.ts";
@@ -140,14 +141,8 @@ interface Inbox {
 function useInbox(archived: boolean): Inbox {
   const [count, setCount] = useState(PAGE_SIZE);
   const { value, problem, reload } = useLoaded(async () => {
-    const items: InboxEntry[] = [];
-    let cursor: string | undefined;
-    do {
-      const { body } = await rest.inbox.list({ archived, limit: PAGE_SIZE, ...(cursor === undefined ? {} : { cursor }) });
-      items.push(...body.items);
-      cursor = body.nextCursor ?? undefined;
-    } while (cursor !== undefined && items.length < count);
-    return { archived, items, hasMore: cursor !== undefined };
+    const items = await collect(rest.inbox.list({ archived, limit: PAGE_SIZE + 1 }), count + 1);
+    return { archived, items: items.slice(0, count), hasMore: items.length > count };
   }, [archived, count, changes.value]);
   const shown = value?.archived === archived ? value : null;
   return {

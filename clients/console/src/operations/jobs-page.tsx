@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Job, JobState } from "#sdk";
-import { collect } from "../../../shared/collect.ts";
 import { identity, may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
@@ -15,7 +14,7 @@ import { Problem, useAction } from "../ui/form.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
 import { requested } from "../ui/requested.ts";
 import { Dot, Skeleton } from "../ui/status.tsx";
-import { type Reloadable, useLoaded } from "../ui/use-loaded.ts";
+import { useFirstItems } from "../ui/use-lists.ts";
 
 /** Names of the states of a job. */
 const STATE_NAMES: Record<JobState, string> = {
@@ -43,7 +42,14 @@ export function JobsPage(): JSX.Element {
 
 function Jobs(): JSX.Element {
   const [state, setState] = useState<JobState | null>(null);
-  const { value: jobs, problem: failure, hasMore, loadMore, reload } = useJobs(state);
+  const {
+    value: jobs,
+    problem: failure,
+    hasMore,
+    loadMore,
+    reload,
+  } = useFirstItems((page) => rest.jobs.list({ ...page, ...(state && { state }) }), PAGE_SIZE, [state]);
+  useInterval(reload, jobs?.some((job) => job.state === "running" || job.state === "queued") ? BUSY_REFRESH_MS : IDLE_REFRESH_MS);
   const { run, isBusy, problem } = useAction();
   const change = (action: () => Promise<string>) =>
     run(async () => {
@@ -163,23 +169,4 @@ function jobFacts({ state, attempts, createdAt, runAt, endedAt }: Job, owner: st
 /** Returns the name of a type such as `webhook.deliver`. */
 function jobName(type: string): string {
   return `${type.charAt(0).toUpperCase()}${type.slice(1)}`.replace(".", ": ").replaceAll("_", " ");
-}
-
-/** Jobs, newest first. */
-interface LoadedJobs extends Reloadable<readonly Job[]> {
-  readonly hasMore: boolean;
-  readonly loadMore: () => void;
-}
-
-/** Loads the jobs with a state, or all if it is null. Keeps the list up to date while the page is visible. */
-function useJobs(state: JobState | null): LoadedJobs {
-  const [shown, setShown] = useState(PAGE_SIZE);
-  const { value, problem, reload } = useLoaded(
-    () => collect(rest.jobs.list({ limit: Math.min(shown + 1, 200), ...(state && { state }) }), shown + 1),
-    [state, shown],
-  );
-  const isBusy = value?.some((job) => job.state === "running" || job.state === "queued") ?? false;
-  useInterval(reload, isBusy ? BUSY_REFRESH_MS : IDLE_REFRESH_MS);
-  const hasMore = (value?.length ?? 0) > shown;
-  return { value: value?.slice(0, shown) ?? null, problem, hasMore, loadMore: () => setShown(shown + PAGE_SIZE), reload };
 }

@@ -1,5 +1,6 @@
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { Agent, ApiKey, Credential, Integration, Invitation, Member, Project, Repository, RoleDefinition } from "#sdk";
+import { collect } from "../../../shared/collect.ts";
 import { client, identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { type Reloadable, useLoaded } from "../ui/use-loaded.ts";
@@ -69,4 +70,15 @@ export function useListed<Item>(load: () => Promise<readonly Item[]>, dependency
   const list = useLoaded(load, [identity.value?.permissions.join(), dependency]);
   useEffect(() => client.on("member_updated", list.reload), []);
   return list;
+}
+
+/** Loads the first items of a long list. @param step their number, which `loadMore` adds again */
+export function useFirstItems<Item>(
+  list: (page: { limit: number }) => AsyncIterable<Item>,
+  step: number,
+  dependencies: readonly unknown[],
+): Listed<Item> & { readonly hasMore: boolean; readonly loadMore: () => void } {
+  const [shown, setShown] = useState(step);
+  const { value, ...state } = useLoaded(() => collect(list({ limit: Math.min(shown + 1, 2 * PAGE) }), shown + 1), [shown, ...dependencies]);
+  return { ...state, value: value?.slice(0, shown) ?? null, hasMore: (value?.length ?? 0) > shown, loadMore: () => setShown(shown + step) };
 }

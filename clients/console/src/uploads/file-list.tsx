@@ -2,7 +2,6 @@ import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { FileLink, UploadedFile } from "#sdk";
 import { sizeText } from "#sdk/view/size-text";
-import { collect } from "../../../shared/collect.ts";
 import { OneTimeText } from "../content/one-time-text.tsx";
 import { identity, may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
@@ -19,7 +18,7 @@ import { ListSection } from "../ui/list-section.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
 import { SelectField } from "../ui/select-field.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
-import { useLoaded } from "../ui/use-loaded.ts";
+import { useFirstItems } from "../ui/use-lists.ts";
 import { download } from "./download.ts";
 import { fileChanges } from "./transfers.ts";
 
@@ -34,10 +33,9 @@ const LINK_LIFETIMES = [
 
 /** The files of the tenant, or the deleted ones. @param action button beside the title */
 export function FileList({ deleted, action }: { deleted: boolean; action?: ComponentChildren }): JSX.Element | null {
-  const [wanted, setWanted] = useState(PAGE);
-  const { value, problem } = useLoaded(() => newestFiles(deleted, wanted), [fileChanges.value, wanted]);
+  const files = useFirstItems((page) => rest.files.list({ ...page, deleted }), PAGE, [fileChanges.value]);
   const { task, show, close } = useDialog<{ name: "link" | "purge"; file: UploadedFile }>();
-  if (deleted && problem === null && !value?.files.length) return null;
+  if (deleted && files.problem === null && !files.value?.length) return null;
   return (
     <>
       <ListSection
@@ -47,15 +45,15 @@ export function FileList({ deleted, action }: { deleted: boolean; action?: Compo
             ? "They count against the quota until they are removed."
             : "Files of the tenant, including those that were sent with tasks. Drop files here to upload them."
         }
-        list={{ value: value?.files ?? null, problem, reload: () => fileChanges.value++ }}
+        list={files}
         empty="There are no files yet."
         searchLabel="Find a file"
         matches={({ name }, search) => containsWords(name, search)}
         action={action}
         footer={
-          value?.hasMore && (
+          files.hasMore && (
             <div class="setting">
-              <Button onClick={() => setWanted(wanted + PAGE)}>Show older files</Button>
+              <Button onClick={files.loadMore}>Show older files</Button>
             </div>
           )
         }
@@ -130,11 +128,6 @@ async function changed(change: Promise<unknown>, outcome: string): Promise<void>
     // After a failure, too: somebody else may have changed the file.
     fileChanges.value++;
   }
-}
-
-async function newestFiles(deleted: boolean, count: number): Promise<{ files: UploadedFile[]; hasMore: boolean }> {
-  const files = await collect(rest.files.list({ deleted, limit: PAGE }), count + 1);
-  return { files: files.slice(0, count), hasMore: files.length > count };
 }
 
 /** Creates a link by which anybody can download a file. */

@@ -99,11 +99,6 @@ export class SocketIoBinding {
     });
   }
 
-  /** Number of connections, including those that are not authenticated yet. */
-  get connectionCount(): number {
-    return this.io.engine.clientsCount;
-  }
-
   /** Handles a request of a polling client. Its body must be unread. */
   handleRequest(request: IncomingMessage, response: ServerResponse): void {
     if (this.#isClosed) response.writeHead(503, { connection: "close" }).end();

@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { ScheduleTrigger } from "#sdk";
 import { Choice, FieldRow, TextField } from "../../ui/fields.tsx";
-import { cronOf, DAY_NAMES, readCron, SHORT_DAY_NAMES, type SimpleSchedule, WEEKDAYS, type Weekday } from "../simple-schedule.ts";
+import { cronOf, DAY_NAMES, readCron, type SimpleSchedule, WEEKDAYS, type Weekday } from "../simple-schedule.ts";
 import { OWN_ZONE } from "../trigger-words.ts";
 
 const FREQUENCIES = [
@@ -103,7 +103,7 @@ export function DaysField({ days, onChange }: { days: readonly Weekday[]; onChan
               onChange(WEEKDAYS.filter((other) => (other === day ? currentTarget.checked : days.includes(other))))
             }
           />
-          <span aria-hidden="true">{SHORT_DAY_NAMES[day]}</span>
+          <span aria-hidden="true">{DAY_NAMES[day].slice(0, 3)}</span>
         </label>
       ))}
     </fieldset>
