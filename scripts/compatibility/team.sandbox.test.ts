@@ -21,11 +21,12 @@ test.each(await releasesWith("team.json"))("a team signs in to its gateway of %s
   };
 
   const { call, get, post, run, deliver } = await signIn("ada@example.com");
+  expect(await call("PATCH", `/repositories/${team.repositoryId}`, { location })).toMatchObject({ location });
+  await expect.poll(() => get(`/repositories/${team.repositoryId}`)).toMatchObject({ state: "ready" });
   for (const [path, response] of Object.entries(responses)) expect(await get(path), path).toMatchObject(response);
   expect(await (await signIn("bob@example.com")).get(`/sessions/${sessions.hidden}`)).toMatchObject({ code: "SESSION_NOT_FOUND" });
   expect(await teamClient(gateway, team.apiKey).get(`/sessions/${sessions.fork}`)).toMatchObject({ name: "Fork" });
 
-  expect(await call("PATCH", `/repositories/${team.repositoryId}`, { location })).toMatchObject({ location });
   expect((await run(sessions.delivered, "cat draft.txt ~/note")).text).toBe("draft\nhome\n");
   const commit = await deliver(sessions.delivered, "Add a draft");
   expect(await git(location, "log", "--format=%s", commit)).toBe("Add a draft\nReplace spaces\nChange");
