@@ -5230,7 +5230,7 @@ type RepositoryPatch struct {
 	// gateway's user has in `gh`, `glab` or git's credential helper, until the remote or `location` changes. Null withdraws that. The caller
 	// also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
 	OwnLogin Nullable[string] `json:"ownLogin,omitzero"`
-	// New command for new clones.
+	// New command for new clones, and for sessions in which none has succeeded.
 	SetupCommand Nullable[string] `json:"setupCommand,omitzero"`
 	// New list of ignored files for new clones. It may be empty.
 	CopyFiles []string `json:"copyFiles,omitzero"`

@@ -8087,7 +8087,7 @@ export interface RepositoryPatch {
    * also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
    */
   ownLogin?: RemoteAddress | null;
-  /** New command for new clones. */
+  /** New command for new clones, and for sessions in which none has succeeded. */
   setupCommand?: SetupCommand | null;
   /** New list of ignored files for new clones. It may be empty. */
   copyFiles?: CopyFiles;

@@ -147,7 +147,7 @@ model RepositoryPatch {
    */
   ownLogin?: RemoteAddress | null;
 
-  /** New command for new clones. */
+  /** New command for new clones, and for sessions in which none has succeeded. */
   setupCommand?: SetupCommand | null;
 
   /** New list of ignored files for new clones. It may be empty. */

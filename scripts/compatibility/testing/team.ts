@@ -63,7 +63,7 @@ export async function workAsTeam(gateway: IdentityGateway, root: string): Promis
   await new Person(gateway.url).join(await owner.invite("bob@example.com"), "bob@example.com");
   const { call, get, post, run, deliver } = teamClient(gateway, await owner.token());
   expect(await call("PATCH", "/settings", { settings: { limit: 5 } })).not.toHaveProperty("code");
-  const { secret: apiKey } = await post<{ secret: string }>("/api-keys", { name: "Script", permissions: ["session:read"] });
+  const { key: apiKey } = await post<{ key: string }>("/api-keys", { name: "Script", permissions: ["session:read"] });
   const settings = { setupCommand: "mkdir -p node_modules; echo installed > node_modules/a", testCommand: TEST_COMMAND };
   const { id: repositoryId } = await post("/repositories", { kind: "folder", location, branchPattern: "work/{slug}", ...settings });
   const open = async (name: string, visibility?: Session["visibility"]) =>

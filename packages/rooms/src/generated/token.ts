@@ -2,7 +2,7 @@
 
 import { MAX_TIMER_MS } from "./time-limit.ts";
 
-/** A bearer token, or a function that returns a fresh one. */
+/** A bearer token, or a function that returns a fresh one. An empty string counts as no token. */
 export type TokenSource = string | (() => string | Promise<string>);
 
 /** Time before a token's expiry at which the connection authenticates again, in ms. */

@@ -3232,7 +3232,7 @@ class SyncRepositoriesOperations:
         - own_login: Web address of a remote of the folder, such as `https://github.com/acme/shop`. It agrees that pull requests there use the token that the
           gateway's user has in `gh`, `glab` or git's credential helper, until the remote or `location` changes. Null withdraws that. The caller
           also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
-        - setup_command: New command for new clones.
+        - setup_command: New command for new clones, and for sessions in which none has succeeded.
         - copy_files: New list of ignored files for new clones. It may be empty.
         - run_command: New command that starts the application.
         - branch_pattern: New pattern for the branches of new sessions.

@@ -8561,7 +8561,7 @@ class RepositoryPatch(TypedDict):
     also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
     """
     setupCommand: NotRequired[Optional[SetupCommand]]
-    """New command for new clones."""
+    """New command for new clones, and for sessions in which none has succeeded."""
     copyFiles: NotRequired[CopyFiles]
     """New list of ignored files for new clones. It may be empty."""
     runCommand: NotRequired[Optional[SetupCommand]]

@@ -14,7 +14,7 @@ import java.util.List;
  * @param ownLogin Web address of a remote of the folder, such as {@code https://github.com/acme/shop}. It agrees that pull requests there use the token that the
  * gateway's user has in {@code gh}, {@code glab} or git's credential helper, until the remote or {@code location} changes. Null withdraws that. The caller
  * also needs {@code credential:manage}. Fails with {@code FORBIDDEN} outside of development mode. Optional.
- * @param setupCommand New command for new clones. Optional.
+ * @param setupCommand New command for new clones, and for sessions in which none has succeeded. Optional.
  * @param copyFiles New list of ignored files for new clones. It may be empty. Optional.
  * @param runCommand New command that starts the application. Optional.
  * @param branchPattern New pattern for the branches of new sessions. Optional.
@@ -79,7 +79,7 @@ public record RepositoryPatch(
     public Builder ownLogin(String value) { this.ownLogin = OrNull.unlessAbsent(value); return this; }
     /** Sends null as {@code ownLogin}. */
     public Builder ownLoginAsNull() { this.ownLogin = new OrNull<>(null); return this; }
-    /** New command for new clones. Optional. */
+    /** New command for new clones, and for sessions in which none has succeeded. Optional. */
     public Builder setupCommand(String value) { this.setupCommand = OrNull.unlessAbsent(value); return this; }
     /** Sends null as {@code setupCommand}. */
     public Builder setupCommandAsNull() { this.setupCommand = new OrNull<>(null); return this; }
