@@ -56,8 +56,9 @@ agent()
   .onRequest(methods.agent.initialize, ({ params: { protocolVersion } }) => ({ protocolVersion, agentCapabilities: {} }))
   .onRequest(methods.agent.session.new, () => ({ sessionId: "fast" }))
   .onRequest(methods.agent.session.prompt, async ({ params: { sessionId, prompt }, client }) => {
-    const [block] = prompt;
-    const [command, count, rate] = (block?.type === "text" ? block.text : "").split(" ");
+    // The gateway may put its own notes before the prompt.
+    const lines = prompt.flatMap((block) => (block.type === "text" ? block.text.split("\n") : []));
+    const [command, count, rate] = (lines.findLast((line) => /^\w+ \d/.test(line)) ?? "").split(" ");
     const update: Update = (change) => client.notify(methods.client.session.update, { sessionId, update: change });
     if (command === "print") await print(update, client, sessionId, Number(count));
     else await (command === "tools" ? useTools : write)(update, Number(count), Number(rate));
