@@ -45,12 +45,14 @@ testWith("Linux", "script")(
 
     const withoutGit = run(process.execPath, [COMMAND, "--no-sandbox"], { cwd: project, env: { ...env, PATH: bin } });
     await expect(withoutGit).rejects.toMatchObject({ stderr: expect.stringContaining("Git is not on your PATH") });
+    await writeFile(join(userDataFolder(env), "gateway.log"), "crashed");
     const outputs = await Promise.all([inTerminal(project), inTerminal(join(project, "src"))]);
 
     expect(
       outputs.filter((output) => output.includes("Started a gateway")),
       outputs.join(""),
     ).toHaveLength(1);
+    expect(await readFile(join(userDataFolder(env), "gateway.log.1"), "utf8")).toBe("crashed");
     expect(outputs[0]).toContain("Agents run without a sandbox");
     await mkdir(join(home, ".claude/local"), { recursive: true });
     await writeFile(join(home, ".claude/local/claude"), "#!/bin/sh\n", { mode: 0o755 });

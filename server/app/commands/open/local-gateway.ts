@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { accessSync, constants, existsSync } from "node:fs";
-import { open, readFile, rm, writeFile } from "node:fs/promises";
+import { open, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
 import { homedir } from "node:os";
 import { delimiter, isAbsolute, join } from "node:path";
@@ -18,6 +18,7 @@ import { VARIABLES } from "../../../core/config/variable-definitions.ts";
 import { type Env, list } from "../../../core/config/variables.ts";
 import { isFolderLocked, lockFolder } from "../../../core/storage/data-folder/folder-lock.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
+import { nullIfAbsent } from "../../../core/util/files.ts";
 import { forgetProcess, markStopped, type RecordedGateway, readEarlierGateway, readGateway, readProcess } from "../../gateway-process.ts";
 import { CommandFailure } from "../command-failure.ts";
 import { signalGateway } from "../signal-gateway.ts";
@@ -73,6 +74,8 @@ async function start(dataDir: string, user: Environment): Promise<() => Promise<
   const own = { ...(await gatewayEnvironment(user, dataDir)), ...access, PORT: String((await freePort(wanted)) ?? (await freePort(0))) };
   const env = withUserEnvironment(own, Object.fromEntries(Object.entries(user).filter(([name]) => !isGatewaySetting(name))));
   await forgetProcess(dataDir);
+  // It may have the cause of a crash.
+  await rename(logPath(dataDir), `${logPath(dataDir)}.1`).catch(nullIfAbsent);
   const log = await open(logPath(dataDir), "w", 0o600);
   const args = [...heapFlagsBeside(env["NODE_OPTIONS"]), GATEWAY];
   const child = spawn(process.execPath, args, { cwd: dataDir, env, detached: true, stdio: ["ignore", log.fd, log.fd] });
