@@ -186,7 +186,7 @@ model WebhookEntries {
  * signed as Standard Webhooks define it. The header `webhook-id` is the ID of the entry. An endpoint can receive an entry several times, always
  * with the same `webhook-id`.
  *
- * An endpoint accepts a delivery by a status from 200 to 299 within 15 seconds. Otherwise the gateway tries again, with backoff, ten times
+ * An endpoint accepts a delivery by a status from 200 to 299 within 15 seconds. Otherwise the gateway backs off, for ten attempts in all
  * within about 20 hours, and not before the time in `Retry-After`. Redirects are not followed. The gateway disables a webhook whose
  * endpoint answers with status 410, or has failed for three days.
  */

@@ -22,11 +22,7 @@ test("the index lists every page of the manual", async () => {
   expect(pages.filter((path) => !index.text.includes(`](${path})`))).toEqual(["README.md"]);
 });
 
-test("the headline figures are ratios of the default benchmark, rounded to one decimal", async () => {
-  const { text } = await Page.read("docs/reference/benchmarks.md");
-  const ratiosOf = (part = "") => [...part.matchAll(/([\d.]+) ×/g)].map(([, ratio]) => Number(ratio));
-  const measured = ratiosOf(/## Results[^#]+/.exec(text)?.[0]).map((ratio) => Math.round(ratio * 10) / 10);
-  expect(ratiosOf(README.text)).not.toEqual([]);
-  for (const ratio of ratiosOf(README.text)) expect(measured).toContain(ratio);
-  expect(README.text).not.toMatch(/\d (ms|MiB)\b/);
+test("the README links to the measured figures, and repeats none", () => {
+  expect(README.text).toContain("](docs/reference/benchmarks.md)");
+  expect(README.text).not.toMatch(/\d (×|ms\b|MiB)/);
 });
