@@ -3,6 +3,7 @@ import { headerSecrets } from "../../agents/entry-secrets.ts";
 import { readHomeFile } from "../../agents/home/home-files.ts";
 import { hasModelKey } from "../../agents/home/home-plan.ts";
 import { tenantCopyOf } from "../../agents/home/shared-sign-ins.ts";
+import { isModelKey } from "../../agents/known-agents.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
@@ -47,7 +48,7 @@ export function agentCredentials({ credentials, personal, signIns, claim, ...opt
     // An empty value replaces that of the entry.
     const environment: Record<string, string> = Object.fromEntries((own?.withheld ?? []).map((name) => [name, ""]));
     for (const name of [...catalogue.credentials(agentType), ...(own?.modelKeys ?? [])]) {
-      if (Object.hasOwn(environment, name) || (isUntrusted(session) && !hasModelKey({ [name]: "" }))) continue;
+      if (Object.hasOwn(environment, name) || (isUntrusted(session) && !isModelKey(name))) continue;
       const value = await find(name);
       // The session whose conversations the agent deletes may have had a personal one.
       if (value === null && typeof starting.deletesIn === "object") continue;

@@ -20,7 +20,7 @@ import { findHomeSources, formerAgentFolders } from "../../agents/home/home-sour
 import { cacheEnvironment, PackageCaches } from "../../agents/home/package-caches.ts";
 import { findPackageMirrors, NO_MIRRORS, type PackageMirrors } from "../../agents/home/package-mirrors.ts";
 import { shareSignIn } from "../../agents/home/shared-sign-ins.ts";
-import { knownAgentNamed, knownAgentOf } from "../../agents/known-agents.ts";
+import { isModelKey, knownAgentNamed, knownAgentOf } from "../../agents/known-agents.ts";
 import type { SignInFile } from "../../agents/process/isolation.ts";
 import { type Environment, isOwnMachine, minimalEnvironment } from "../../agents/process/process-environment.ts";
 import type { AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
@@ -149,7 +149,7 @@ export class SessionHomes {
    */
   async prefersSignIn(entry: AgentConfig, isRequired: boolean, signInFolder: string | undefined): Promise<boolean> {
     const { env, inheritsHome } = this.#options;
-    if (hasModelKey(Object.fromEntries((entry.runtime === "acp" ? (entry.credentials ?? []) : []).map((name) => [name, ""])))) return false;
+    if (entry.runtime === "acp" && entry.credentials?.some(isModelKey)) return false;
     if (signInFolder === undefined && isRequired && !inheritsHome) return false;
     const { settings, signIns } = await this.#operatorFiles(entry, this.#inherits(entry, isRequired), signInFolder);
     const operators = operatorEnvironment(entry, env);

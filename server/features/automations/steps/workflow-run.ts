@@ -7,6 +7,7 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Member } from "../../../core/request/membership.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
+import { HOUR_MS } from "../../../core/util/durations.ts";
 import { fromScaled, toScaled } from "../../../core/util/money.ts";
 import { excerpt, shortened } from "../../../core/util/text.ts";
 import type { AgentTurnResult } from "../../../sessions/api/background/turn-outcome.ts";
@@ -53,7 +54,6 @@ export interface Workflow {
 }
 
 const MINUTE_MS = 60_000;
-const HOUR_MS = 60 * MINUTE_MS;
 /** Delay before a step is tried again that could not start, in ms. */
 const TRY_AGAIN_MS = 30_000;
 /** Number of decimal places of credits. */

@@ -6,11 +6,10 @@ import type { Call } from "../../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { listed, pageByKey } from "../../../core/request/paging.ts";
 import { neededToGrant } from "../../../core/request/role-grant.ts";
+import { HOUR_MS } from "../../../core/util/durations.ts";
 import type { RoleStore } from "../roles/role-store.ts";
 import type { SendInvitation } from "./invitation-email.ts";
 import type { InvitationRow, Invitations } from "./invitations.ts";
-
-const HOUR_MS = 3_600_000;
 
 export interface InvitationsOperationsOptions {
   readonly invitations: Invitations;
