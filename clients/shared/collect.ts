@@ -1,5 +1,5 @@
 /** Reads the items of a paginated list, up to a limit. */
-export async function collect<Item>(pages: AsyncIterable<Item>, limit = Number.POSITIVE_INFINITY): Promise<Item[]> {
+export async function collect<Item>(pages: AsyncIterable<Item>, limit: number): Promise<Item[]> {
   const items: Item[] = [];
   for await (const item of pages) if (items.push(item) === limit) break;
   return items;
