@@ -4,11 +4,10 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { expect, onTestFinished } from "vitest";
+import { ROOT } from "../build/bundles.ts";
 import { testWith } from "./needs.ts";
 
-const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const VITEST = join(dirname(createRequire(import.meta.url).resolve("vitest/package.json")), "vitest.mjs");
 const CONFIG = "scripts/test/stopped-run.config.ts";
 
