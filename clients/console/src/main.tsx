@@ -14,7 +14,6 @@ import { trackSeenSessions } from "./gateway/unread-sessions.ts";
 import { keepFocus } from "./page/kept-focus.ts";
 import { guardInputMethods } from "./page/keyboard.ts";
 import { attempt } from "./page/problems.ts";
-import { recoveries } from "./page/reloading.ts";
 import { route, startRouter } from "./page/router.ts";
 import { loadOthers, loadRooms } from "./shell/features-in-use.ts";
 import { loadDialogs } from "./shell/lazy-dialogs.ts";
@@ -58,10 +57,12 @@ returnFromSignIn()
   .finally(() => {
     isEntering.value = false;
   });
+client.on("state", ({ state }) => {
+  if (state === "open") void Promise.allSettled([loadAgents(), loadGithub()]);
+});
 const stop = client.on("state", async ({ state }) => {
   if (state !== "open") return;
   stop();
-  recoveries.subscribe(() => void Promise.allSettled([loadAgents(), loadGithub()]));
   void loadOthers();
   void loadRooms();
   // Safari has no idle callbacks.
