@@ -79,7 +79,7 @@ test.each([
 
 test("a notice shows its text as text, runs nothing and is not cached", () => {
   const { headers, body } = noticePage(404, "Title", "<b>ä & <i> &");
-  expect(body).toContain("&lt;b>ä &amp; &lt;i> &amp;");
+  expect(body).toContain("&lt;b&gt;ä &amp; &lt;i&gt; &amp;");
   expect(headers).toEqual({
     "content-type": "text/html; charset=utf-8",
     "content-length": Buffer.byteLength(body),
