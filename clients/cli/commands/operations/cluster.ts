@@ -1,5 +1,6 @@
+import { HELP_OPTION } from "../../arguments.ts";
 import { command } from "../../command.ts";
-import { HOST_OPTIONS } from "../../options/shared-options.ts";
+import { HOST_OPTIONS, JSON_OPTION } from "../../options/shared-options.ts";
 
 const FOR_CLUSTER = "Set the variables of the database, FILES_DIR or OBJECTS_URL, and ENCRYPTION_KEYS as for the gateways of the cluster.";
 
@@ -26,7 +27,7 @@ export const COMMANDS = [
     example: "diminuendo cluster move-files",
     details:
       "Set the variables of the database, FILES_DIR, OBJECTS_URL and ENCRYPTION_KEYS. Stop all gateways first, and start them without FILES_DIR afterwards. The folder keeps its data.",
-    options: { json: HOST_OPTIONS.json },
+    options: { ...JSON_OPTION, ...HELP_OPTION },
     program: () => "server/app/commands/cluster-move/main",
   }),
 ];
