@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { Layout } from "../../server/core/storage/data-folder/layout.ts";
+import { fakeDiskSpace } from "../../server/test/fixtures/disk-space.ts";
 import { createRepository, registerRepository, runShell, shellAgents } from "../../server/test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../server/test/fixtures/test-gateway.ts";
@@ -49,6 +50,7 @@ async function openOn(dataDir: string, day: number) {
 
 test("the disk use follows the active sessions, and every session continues with its files", { timeout: 7_200_000 }, async () => {
   onTestFinished(() => void Object.assign(Date, { now: realNow }));
+  fakeDiskSpace();
   const layout = new Layout(await temporaryFolder());
   const sources = range(0, 20).map((file) => [`src/${file}.js`, `${file}\n`.repeat(2000)]);
   const location = await createRepository({ ".gitignore": "node_modules\n.env\n", ...Object.fromEntries(sources) });

@@ -1,10 +1,9 @@
 import { existsSync } from "node:fs";
-import files from "node:fs/promises";
-import { syncBuiltinESMExports } from "node:module";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { InboxPage } from "../../../generated/gateway/types.ts";
 import { Metrics } from "../../core/observability/metrics.ts";
+import { fakeDiskSpace } from "../../test/fixtures/disk-space.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { fillWorkspace } from "../storage/testing/filled-workspace.ts";
@@ -26,13 +25,7 @@ test.each([
 });
 
 test("a disk that fills shows in the metrics and in one inbox of each operator, and has idle workspaces reduced", async () => {
-  const space = { ...(await files.statfs(".")), bsize: GIB, blocks: 100, bavail: 50 };
-  const statfs = vi.spyOn(files, "statfs").mockResolvedValue(space);
-  syncBuiltinESMExports();
-  onTestFinished(() => {
-    statfs.mockRestore();
-    syncBuiltinESMExports();
-  });
+  const setFreeGiB = fakeDiskSpace();
   vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
   let idleMs = 0;
   const gateway = await startTestGateway({ withTokens: true, now: () => Date.now() + idleMs, config: { operators: ["ada"] } });
@@ -44,7 +37,7 @@ test("a disk that fills shows in the metrics and in one inbox of each operator, 
   for (const id of [idle, used]) await fillWorkspace(gateway.workspaceOf(id));
   await client.join(used);
   idleMs = LIMITS.workspaceIdleOnLowDisk;
-  space.bavail = 10;
+  setFreeGiB(10);
   vi.advanceTimersByTime(60_000);
   await expect.poll(() => inbox("acme~ada")).toMatchObject([{ kind: "diskLow", text: expect.stringContaining("10 GiB of 100 GiB") }]);
   expect([await inbox("acme~bob"), await inbox("globex~ada")]).toEqual([[], []]);

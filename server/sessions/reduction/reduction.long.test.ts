@@ -1,14 +1,13 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, statfsSync } from "node:fs";
-import files from "node:fs/promises";
-import { syncBuiltinESMExports } from "node:module";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { NoSandbox } from "../../agents/process/no-sandbox.ts";
 import { backupOf, restored } from "../../app/commands/backup/testing/backup-commands.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { unruledEntries } from "../../core/storage/testing/unruled-entries.ts";
+import { fakeDiskSpace } from "../../test/fixtures/disk-space.ts";
 import { changeRows } from "../../test/fixtures/disk-state.ts";
 import { createRepository, registerRepository, runShell, shellAgents } from "../../test/fixtures/git-repository.ts";
 import { startTestGateway, type TestGatewayOptions } from "../../test/fixtures/test-gateway.ts";
@@ -82,11 +81,10 @@ test("nothing is lost if the gateway is killed at any step, or if the files are 
 test("files that would fill the disk are not restored", async () => {
   const { sh, reduce, restore } = await checkpointed("");
   await reduce();
-  const statfs = vi.spyOn(files, "statfs").mockResolvedValue({ ...statfsSync("."), bavail: 1 });
-  syncBuiltinESMExports();
+  const setFreeGiB = fakeDiskSpace();
+  setFreeGiB(4096 / 2 ** 30);
   const failure = await restore().catch((error) => error.failure);
-  statfs.mockRestore();
-  syncBuiltinESMExports();
+  setFreeGiB(50);
   expect([failure, sh("ls")]).toEqual(["full", ""]);
   await restore();
   expect(sh("cat a")).toBe("a\n");
@@ -149,6 +147,7 @@ test("a backup has no dependencies, and an idle session is reduced after the gra
   expect(readdirSync(join(new Layout(dataDir).home(id), ".cache"))).toEqual([]);
   await first.gateway.close();
   changeRows(join(dataDir, "platform.db"), "DELETE FROM facts");
+  fakeDiskSpace();
   const later = (periods: number) => start({ dataDir, now: () => Date.now() + periods * LIMITS.workspaceIdle });
 
   const upgraded = await later(2);
