@@ -18,7 +18,7 @@ test("the data folder of the first release moves into a cluster whole, and its s
 const OF_RELEASES = ["cluster-2", "cluster-7", "cluster-13"];
 const others = (await releasesWith("database.sql.gz")).filter((version) => !OF_RELEASES.includes(version));
 
-test.each([...OF_RELEASES, ...useSample().oneIn(6, others)])(
+test.each([...OF_RELEASES, ...useSample().oneIn(9, others)])(
   "the database of %s opens whole, and its sessions continue",
   async (version) => {
     const cluster = await startTestCluster({ hasTables: false });

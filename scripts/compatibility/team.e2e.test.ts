@@ -1,13 +1,18 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { git } from "../../server/test/fixtures/git-repository.ts";
 import { IdentityGateway, Person } from "../../server/test/fixtures/identity-gateway.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
+import { testWith } from "../test/needs.ts";
 import { releasesWith, unpackFolder } from "./releases.ts";
 import { recordedTeam, teamClient, teamEnvironment } from "./testing/team.ts";
 
-test.each(await releasesWith("team.json"))("a team signs in to its gateway of %s, and continues in its sandboxes", async (version) => {
+for (const version of await releasesWith("team.json")) {
+  testWith("bwrap")(`a team signs in to its gateway of ${version}, and continues in its sandboxes`, () => continueAsTeam(version));
+}
+
+async function continueAsTeam(version: string) {
   const { sessions, responses, ...team } = await recordedTeam(version);
   const root = await temporaryFolder();
   const location = join(root, "projects/shop");
@@ -37,4 +42,4 @@ test.each(await releasesWith("team.json"))("a team signs in to its gateway of %s
   await post(`/sessions/${sessions.reduced}/unarchive`);
   const { text } = await run(sessions.reduced, "cat ü.txt .env node_modules/a; stat -c %a .env");
   expect(text).toBe("uncommitted\nignored\ninstalled\n600\n");
-});
+}
