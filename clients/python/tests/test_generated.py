@@ -21,7 +21,7 @@ from .testing.processes import ROOT
 
 GENERATED = ROOT / "clients/python/src/diminuendo/_generated"
 MODULES = sorted(path for path in GENERATED.rglob("*.py"))
-GATEWAY, CONCORDANCE = json.loads((ROOT / "generated/protocol.json").read_text())["protocols"]
+GATEWAY, CONCORDANCE, *_ = json.loads((ROOT / "generated/protocol.json").read_text())["protocols"]
 
 
 def test_it_is_formatted_and_sound() -> None:
