@@ -60,6 +60,12 @@ export class SessionIds {
     return found.exists && copyKey !== null && !this.#added.has(found.id) ? this.#firstOf(null, [copyKey, key]) : found;
   }
 
+  /** Whether a log is skipped because its agent has worked in a folder of one of the tenant's sessions. */
+  async skipsLogOf(folder: string): Promise<boolean> {
+    const ids = folder.match(/(?<=\/)[\da-f-]{36}(?=\/|$)/g);
+    return ids !== null && this.#options.copyKey === null && (await this.#usedInTenant(ids)).some(({ present }) => present === 1);
+  }
+
   /** Records that the import adds a session. The registry lists it only later. */
   take(id: string): void {
     this.#added.add(id);
@@ -75,14 +81,18 @@ export class SessionIds {
   }
 
   async #firstOf(original: string | null, names: readonly string[]): Promise<ChosenId> {
-    const { usedIds, tenantId } = this.#options;
     for (let attempt = original === null ? 1 : 0; ; attempt++) {
       const id = attempt === 0 && original !== null ? original : derivedId(...names, attempt);
-      const [used] = this.#usedInFile?.all(JSON.stringify([id])) ?? (await usedIds({ tenantId, of: "own", ids: [id] }));
+      const [used] = await this.#usedInTenant([id]);
       if (used?.present === 1 || this.#added.has(id)) return { id, exists: true };
       if (attempt === 0 && OF_ROOMS.test(id)) continue;
       if (used === undefined && !this.#foreign.has(id) && !(await this.#isTaken(id, attempt === 0))) return { id, exists: false };
     }
+  }
+
+  async #usedInTenant(ids: readonly string[]): Promise<readonly UsedId[]> {
+    const { usedIds, tenantId } = this.#options;
+    return this.#usedInFile?.all(JSON.stringify(ids)) ?? usedIds({ tenantId, of: "own", ids });
   }
 
   /** Whether something else has the folder of an ID. A copy of the files does not show that. */

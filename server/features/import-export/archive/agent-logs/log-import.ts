@@ -91,6 +91,11 @@ export class LogImport {
       messages,
       checkout: { folder, branch, remote },
     } = await this.#folder.read(file, omitted.omit.bind(omitted));
+    const checkout = { folder: shown(folder), branch: shown(branch), remote: shown(remote) };
+    if (await this.#context.ids.skipsLogOf(checkout.folder)) {
+      this.#context.tally.omit("logs from the workspaces of existing sessions");
+      return null;
+    }
     const updatedAt = messages.findLast(({ time }) => time !== null)?.time ?? null;
     const conversation: Conversation = {
       ...{ product, id, messages, updatedAt, createdAt: null },
@@ -100,7 +105,6 @@ export class LogImport {
     // Each member gets their own copy, because that of another one is private.
     const session = await conversationSession(conversation, this.#context, `${product}/${this.#context.userId}`);
     if (session === null) return null;
-    const checkout = { folder: shown(folder), branch: shown(branch), remote: shown(remote) };
     const log = { product, entry, checkout, updatedAt };
     if (session.record !== null || session.isRecounted) this.#context.tally.add(omitted.take());
     if (session.record === null) return { ...session, log };
