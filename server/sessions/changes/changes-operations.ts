@@ -63,7 +63,7 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
     const { session, membership } = call;
     const { tenantId } = membership;
     const { tracker, diffs } = this.#options;
-    const isCounted = scope === "branch" && position === null && fetch && !ignoreWhitespace;
+    const isCounted = scope === "branch" && position === null && fetch;
     const keyOf = (listed: Position) => [...listed.with(4, 0), ignoreWhitespace, session.record.id].join();
     const known = position === null ? undefined : this.#paged.use(keyOf(position));
     if (position !== null && known !== undefined) return { status: 200, body: pageOf(known, position, limit) } as const;
@@ -80,8 +80,7 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
         changedPaths(store.git, head ?? EMPTY_TREE, tree),
         scope === "turn" ? NO_PERSONAL_FILES : diffs.personalFiles(session, diff),
       ]);
-      const totals = changeTotals(files);
-      if (isCounted) await tracker.report(tenantId, session, checkpoint, totals);
+      if (isCounted) await tracker.report(tenantId, session, checkpoint, changeTotals(await this.#filesOf(diff, false)));
       const dirty = new Set(scope === "turn" ? [] : uncommitted.map(({ path }) => path));
       const warning = diff.warnings.filter((text) => text !== undefined).join(" ");
       const isWork = ({ path }: { path: string }) => (personal.uncommitted.get(path) ?? "edited") === "edited";
@@ -89,7 +88,7 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
         items: files.map((file) => withFlags(file, dirty, hooksPath, personal)),
         from,
         to: tree,
-        totals,
+        totals: changeTotals(files),
         checkpoint: id,
         head,
         hasUncommitted: uncommitted.length > 0,
