@@ -1,12 +1,11 @@
-import { randomUUID } from "node:crypto";
-import { mkdir, open, rm } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { open } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { SessionFilesSaveInput } from "../../../generated/gateway/operations.ts";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { versioned } from "../../core/request/resource.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { withTemporaryPath } from "../../core/storage/data-folder/temporary-path.ts";
 import { withIdleTimeout } from "../../core/util/streams.ts";
 import { ContentSummary } from "../../files/uploads/content-summary.ts";
 import { PAUSE_MS } from "../../files/uploads/form-receiver.ts";
@@ -37,8 +36,7 @@ export class FileSaver {
     if (body.contentType !== undefined && !BYTES_TYPE.test(body.contentType)) {
       throw new GatewayError("UNSUPPORTED_MEDIA_TYPE", "Send the content of the file as application/octet-stream.");
     }
-    const source = join(this.#layout.incoming, randomUUID());
-    try {
+    return withTemporaryPath(this.#layout, async (source) => {
       const content = await receive(body.bytes, source);
       await persisted(session, (onRecorded) =>
         session.besideTurns(async () => {
@@ -50,11 +48,9 @@ export class FileSaver {
         }),
       );
       return versioned(saved.version, { path: saved.path, ...content });
-    } catch (error) {
-      throw (error as NodeJS.ErrnoException).code === "ENOSPC" ? toStorageError(error) : error;
-    } finally {
-      await rm(source, { force: true });
-    }
+    }).catch((error: NodeJS.ErrnoException) => {
+      throw error.code === "ENOSPC" ? toStorageError(error) : error;
+    });
   }
 }
 
@@ -62,7 +58,6 @@ export class FileSaver {
 async function receive(bytes: AsyncIterable<Uint8Array>, location: string): Promise<Content> {
   const incomplete = () => new GatewayError("INVALID_MESSAGE", "The content of the file did not arrive completely. Nothing was changed.");
   const summary = new ContentSummary();
-  await mkdir(dirname(location), { recursive: true });
   const file = await open(location, "wx");
   try {
     for await (const piece of withIdleTimeout(bytes, PAUSE_MS, incomplete)) {
