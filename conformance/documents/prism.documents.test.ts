@@ -67,9 +67,10 @@ async function send(tenant: TestTenant, request: EndpointRequest): Promise<numbe
   return status;
 }
 
-test("the gateway keeps its OpenAPI document on every endpoint, in success and in error", async () => {
-  // Prism cannot read forms whose parts may be repeated.
-  for (const endpoint of ENDPOINTS.filter(({ takesFiles }) => !takesFiles)) {
+// Prism cannot read forms whose parts may be repeated.
+test.for(ENDPOINTS.filter(({ takesFiles }) => !takesFiles))(
+  "$key keeps the OpenAPI document, in success and in error",
+  async (endpoint) => {
     const { key, parameters, responses } = endpoint;
     const tenant = await tenantFor(endpoint);
     const request = await tenant.prepare(endpoint);
@@ -80,7 +81,10 @@ test("the gateway keeps its OpenAPI document on every endpoint, in success and i
       expect([201, 403, 404], key).toContain(await send(tenant, { ...request, path: exampleRequest(endpoint).path }));
     }
     expect(await send(tenant, request), key).toBe(responses[0]?.status);
-  }
+  },
+);
+
+test("the gateway keeps its OpenAPI document in answers that the examples do not lead to", async () => {
   const tenant = await tenantFor();
   for (const [status, key, values] of VARIANTS) {
     expect(await send(tenant, { ...(await tenant.prepare(endpointNamed(key))), ...values }), key).toBe(status);
@@ -118,6 +122,7 @@ test("a node of Concordance keeps its OpenAPI document on every endpoint, in suc
   await rest.expect(409, `PUT ${entry}`, place, { body: { value: 1, cas: 0 } });
   await rest.expect(200, `GET ${entry}`, place, { query: { consistency: "linearizable" } });
   await rest.expect(200, "GET /api/v1/kv/{namespace}", place.slice(0, 1), { query: { limit: 1 } });
+  await rest.expect(200, "GET /api/v1/namespaces");
   const [namespace, key] = place;
   await rest.expect(200, "POST /api/v1/batch", [], {
     body: {
