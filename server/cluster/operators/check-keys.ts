@@ -34,9 +34,10 @@ const COLUMNS: Readonly<Record<EncryptedColumn["table"], EncryptedColumn>> = {
 const IN_COLUMNS = Object.values(COLUMNS).map(
   ({ table, column, path, names }) => `SELECT tenant_id, '${path}/' || ${names}, ${column} FROM registry_${table}`,
 );
-const CREDENTIALS = `
-  SELECT tenant_id, 'credentials/' || key, value::json ->> 'sealed'
-  FROM registries JOIN config_entries ON namespace = 'tenant:' || tenant_id || '/credentials'`;
+/** Without `OFFSET 0`, PostgreSQL applies the outer condition before the join, and so parses the values of all namespaces. */
+const CREDENTIALS = `(
+  SELECT tenant_id, 'credentials/' || key, json_extract(value, '$.sealed')
+  FROM registries JOIN config_entries ON namespace = 'tenant:' || tenant_id || '/credentials' OFFSET 0)`;
 const KEY_FILES = "SELECT tenant_id, path, content FROM key_files WHERE is_sealed";
 /** Number of secrets that are tried for each key, so that a damaged one does not keep gateways from starting. */
 const SAMPLES = 5;
