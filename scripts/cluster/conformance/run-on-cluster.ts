@@ -29,11 +29,11 @@ export interface ClusterRun {
 
 const LAUNCHER = fileURLToPath(new URL("gateways.ts", import.meta.url));
 const EXPECTED = new URL("../../../conformance/expected-failures.json", import.meta.url);
-/** Checks that need a connection for longer than a gateway lives while they are replaced, beside those that mostly wait. */
-const OUTLASTING = ["acp-v1/http/idle"];
+/** Checks whose connection, process or starting agent a drain would end without a sign, beside those that mostly wait. */
+const OUTLASTING = ["acp-v1/http/idle", "gateway-v2/agents/slow-start-in-an-editor", "rest-v2/processes/life"];
 /** A drain rejects requests, closes connections, and stops idle agents. The repetition shows whether a failure had another cause. */
 const SIGNS_OF_DRAIN =
-  /\b(server_shutdown|SHUTTING_DOWN|GATEWAY_RESTARTED|1001|503|inactive|connection (was )?(closed|stopped)|did not answer|hang up|ECONNRESET)\b/;
+  /\b(server_shutdown|SHUTTING_DOWN|GATEWAY_RESTARTED|OUTCOME_UNKNOWN|1001|503|inactive|connection (was )?(closed|stopped)|did not answer|hang up|ECONNRESET)\b/;
 
 /** Runs checks of the conformance suite with each connection to another of three gateways, or to the front of three workers. */
 export async function runOnCluster(run: ClusterRun): Promise<ReportedOutcome[]> {
