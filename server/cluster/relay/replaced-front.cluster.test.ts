@@ -51,8 +51,9 @@ test("no turn ends with its front, whichever protocol has begun it, and the SDK 
     const editor = await OfficialClient.connect(front.url);
     await editor.agent.request(methods.agent.session.resume, { sessionId: ofEditor, cwd: CWD, mcpServers: [] });
     const params = { name: "run_turn", arguments: { sessionId: ofTool, text: "Go" } };
+    const run = (await post(front.url, `sessions/${ofRun}/ag-ui`, RUN)).text();
     const interrupted = Promise.allSettled([
-      (await post(front.url, `sessions/${ofRun}/ag-ui`, RUN)).text(),
+      run,
       post(front.url, "mcp", { jsonrpc: "2.0", id: 1, method: "tools/call", params }),
       prompt(editor, ofEditor, "Go"),
     ]);
@@ -70,6 +71,7 @@ test("no turn ends with its front, whichever protocol has begun it, and the SDK 
     if (way === "drain") await spare.request("POST", `/api/v1/gateways/${await cluster.idOf(front)}/drain`);
     await Promise.all([way === "drain" ? front.ended() : front.end(way), interrupted]);
     if (way === "SIGKILL") await cluster.declareGone(front);
+    else expect((await run).match(/RUN_[A-Z]+|SHUTTING_DOWN|server_shutdown/g)).toEqual(["RUN_STARTED", "RUN_ERROR", "SHUTTING_DOWN"]);
     await client.answerQuestion({ sessionId: ofSocket, requestId, optionId: "yes" });
     expect(await decision).toMatchObject({ optionId: "yes" });
     for (const running of turns) answer(running, "Done.");

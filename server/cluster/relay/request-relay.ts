@@ -5,6 +5,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { type Peer, Unreachable } from "../../core/util/gateways.ts";
+import { relayedRun } from "../../features/ag-ui/run-stream.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import { type EventStreams, SSE_TYPE } from "../../sessions/api/event-streams.ts";
 import type { HttpReply } from "../../transports/rest/http-reply.ts";
@@ -86,7 +87,9 @@ export class RequestRelay {
       else closed.addEventListener("abort", close, { once: true });
       const { status, headers } = head;
       const chunks = whileAnswering(relayed, rest);
-      return { status, headers, stream: headers["content-type"]?.startsWith(SSE_TYPE) ? this.#events(chunks, request, logger) : chunks };
+      if (!headers["content-type"]?.startsWith(SSE_TYPE)) return { status, headers, stream: chunks };
+      const events = this.#events(chunks, request, logger);
+      return { status, headers, stream: row.operation.startsWith("AgUi") ? relayedRun(events, closed) : events };
     }
     void relayed.finish(rest);
     if (head.type === "reply") return { status: head.status, headers: head.headers, body: head.body ?? "" };

@@ -1,4 +1,4 @@
-import type { AgUiEvent, AgUiMessage, AgUiRun, DurableEvent, ErrorCode, SessionStreamEvent } from "../../../generated/gateway/types.ts";
+import type { AgUiEvent, AgUiMessage, AgUiRun, DurableEvent, SessionStreamEvent } from "../../../generated/gateway/types.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -11,6 +11,11 @@ import { MessageReader, readMessages, recentEvents } from "./messages.ts";
 import { Run } from "./run.ts";
 import { toolResults } from "./run-input.ts";
 import { toSnapshot } from "./snapshot.ts";
+
+type Failure = Pick<GatewayError, "code" | "message">;
+
+const CUT_OFF: Failure = { code: "SHUTTING_DOWN", message: "The stream has ended before the turn. Run again to continue it." };
+const LAST_EVENT = /^data: \{"type":"RUN_(FINISHED|ERROR)"/;
 
 export interface StreamServices extends Pick<Sessions, "history" | "streams" | "background"> {
   readonly storage: Storage;
@@ -93,22 +98,39 @@ function whenClosed(call: SessionCall, stop: () => Promise<void>): void {
 async function* follow(run: Run, first: readonly AgUiEvent[], chunks: AsyncIterable<string>, closed: AbortSignal): AsyncGenerator<string> {
   yield toText(first);
   if (run.isOver) return;
-  let failure: [ErrorCode, string] = ["SHUTTING_DOWN", "The stream has ended before the turn. Run again to continue it."];
+  let failure: Failure = CUT_OFF;
   for await (const chunk of chunks) {
     const events = chunk
       .split("\n")
       .flatMap((line) => (line.startsWith("data: ") ? [JSON.parse(line.slice(6)) as SessionStreamEvent] : []));
     for (const event of events) {
-      if (event.type === "error") failure = [event.code, event.message];
-      if (event.type === "session_deleted") failure = ["SESSION_NOT_FOUND", "The session was deleted."];
+      if (event.type === "error") failure = event;
+      if (event.type === "session_deleted") failure = { code: "SESSION_NOT_FOUND", message: "The session was deleted." };
     }
     // A chunk without events is a heartbeat.
     const text = events.length === 0 ? chunk : toText(run.next(events.filter(isDurable)));
     if (text !== "") yield text;
     if (run.isOver) return;
   }
-  if (closed.reason instanceof GatewayError) failure = [closed.reason.code, closed.reason.message];
-  yield toText(run.fail(...failure));
+  const { code, message } = causeOf(closed, failure);
+  yield toText(run.fail(code, message));
+}
+
+/** Passes on the stream of a run that another gateway serves. Fails the run if either gateway ends it early. */
+export async function* relayedRun(chunks: AsyncIterable<string>, closed: AbortSignal): AsyncGenerator<string> {
+  let isOver = false;
+  for await (const chunk of chunks) {
+    // Only the announcements of this gateway have a name, and AG-UI clients reject them.
+    const events = chunk.split(/(?<=\n\n)/).filter((event) => !event.startsWith("event: "));
+    isOver ||= events.some((event) => LAST_EVENT.test(event));
+    if (events.length > 0) yield events.join("");
+  }
+  const { code, message } = causeOf(closed, CUT_OFF);
+  if (!isOver) yield toText([{ type: "RUN_ERROR", code, message }]);
+}
+
+function causeOf({ reason }: AbortSignal, otherwise: Failure): Failure {
+  return reason instanceof GatewayError ? reason : otherwise;
 }
 
 function isDurable(event: SessionStreamEvent): event is DurableEvent {
