@@ -8,7 +8,6 @@ import type { FileMode } from "../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { isHash } from "../../../core/storage/data-folder/content-hash.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
-import { withTemporaryPath } from "../../../core/storage/data-folder/temporary-path.ts";
 import { namesIn, syncUpTo } from "../../../core/util/files.ts";
 import type { OpenFile } from "../open-file.ts";
 import { type EntryOptions, nullIfMissing, nullIfOutside, openInFolder, openInside, withEntry } from "../workspace-path.ts";
@@ -219,8 +218,14 @@ export class VersionBlobs {
   }
 
   /** Like `extract`, with files that exist while a function runs. */
-  withFiles<Result>(hashes: Iterable<string>, use: (paths: ReadonlyMap<string, string>) => Promise<Result>): Promise<Result> {
-    return withTemporaryPath(this.#layout, async (folder) => use(await this.extract(hashes, folder)));
+  async withFiles<Result>(hashes: Iterable<string>, use: (paths: ReadonlyMap<string, string>) => Promise<Result>): Promise<Result> {
+    // Unlike `withTemporaryPath`, this creates no folder for versions that are files, so they can be read from a full disk.
+    const folder = join(this.#layout.incoming, randomUUID());
+    try {
+      return await use(await this.extract(hashes, folder));
+    } finally {
+      await rm(folder, { recursive: true, force: true });
+    }
   }
 
   /** Opens the content of a version; null if it is not stored. */
