@@ -76,6 +76,13 @@ export class Disk {
     this.#full = failed;
   }
 
+  /** Ends all faults of the disk. */
+  heal(): void {
+    this.slowUntil = 0;
+    this.stalledUntil = 0;
+    this.#full = undefined;
+  }
+
   crash(): void {
     this.#life += 1;
     this.#full = undefined;

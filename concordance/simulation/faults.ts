@@ -46,8 +46,7 @@ export class Faults {
     network.habits = { ...this.#scenario.network, loss: 0, duplication: 0, late: 0 };
     for (const host of this.#cluster.hosts) {
       host.pausedUntil = Math.min(host.pausedUntil, timeline.now);
-      host.disk.slowUntil = 0;
-      host.disk.stalledUntil = 0;
+      host.disk.heal();
       if (!host.isUp) this.#cluster.start(host);
     }
   }

@@ -17,6 +17,10 @@ test(`the safety properties of Raft hold in ${SEEDS.length} runs under faults`, 
   expect(operations).toBeGreaterThan(SEEDS.length * 50);
 });
 
+test("a disk that was filled just before the end of the faults crashes no node afterwards", () => {
+  expect(simulate(789818058).broken).toBeNull();
+});
+
 test.each([7, 77])("seed %i is reproducible", (seed) => {
   const lines: string[][] = [[], []];
   const outcomes = lines.map((into) => simulate(seed, { log: (line) => into.push(line) }));
