@@ -55,6 +55,12 @@ function routeFacts({ permissions }: ProtocolModel): RouteFact[] {
     flag("isSlow", "With `Prefer: wait` and an `Idempotency-Key`, the pipeline responds with the progress while the handler runs.", isSlow),
     flag("takesFiles", "The body is a form with files.", ({ takesFiles }) => takesFiles),
     flag("takesBytes", "The body is a stream of bytes, which the handler reads.", ({ takesBytes }) => takesBytes !== undefined),
+    {
+      name: "eventType",
+      type: "string | null",
+      doc: "Name of the type of the events or lines that it streams.",
+      of: ({ responses }) => literal(responses.flatMap(({ events }) => events?.$ref ?? []).map(referencedName)[0] ?? null),
+    },
   ];
 }
 

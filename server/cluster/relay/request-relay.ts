@@ -89,7 +89,7 @@ export class RequestRelay {
       const chunks = whileAnswering(relayed, rest);
       if (!headers["content-type"]?.startsWith(SSE_TYPE)) return { status, headers, stream: chunks };
       const events = this.#events(chunks, request, logger);
-      return { status, headers, stream: row.operation.startsWith("AgUi") ? relayedRun(events, closed) : events };
+      return { status, headers, stream: row.eventType === "AgUiEvent" ? relayedRun(events, closed) : events };
     }
     void relayed.finish(rest);
     if (head.type === "reply") return { status: head.status, headers: head.headers, body: head.body ?? "" };
