@@ -34,6 +34,7 @@ test("changes equal a pull request after merging main, git replace, a rewind, an
   await call("POST", "/deliveries", { commit: merged.head, how: "merge" });
   expect((await changes("ignoreWhitespace=true")).items).toEqual([]);
   expect(await call("GET", "")).toMatchObject({ changes: { files: 0 } });
+  expect(await paths()).toEqual([]);
   await sh(folder, "git checkout -q main; git branch -qD topic");
   // With a commit of its own, the review waits for a slow fetch.
   await work("git commit -q --allow-empty -m More");
