@@ -5,6 +5,7 @@ import type { Module, ModuleContext } from "../core/modules/module.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import type { AcceptedTurn } from "../core/storage/accepted-turn.ts";
 import type { Peer } from "../core/util/gateways.ts";
+import { finishAll } from "../core/util/queues.ts";
 import { nullIfDeleted } from "./api/background/background-sessions.ts";
 import type { SessionRuntime } from "./runtime/session-runtime.ts";
 import { openTurnsOf, stopTurns } from "./runtime/stop-turns.ts";
@@ -59,7 +60,7 @@ export function leaversModule({ storage, gateways, logger, now }: ModuleContext,
       const { working } = await directory.recovery.live(tenantId);
       const stops = working.map((sessionId) => stopOnOwner({ tenantId, sessionId, userId }, signal).catch(nullIfDeleted));
       // One session that fails must not keep the others running.
-      for (const result of await Promise.allSettled(stops)) if (result.status === "rejected") throw result.reason;
+      await finishAll(stops);
     },
   };
   return {

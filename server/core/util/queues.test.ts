@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { expect, test } from "vitest";
-import { CoalescedTask, SerialQueue } from "./queues.ts";
+import { CoalescedTask, finishAll, SerialQueue } from "./queues.ts";
 
 test("functions with the same key run one after the other, also after a failure; those with another key do not wait", async () => {
   const queue = new SerialQueue();
@@ -30,4 +30,11 @@ test("callers during a run share the next one, also if the run fails", async () 
   await task.settled();
   expect([runs, task.elapsedMs]).toEqual([2, 0]);
   expect((await results).map(({ status }) => status)).toEqual(["rejected", "fulfilled", "fulfilled"]);
+});
+
+test("finishAll rejects only after the other work has ended", async () => {
+  const log: string[] = [];
+  const slow = setImmediate().then(() => log.push("ended"));
+  await finishAll([Promise.reject(new Error("failed")), slow]).catch((error) => log.push(error.message));
+  expect(log).toEqual(["ended", "failed"]);
 });

@@ -60,3 +60,11 @@ export class CoalescedTask {
     return this.#running;
   }
 }
+
+/** Like `Promise.all`, but rejects only when all have settled, so that no work outlives the call. */
+export async function finishAll<const Work extends readonly unknown[]>(
+  work: Work,
+): Promise<{ [Index in keyof Work]: Awaited<Work[Index]> }> {
+  await Promise.allSettled(work);
+  return Promise.all(work);
+}

@@ -1,7 +1,7 @@
 import type { Comparison } from "../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../packages/async/timeout.ts";
 import type { JobDefinition } from "../../core/jobs/job.ts";
-import { SerialQueue } from "../../core/util/queues.ts";
+import { finishAll, SerialQueue } from "../../core/util/queues.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
 import { memberCall } from "../../sessions/api/background/member-call.ts";
 import { openTurnsOf, stopTurn } from "../../sessions/runtime/stop-turns.ts";
@@ -33,7 +33,7 @@ export function attemptEnds(parts: ComparisonParts): EndAttempts {
       if (fork === "done" && (archives || step?.isStopped)) await end({ ...input, sessionId, archives }, signal).catch(nullIfDeleted);
     });
     // One session that fails must not keep the others running.
-    for (const result of await Promise.allSettled(ends)) if (result.status === "rejected") throw result.reason;
+    await finishAll(ends);
   };
 }
 

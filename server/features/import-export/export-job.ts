@@ -8,6 +8,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { maySee } from "../../core/request/session-access.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { finishAll } from "../../core/util/queues.ts";
 import { isLostContent } from "../../files/uploads/objects/objects.ts";
 import { projectFolder } from "../../files/workspace/project-folder.ts";
 import { readServerNames } from "../../sessions/mcp/mcp-server-store.ts";
@@ -16,7 +17,7 @@ import { completeSessions, hiddenSessionIds, readSessions } from "../../sessions
 import { AgentStore } from "../agents/agent-store.ts";
 import type { ArchiveExport } from "./archive/archive-export.ts";
 import { sessionEntries } from "./archive/archive-format.ts";
-import { both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
+import { needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
 import type { ExtractedVersions, PackedCheckpoints } from "./archive/session-export.ts";
 import { checkpointForExport, extractVersions, packCheckpoints } from "./exported-checkpoints.ts";
 import { FIRST_PARTS, PARTS } from "./parts/all-parts.ts";
@@ -126,10 +127,10 @@ async function exportSessions({ sessionId }: ExportInput, context: Omit<ExportCo
   };
   /** A helper writes every second batch to its own file. The archive is the same as without it. */
   const addAll = async (helper: ThreadCall<ArchiveExport> | null) => {
-    if (helper !== null) await both(call("giveWay"), helper("giveWay"));
+    if (helper !== null) await finishAll([call("giveWay"), helper("giveWay")]);
     for (let from = 0; from < listed.length; from += helper === null ? size : 2 * size) {
       progress((SESSIONS_DONE * from) / listed.length, `Exporting session ${from + 1} of ${listed.length}`);
-      exported.push(...(await both(add(call, from), helper === null ? Promise.resolve([]) : add(helper, from + size))).flat());
+      exported.push(...(await finishAll([add(call, from), helper === null ? [] : add(helper, from + size)])).flat());
       if (helper !== null) await call("addPart", await helper("takePart"));
     }
   };

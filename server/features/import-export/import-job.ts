@@ -7,11 +7,12 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { maySee } from "../../core/request/session-access.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { finishAll } from "../../core/util/queues.ts";
 import { readSession } from "../../sessions/session-store.ts";
 import { orElse } from "../repositories/failures.ts";
 import { listEntry, sessionEntries } from "./archive/archive-format.ts";
 import type { ArchiveImport, ImportRequest, SessionBatch } from "./archive/archive-import.ts";
-import { type ArchiveThreadOptions, both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
+import { type ArchiveThreadOptions, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
 import { ImportedItems } from "./imported-items.ts";
 import { LoggedSessions } from "./logged-sessions.ts";
 import { FIRST_PARTS, PARTS } from "./parts/all-parts.ts";
@@ -118,11 +119,11 @@ async function importSessions(context: ImportContext, items: ImportedItems, with
   const takeAll = async (thread: ThreadCall<ArchiveImport>) => {
     let batch = await thread("nextSessions");
     // The thread builds the next sessions meanwhile.
-    while (!batch.isLast) [, batch] = await both(take(batch), thread("nextSessions"));
+    while (!batch.isLast) [, batch] = await finishAll([take(batch), thread("nextSessions")]);
     await take(batch);
   };
   if (withHelper === null) await takeAll(call);
-  else await call("giveWay").then(() => both(takeAll(call), withHelper(takeAll)));
+  else await call("giveWay").then(() => finishAll([takeAll(call), withHelper(takeAll)]));
   return dryRun ? [] : imported.slice(0, LISTED_SESSIONS);
 }
 

@@ -3,6 +3,7 @@ import { chmod, lstat, open, rename, rm, statfs, unlink, writeFile } from "node:
 import { posix } from "node:path";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { OpenFolder } from "../../core/util/open-folder.ts";
+import { finishAll } from "../../core/util/queues.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
 import { stampOf } from "../../files/workspace/open-file.ts";
 import { PERMISSIONS, removeFromWorkspace, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
@@ -31,8 +32,10 @@ export interface Removal {
 /** Files that decide about the others. */
 const RULES = /(^|\/)\.git(ignore|attributes|modules)$/;
 const UNFINISHED = ".diminuendo-restoring-";
-/** Size up to which files are written side by side, and their number. */
-const SMALL = { bytes: 256 * 1024, count: 32 };
+/** Number of files that are handled side by side. */
+const BATCH_SIZE = 32;
+/** Size up to which a file is held in memory, to be written in a batch. */
+const SMALL_BYTES = 256 * 1024;
 /** Space that restoring leaves free for the databases. */
 const SPARE_BYTES = 16 * 1024 * 1024;
 const OWNER_BITS = 0o700;
@@ -64,7 +67,10 @@ export async function planRemoval(workspace: string, tree: readonly TreeEntry[],
     const file = isPlain && facts.size === entry.size ? await openInFolder(folder, name) : null;
     if (file === null) return;
     const hash = createHash("sha1").update(`blob ${file.size}\0`);
-    for await (const piece of file.pieces()) hash.update(piece);
+    for await (const piece of file.pieces()) {
+      signal.throwIfAborted();
+      hash.update(piece);
+    }
     if (hash.digest("hex") !== entry.id) return;
     same.push({ ...entry, stamp: stampOf(facts), file: [entry.index, facts.mode & PERMISSIONS, Math.floor(facts.mtimeMs)] });
   });
@@ -114,15 +120,11 @@ export async function undoRemoval(workspace: string, store: Git, checkpoint: str
     });
   };
   const small: Parameters<typeof write>[] = [];
-  const writeSmall = async () => {
-    const writing = small.splice(0).map((file) => write(...file));
-    await Promise.allSettled(writing);
-    await Promise.all(writing);
-  };
+  const writeSmall = () => finishAll(small.splice(0).map((file) => write(...file)));
   const ids = wanted.map(({ id }) => id);
   await streamObjects(store, ids, async (index, pieces, size) => {
-    if (size > SMALL.bytes) await write(index, pieces, size).then(() => Array.fromAsync(pieces, () => null));
-    else if (small.push([index, await Array.fromAsync(pieces), size]) === SMALL.count) await writeSmall();
+    if (size > SMALL_BYTES) await write(index, pieces, size).then(() => Array.fromAsync(pieces, () => null));
+    else if (small.push([index, await Array.fromAsync(pieces), size]) === BATCH_SIZE) await writeSmall();
   });
   await writeSmall();
 }
@@ -136,9 +138,10 @@ async function forEachFile<Entry extends TreeEntry>(
 ): Promise<void> {
   for (const group of Map.groupBy(entries, ({ path }) => posix.dirname(path)).values()) {
     const visiting = withEntry(workspace, group[0]?.path ?? "", { follows: "none" }, async ({ folder }) => {
-      for (const entry of group) {
+      const visit = (entry: Entry) => use(entry, folder, posix.basename(entry.path)).catch(nullIfUnreadable);
+      for (let at = 0; at < group.length; at += BATCH_SIZE) {
         signal.throwIfAborted();
-        await use(entry, folder, posix.basename(entry.path)).catch(nullIfUnreadable);
+        await finishAll(group.slice(at, at + BATCH_SIZE).map(visit));
       }
     });
     await visiting.catch(nullIfOutside).catch(nullIfUnreadable);

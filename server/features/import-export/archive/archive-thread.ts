@@ -54,12 +54,6 @@ export function needsHelper(sessions: number): boolean {
   return sessions >= MANY_SESSIONS && availableParallelism() > 1;
 }
 
-/** Waits until two pieces of work have ended, even if one fails, and returns their results. */
-export async function both<One, Other>(one: Promise<One>, other: Promise<Other>): Promise<[One, Other]> {
-  await Promise.allSettled([one, other]);
-  return [await one, await other];
-}
-
 /** Runs a function with its own thread, which does the compressing, hashing and parsing, so that turns are not delayed. */
 export async function withArchiveThread<Target, Result>(
   work: ThreadStart["work"],
