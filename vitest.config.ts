@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from "vitest/config";
-import { CostliestFirst } from "./scripts/test/costliest-first.ts";
 import { recordDenials } from "./scripts/test/denials.ts";
+import { ListedFirst } from "./scripts/test/listed-first.ts";
 import { memoryFolder } from "./scripts/test/run-folder.ts";
 import { type Suite, suiteOf, testFiles } from "./scripts/test/suites.ts";
 
@@ -80,7 +80,7 @@ export default defineConfig({
   test: {
     pool: "forks",
     execArgv: JITTER,
-    setupFiles: ["./scripts/test/measure.ts", "./scripts/test/seed-properties.ts"],
+    setupFiles: ["./scripts/test/report-denials.ts", "./scripts/test/seed-properties.ts"],
     globalSetup: ["scripts/test/run-folder.ts", ...(process.env["ON_POSTGRES"] === "1" ? [START_POSTGRES] : [])],
     // One worker more than cores, because tests wait for processes, retries and heartbeats.
     maxWorkers: Math.min(availableParallelism(), 8) + 1,
@@ -88,7 +88,7 @@ export default defineConfig({
     testTimeout: 600_000,
     hookTimeout: 600_000,
     expect: { poll: { timeout: 100_000 } },
-    sequence: { sequencer: CostliestFirst },
+    sequence: { sequencer: ListedFirst },
     reporters: ["default", "./scripts/test/results-reporter.ts"],
     projects: PROJECTS.map((test) => ({ extends: true, test })),
   },

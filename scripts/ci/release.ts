@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { resolve } from "node:path";
 import { ROOT } from "../build/bundles.ts";
 import { suiteOf, testFiles } from "../test/suites.ts";
-import { git } from "../test/turn.ts";
+import { git } from "./changes.ts";
 import { installAndCheck } from "./checks.ts";
 import { runStep } from "./steps.ts";
 import { failuresOf, finish, TestRun } from "./test-run.ts";

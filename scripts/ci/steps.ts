@@ -1,8 +1,5 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpus } from "node:os";
-import type { Readable } from "node:stream";
-import { text } from "node:stream/consumers";
 import { ROOT } from "../build/bundles.ts";
 
 /** A command that has run. */
@@ -10,8 +7,6 @@ export interface Step {
   readonly name: string;
   readonly isPassed: boolean;
   readonly output: string;
-  /** CPU time in seconds, with that of child processes. */
-  readonly cpu: number;
 }
 
 export interface StepOptions {
@@ -21,37 +16,24 @@ export interface StepOptions {
   readonly isLive?: boolean;
 }
 
-/** Runs its arguments, and writes their CPU time to descriptor 3. */
-const TIMED = '"$@" 2>&1 3>&-; status=$?; times >&3; exit $status';
-
-/** Returns the idle time of all cores. It does not follow from the time of a step, which lacks that of killed and orphaned processes. */
-function idleSeconds(): number {
-  return cpus().reduce((sum, { times }) => sum + times.idle, 0) / 1000;
-}
-
-/** Runs a command in the root of the repository, and prints its output and its times. */
+/** Runs a command in the root of the repository, and prints its output and its duration. */
 export async function runStep(name: string, command: readonly string[], { env, isLive = false }: StepOptions = {}): Promise<Step> {
-  const [began, idleBefore] = [performance.now(), idleSeconds()];
+  const began = performance.now();
   console.log(isLive ? `\n=== ${name}` : `... ${name}`);
-  const child = spawn("/bin/sh", ["-c", TIMED, "sh", ...command], {
+  const child = spawn("/bin/sh", ["-c", '"$@" 2>&1', "sh", ...command], {
     cwd: ROOT,
     env: { ...process.env, ...env },
-    stdio: ["ignore", "pipe", "inherit", "pipe"],
+    stdio: ["ignore", "pipe", "inherit"],
   });
   let output = "";
-  child.stdout?.setEncoding("utf8").on("data", (chunk: string) => {
+  child.stdout.setEncoding("utf8").on("data", (chunk: string) => {
     output += chunk;
     if (isLive) process.stdout.write(chunk);
   });
-  const [[status], times] = await Promise.all([once(child, "close"), text(child.stdio[3] as Readable)]);
-  const cpu = [...times.matchAll(/(\d+)m([\d.]+)s/g)].reduce(
-    (sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds),
-    0,
-  );
-  const [elapsed, busy, idle] = [(performance.now() - began) / 1000, cpu, idleSeconds() - idleBefore].map(Math.round);
-  const summary = `${name} ${status === 0 ? "passed" : "failed"}: ${elapsed} s, ${busy} CPU-s, ${idle} idle CPU-s`;
+  const [status] = await once(child, "close");
+  const summary = `${name} ${status === 0 ? "passed" : "failed"}: ${Math.round((performance.now() - began) / 1000)} s`;
   console.log(isLive ? summary : `\n=== ${name}\n${output}${summary}`);
-  return { name, isPassed: status === 0, output, cpu };
+  return { name, isPassed: status === 0, output };
 }
 
 /** Prints lines below a heading, unless there are none. */

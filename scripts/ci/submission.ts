@@ -1,11 +1,8 @@
-import { readCosts, scaleOf } from "../test/costs.ts";
 import { untestedDenials } from "../test/denials.ts";
+import { SHARDS } from "../test/shards.ts";
 import { testFiles } from "../test/suites.ts";
-import { changesOf, readTurn } from "../test/turn.ts";
-import { cpuSeconds } from "../test/usage.ts";
-import { describeBudgets, excessStarts, slowerFiles } from "./budgets.ts";
 import { installAndCheck } from "./checks.ts";
-import { describeDeferred, planTurn, scheduleProblems } from "./plan.ts";
+import { describeDuration, hasTimeFor, MAX_MINUTES, planRun } from "./plan.ts";
 import { printSection } from "./steps.ts";
 import { failuresOf, finish, TestRun } from "./test-run.ts";
 
@@ -13,58 +10,56 @@ import { failuresOf, finish, TestRun } from "./test-run.ts";
 const MAX_REPEATED = 10;
 const FILES_SHOWN = 20;
 
-/** Runs everything that a submission has to pass in its turn. */
-export async function checkSubmission(): Promise<void> {
-  const [turn, costs, files] = [readTurn(), readCosts(), testFiles()];
-  const problems = scheduleProblems(costs, files);
-  if (problems.length > 0) return finish(0, problems);
-  const plan = planTurn(turn.number, costs, files, changesOf(turn));
-  const { unit, sweep, journey, changed, slice } = plan.parts;
-  const slow = [...sweep, ...journey, ...changed, ...slice];
-  // `.ci/run` has become this process, so the time so far is that of `npm ci`.
-  console.log(`npm ci took ${Math.round(cpuSeconds())} CPU-s. Turn ${turn.number} runs slice ${plan.slice}.`);
+/** Runs everything that a submission has to pass. @param changes paths that it changes */
+export async function checkSubmission(shardNumber: number, changes: readonly string[]): Promise<void> {
+  const { unit, always, shard, changed } = planRun(shardNumber, testFiles(), changes);
+  console.log(
+    `Test files: ${unit.length} of npm test, ${always.length} that always run, ${shard.length} of shard ${shardNumber} of ${SHARDS}.`,
+  );
 
   const run = new TestRun();
-  const steps = await installAndCheck(slow, run.folder);
+  const steps = await installAndCheck([...always, ...shard, ...changed], run.folder);
   run.note(steps);
-  const checks = cpuSeconds();
-  const npmTest = await run.runNpmTest(unit);
-  const withAllPrograms = [...slow, ...run.onlySkipped(unit)];
-  await run.run("slow tests, and those that npm test skipped", withAllPrograms);
+  await run.runNpmTest(unit);
+  const skipped = run.onlySkipped(unit);
+  const began = elapsedMinutes();
+  await run.run("slow tests, and those that npm test skipped", [...always, ...shard, ...skipped]);
+  const pace = (elapsedMinutes() - began) / (always.length + shard.length);
+  const hasTime = hasTimeFor(changed.length, pace, elapsedMinutes());
+  if (hasTime) await run.run(`changed test files of other shards: ${changed.length}`, changed);
+  const repeated = await repeatFailed(run, new Set(unit).difference(new Set(skipped)));
 
-  const scale = scaleOf(costs, run.measured) ?? 1;
-  const failed = failedFiles(run, slowerFiles(costs, run.measured, scale));
-  if (failed.size <= MAX_REPEATED) {
-    // A file that failed for lack of a program has to fail again.
-    const bare = [...failed.keys()].filter((path) => !withAllPrograms.includes(path));
-    if (bare.length > 0) await run.runNpmTest(bare, bare);
-    await run.run("failed files, again", [...withAllPrograms.filter((path) => failed.has(path)), ...run.onlySkipped(bare)]);
-  }
-  const slower = slowerFiles(costs, run.measured, scale);
-  const stillFailed = failedFiles(run, slower);
-
-  const expensive = [...run.measured].sort(([, left], [, right]) => right.cpu - left.cpu).slice(0, FILES_SHOWN);
-  printSection("deferred", describeDeferred(plan));
+  const slowest = [...run.results.values()].sort((left, right) => right.seconds - left.seconds).slice(0, FILES_SHOWN);
   printSection(
-    "the most expensive files, in CPU-s",
-    expensive.map(([path, { cpu }]) => `${cpu.toFixed(0).padStart(5)}  ${path}`),
+    "the slowest files, in seconds",
+    slowest.map(({ path, seconds }) => `${seconds.toFixed(0).padStart(5)}  ${path}`),
   );
-  printSection("budgets", describeBudgets(plan, costs, run.measured, scale, { checks, unit: npmTest.cpu, total: cpuSeconds() }));
-  printSection(
-    "passed only when repeated",
-    [...failed].flatMap(([path, failures]) => (stillFailed.has(path) ? [] : failures)),
-  );
-  const untested = untestedDenials([...unit, ...sweep, ...journey].flatMap((path) => run.results.get(path)?.denials ?? []));
+  printSection("passed only when repeated", repeated);
+  if (!hasTime) printSection(`changed, but omitted to end within ${MAX_MINUTES} minutes. Run them: npm run test:changed`, changed);
+  printSection("duration", describeDuration(elapsedMinutes()));
+  const untested = untestedDenials([...unit, ...always].flatMap((path) => run.results.get(path)?.denials ?? []));
   finish(run.passed + steps.filter(({ isPassed }) => isPassed).length, [
     ...run.failures,
-    ...slower.values(),
-    ...excessStarts(plan, costs, run.measured),
     ...untested.map((site) => `No test that always runs makes this access check reject: ${site}`),
   ]);
 }
 
-/** Returns the failures of each file that has failed or become slower. */
-function failedFiles(run: TestRun, slower: ReadonlyMap<string, string>): Map<string, string[]> {
-  const all = [...run.results].map(([path, result]): [string, string[]] => [path, failuresOf(result).concat(slower.get(path) ?? [])]);
-  return new Map(all.filter(([, failures]) => failures.length > 0));
+/** Returns the time since `.ci/run` began, which ran `npm ci` before this process. */
+function elapsedMinutes(): number {
+  return (Number(process.env["INSTALL_SECONDS"] ?? 0) + process.uptime()) / 60;
+}
+
+/**
+ * Runs the failed files once more, and returns the failures of those that pass then.
+ *
+ * @param bareFiles the files that ran only with the `PATH` of `npm test`. One that failed for lack of a program has to fail again.
+ */
+async function repeatFailed(run: TestRun, bareFiles: ReadonlySet<string>): Promise<string[]> {
+  const failed = [...run.results.values()].filter((result) => failuresOf(result).length > 0);
+  if (failed.length > MAX_REPEATED) return [];
+  const paths = failed.map(({ path }) => path);
+  const bare = paths.filter((path) => bareFiles.has(path));
+  if (bare.length > 0) await run.runNpmTest(bare, bare);
+  await run.run("failed files, again", [...paths.filter((path) => !bareFiles.has(path)), ...run.onlySkipped(bare)]);
+  return failed.filter((first) => failuresOf(run.results.get(first.path) ?? first).length === 0).flatMap(failuresOf);
 }

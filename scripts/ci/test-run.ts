@@ -2,11 +2,9 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ROOT } from "../build/bundles.ts";
-import { totalOf } from "../test/costs.ts";
 import { onPath } from "../test/find-programs.ts";
 import type { FileResult } from "../test/results-reporter.ts";
 import { suiteOf } from "../test/suites.ts";
-import type { Usage } from "../test/usage.ts";
 import { runStep, type Step } from "./steps.ts";
 
 const REPORTERS = ["--reporter=dot", "--reporter=./scripts/test/results-reporter.ts", "--silent=passed-only"];
@@ -19,7 +17,6 @@ const BARE_PROGRAMS = ["node", "npm", "git", "sh"];
 export class TestRun {
   /** Folder for installed programs and results. It is removed when this process exits. */
   readonly folder = mkdtempSync(join(tmpdir(), "diminuendo-ci-"));
-  /** In the order in which the files first ended. */
   readonly results = new Map<string, FileResult>();
   /** Failures that belong to no test file. */
   readonly errors: string[] = [];
@@ -37,7 +34,7 @@ export class TestRun {
    * @param files the files that have to run
    * @param filters select some files; by default all run
    */
-  runNpmTest(files: readonly string[], filters: readonly string[] = []): Promise<Step> {
+  runNpmTest(files: readonly string[], filters: readonly string[] = []): Promise<void> {
     const bare = mkdtempSync(join(this.folder, "path-"));
     for (const name of BARE_PROGRAMS) symlinkSync(onPath(name) ?? name, join(bare, name));
     return this.#runVitest("npm test", ["npm", "test", "--", ...REPORTERS, ...filters], files, { PATH: bare });
@@ -67,12 +64,6 @@ export class TestRun {
     this.errors.push(...steps.filter(({ isPassed }) => !isPassed).map(({ name }) => `${name} failed`));
   }
 
-  /** The cost of each file. Loading counts only for slow files, because in `npm test` it is mostly that of shared modules. */
-  get measured(): Map<string, Usage> {
-    const costOf = ({ path, usage, loading }: FileResult) => ({ ...usage, cpu: usage.cpu + (suiteOf(path) === "unit" ? 0 : loading) });
-    return new Map(this.results.values().map((result) => [result.path, costOf(result)]));
-  }
-
   /** All failures so far. A skipped test is one. */
   get failures(): string[] {
     return [...this.results.values().flatMap(failuresOf), ...this.errors];
@@ -82,20 +73,18 @@ export class TestRun {
     return this.results.values().reduce((sum, { passed }) => sum + passed, 0);
   }
 
-  async #runVitest(name: string, command: readonly string[], files: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<Step> {
+  async #runVitest(name: string, command: readonly string[], files: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<void> {
     const report = join(this.folder, `results-${++this.#runs}.jsonl`);
     writeFileSync(report, "");
     chmodSync(report, 0o666);
     const step = await runStep(name, command, { env: { ...env, TEST_RESULTS: report }, isLive: true });
     const lines = readFileSync(report, "utf8").split("\n").filter(Boolean);
     const results = new Map(lines.map((line) => JSON.parse(line) as FileResult).map((result) => [result.path, result]));
-    const inOrder = new Set([...results.keys().filter((path) => files.includes(path)), ...files]);
-    for (const path of inOrder) this.results.set(path, results.get(path) ?? notRun(path));
+    for (const path of files) this.results.set(path, results.get(path) ?? notRun(path));
     const hasFailedFile = results.values().some(({ failures }) => failures.length > 0);
     if (/Vitest caught \d+ unhandled error/.test(step.output) || (!step.isPassed && !hasFailedFile)) {
       this.errors.push(`${name} failed outside of its tests`);
     }
-    return step;
   }
 }
 
@@ -105,7 +94,7 @@ export function failuresOf({ path, failures, skips }: FileResult): string[] {
 }
 
 function notRun(path: string): FileResult {
-  return { path, passed: 0, failures: ["The file has no result."], skips: [], denials: [], usage: totalOf([]), loading: 0, seconds: 0 };
+  return { path, passed: 0, failures: ["The file has no result."], skips: [], denials: [], seconds: 0 };
 }
 
 function combined(first: FileResult, second: FileResult): FileResult {
@@ -115,8 +104,7 @@ function combined(first: FileResult, second: FileResult): FileResult {
     passed: first.passed + second.passed,
     failures: [...first.failures, ...named(second.failures)],
     skips: [...first.skips, ...named(second.skips)],
-    usage: totalOf([first.usage, second.usage]),
-    loading: first.loading + second.loading,
+    seconds: first.seconds + second.seconds,
   };
 }
 

@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { globSync, readFileSync } from "node:fs";
 import { homedir, hostname, tmpdir } from "node:os";
@@ -73,6 +74,12 @@ test("the manifest lists every other generated file with its hash", () => {
       .digest("hex"),
   ]);
   expect(manifest.files).toEqual(Object.fromEntries(hashes));
+});
+
+test("GitHub collapses every generated file in diffs", () => {
+  const input = FILES.join("\n");
+  const lines = execFileSync("git", ["check-attr", "--stdin", "linguist-generated"], { cwd: ROOT, input, encoding: "utf8" });
+  expect(lines.trimEnd().split("\n")).toEqual(FILES.map((path) => `${path}: linguist-generated: set`));
 });
 
 const { protocols } = JSON.parse(read("generated/protocol.json")) as ProtocolDocument;

@@ -40,6 +40,7 @@ const CHECKS = {
   Java: () =>
     ["javac", "checkstyle"].every(isOnPath) && ["jackson-databind", "junit4"].every((name) => existsSync(`/usr/share/java/${name}.jar`)),
   STATICCHECK: () => isSet("STATICCHECK") || isOnPath("staticcheck"),
+  ACTIONLINT: () => isSet("ACTIONLINT"),
   DOCKER_COMPOSE: () => isSet("DOCKER_COMPOSE"),
   KUBERNETES: () => isSet("KUBERNETES"),
   GITEA: () => isSet("GITEA"),

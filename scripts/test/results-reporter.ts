@@ -2,7 +2,6 @@ import { appendFileSync } from "node:fs";
 import { relative } from "node:path";
 import type { Reporter, SerializedError, TestModule } from "vitest/node";
 import { ROOT } from "../build/bundles.ts";
-import type { Usage } from "./usage.ts";
 
 /** The outcome of a test file. */
 export interface FileResult {
@@ -12,12 +11,9 @@ export interface FileResult {
   readonly failures: readonly string[];
   /** Names of the skipped tests, each with its reason. */
   readonly skips: readonly string[];
-  readonly usage: Usage;
-  /** CPU time in seconds of importing the file. */
-  readonly loading: number;
   /** The access checks that have rejected, each as `path:line`. See `denials.ts`. */
   readonly denials: string[];
-  /** Elapsed time. */
+  /** Elapsed time, with that of importing the file. */
   readonly seconds: number;
 }
 
@@ -44,7 +40,7 @@ export default class ResultsReporter implements Reporter {
 
 function resultOf(module: TestModule): FileResult {
   const tests = (state: "passed" | "failed" | "skipped") => [...module.children.allTests(state)];
-  const { usage = { cpu: 0, gateways: 0, hosts: 0, processes: 0 }, loading = 0, denials = [] } = module.meta();
+  const { collectDuration, duration } = module.diagnostic();
   // A file that cannot be loaded, or a hook that fails.
   const outside = [module, ...module.children.allSuites()].flatMap((suite) => suite.errors());
   return {
@@ -52,10 +48,8 @@ function resultOf(module: TestModule): FileResult {
     passed: tests("passed").length,
     failures: [...outside.map(shorten), ...tests("failed").map((test) => `${test.fullName}\n    ${shorten(test.result().errors?.[0])}`)],
     skips: tests("skipped").map((test) => `${test.fullName}: ${(test.result() as { note?: string }).note ?? "skipped"}`),
-    usage,
-    loading,
-    denials,
-    seconds: module.diagnostic().duration / 1000,
+    denials: module.meta().denials ?? [],
+    seconds: (collectDuration + duration) / 1000,
   };
 }
 

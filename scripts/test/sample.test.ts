@@ -1,21 +1,19 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { currentSample, range, Sample, seedOf } from "./sample.ts";
+import { SHARDS } from "./shards.ts";
 
 const ITEMS = range(0, 23);
-
-const SLICED = { schedule: 3, cpu: 1, gateways: 0, hosts: 0, processes: 0 };
 
 test.each([
   [1, "a.test.ts", 1],
   [5, "a.test.ts", 1],
-  [6, "a.long.test.ts", 3],
-  [23, "a.long.test.ts", 3],
+  [6, "a.long.test.ts", SHARDS],
+  [23, "a.long.test.ts", SHARDS],
   [100, "a.test.ts", 1],
-])("consecutive runs cover every item once, and no sample of one in %i is empty: %s", (n, path, turnsPerRun) => {
-  const costs = new Map([["a.long.test.ts", SLICED]]);
-  const turns = range(10, 10 + Math.min(n, ITEMS.length)).map((run) => run * turnsPerRun);
-  const samples = turns.map((turn) => new Sample({}, seedOf(turn, costs, path)).oneIn(n, ITEMS));
+])("consecutive runs cover every item once, and no sample of one in %i is empty: %s", (n, path, interval) => {
+  const runs = range(10, 10 + Math.min(n, ITEMS.length)).map((index) => index * interval);
+  const samples = runs.map((run) => new Sample({}, seedOf(run, path)).oneIn(n, ITEMS));
   expect(samples.flat().sort((a, b) => a - b)).toEqual(ITEMS);
   expect(samples).not.toContainEqual([]);
 });
@@ -31,6 +29,6 @@ test("a variable that is not a whole number is rejected", () => {
   expect(() => new Sample({ SEED: "abc" }, 1)).toThrow('SEED must be a whole number, but is "abc".');
 });
 
-test("property tests without a seed get that of the turn", () => {
+test("property tests without a seed get that of the CI run", () => {
   expect(fc.readConfigureGlobal().seed).toBe(currentSample().seed);
 });

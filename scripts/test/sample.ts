@@ -1,8 +1,7 @@
 import { relative } from "node:path";
 import { beforeAll, beforeEach, expect } from "vitest";
 import { ROOT } from "../build/bundles.ts";
-import { type Costs, countSlices, readCosts } from "./costs.ts";
-import { readTurn } from "./turn.ts";
+import { readRunNumber, SHARDS, shardOf } from "./shards.ts";
 
 /** The part of a statistical suite that one run covers. */
 export class Sample {
@@ -38,17 +37,16 @@ export class Sample {
 
 /** Large, so that ranges of seeds do not overlap, and prime, so that successive seeds have every remainder. */
 const SEED_STEP = 100_003;
-const [TURN, COSTS] = [readTurn(), readCosts()];
+const RUN = readRunNumber();
 
-/** Returns the seed of a file's samples. It advances with each run of the file, which for a slice is once in a round of turns. */
-export function seedOf(turn: number, costs: Costs, path: string): number {
-  const turnsPerRun = typeof costs.get(path)?.schedule === "number" ? countSlices(costs) : 1;
-  return Math.ceil(turn / turnsPerRun) * SEED_STEP;
+/** Returns the seed of a file's samples. It advances with each CI run that includes the file. */
+export function seedOf(run: number, path: string): number {
+  return Math.ceil(run / (shardOf(path) === null ? 1 : SHARDS)) * SEED_STEP;
 }
 
-/** Returns the sample of the test file that is running, in the turn of `.ci/turn`. */
+/** Returns the sample of the test file that is running, for the CI run in `.ci/number`. */
 export function currentSample(): Sample {
-  return new Sample(process.env, seedOf(TURN.number, COSTS, relative(ROOT, expect.getState().testPath ?? "")));
+  return new Sample(process.env, seedOf(RUN, relative(ROOT, expect.getState().testPath ?? "")));
 }
 
 /** Returns the sample of a test file. Prints its seed, and adds to each failure the command that repeats it. */

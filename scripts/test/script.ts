@@ -4,7 +4,7 @@ import { promisify } from "node:util";
 import { expect, test, vi } from "vitest";
 import { ROOT } from "../build/bundles.ts";
 
-/* Makes tests of programs that check something by themselves, so that all checks share one queue and one table of costs. */
+/* Makes tests of programs that check something by themselves, so that all checks share one queue. */
 
 /** Runs a program in the root of the repository, and returns its output. Fails with the output unless it exits with 0. */
 export async function expectSuccess(program: string, ...args: string[]): Promise<string> {

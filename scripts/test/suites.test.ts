@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import config from "../../vitest.config.ts";
+import { git } from "../ci/changes.ts";
 import { testFiles } from "./suites.ts";
-import { git } from "./turn.ts";
 
 test("every file that is named like a test is found", () => {
   const named = git(["ls-files", "--cached", "--others", "--exclude-standard", "--deduplicate"])
