@@ -333,8 +333,7 @@ async function privateSession(gateway: TestGateway, token: string): Promise<stri
 
 test("a private session is answered like one that does not exist, and no answer to any call contains anything of it", async () => {
   const gateway = await start();
-  // An owner may do all that the other roles may, and a member learns the least of what they may ask for.
-  const callers = (await callersIn(gateway, "acme")).filter(({ name }) => ["owner", "member", "own role", "key"].includes(name));
+  const callers = await callersIn(gateway, "acme");
   const listeners = await Promise.all(callers.map(({ token }) => gateway.connect(token)));
   for (const listener of listeners) await listener.request({ type: "watch_sessions" }, "ack");
   const sessionId = await privateSession(gateway, "acme~pia");
