@@ -66,6 +66,28 @@ test("a session moves with its repository, and its next turn has the remote, the
   expect(await git(join(there.gateway.dataDir, "sessions", copy, "workspace"), "branch", "--show-current")).toBe(source?.branch);
 });
 
+test("a session gets a remote that its folder has gained, and an import reaches it only by the importer's folder", async () => {
+  const [here, there, server] = [await started(), await started(), await GitServer.start({ password: "token-of-ada" })];
+  const [location, url] = [await createRepository(), await server.add("shop")];
+  const { id: repositoryId } = await here.ada.call("POST", "repositories", { kind: "folder", location });
+  const { id } = await here.ada.call("POST", "sessions", { agentType: "shell", source: { repositoryId } });
+  await expect.poll(() => here.ada.call("GET", `sessions/${id}`), { timeout: 20_000 }).toHaveProperty("source.state", "ready");
+  await git(location, "remote", "add", "origin", url.replace("://", "://ada:token-of-ada@"));
+  const work = "git fetch -q --all; git branch -r --list '*/main'; git push -q 2>&1; git config remote.origin.url";
+  expect(await here.shell(id, work)).toBe(`  folder/main\n  origin/main\n${url}`);
+  expect(await git(server.pathOf("shop"), "branch")).toContain(id.slice(0, 8));
+  expect(await readFile(join(here.gateway.dataDir, "sessions", id, "workspace/.git/FETCH_HEAD"), "utf8")).not.toMatch(/[\w-]{43}/);
+  await here.shell(id, "git remote -v");
+  const { archive } = await here.ada.export();
+  expect(Object.values(await entriesOf(archive)).join()).not.toMatch(/token-of-ada|git(?:\/|%2F)[\w-]{43}/);
+
+  expect((await there.ada.import(archive)).problems).toEqual([]);
+  expect(await there.shell(id, work)).toBe(`  folder/main\n  origin/main\n${url}`);
+  const stranger = await started(true);
+  expect((await stranger.ada.import(archive)).problems.join()).toContain("not registered here");
+  expect(await stranger.shell(id, "git remote; git log --format=%s")).toBe("First commit");
+});
+
 test("an archive has the versions of a turn that ends during the export", async () => {
   const session = await GitWork.begin();
   const { gateway, sessionId } = session.work;

@@ -16,9 +16,9 @@ const blobsOf = async (work: Work) => {
   return entries.filter((entry) => entry.isFile()).map(({ name }) => name);
 };
 
-test("files from before the first turn cause neither events nor copies, and a change of one shows its earlier content", async () => {
+test("500 files from before the first turn cause neither events nor copies, and a change of one shows its earlier content", async () => {
   let work = await Work.begin();
-  const paths = Array.from({ length: 40 }, (_, index) => `src/${index % 20}/file-${index}.ts`);
+  const paths = Array.from({ length: 500 }, (_, index) => `src/${index % 20}/file-${index}.ts`);
   for (const path of paths) await work.write(path, `export const file = "${path}";\n`);
   const large = randomBytes(700_000);
   await work.write("large.bin", large);

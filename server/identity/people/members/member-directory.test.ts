@@ -11,7 +11,7 @@ import { RoleStore } from "../roles/role-store.ts";
 import { MemberDirectory, type MemberDirectoryOptions } from "./member-directory.ts";
 
 const TENANT = "acme";
-const PEOPLE = 50;
+const PEOPLE = 500;
 
 const claims = (userId: string, email = `${userId}@example.com`): Claims => ({ tenantId: TENANT, userId, email, expiresAt: null });
 
