@@ -1,6 +1,5 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { useSample } from "../scripts/test/sample.ts";
 import { loadChecks } from "./checks/load-checks.ts";
 import { applyExpectedFailures, type ExpectedFailure } from "./runner/expected-failures.ts";
 import { outcomeText } from "./runner/reports.ts";
@@ -11,7 +10,7 @@ import { readSpec } from "./spec/spec.ts";
 import { withOwnServers } from "./target/own-servers.ts";
 
 /*
- * Runs the suite against this project's own servers. It runs once, before the tests that evaluate the outcomes.
+ * Runs the whole suite against this project's own servers. It runs once, before the tests that evaluate the outcomes.
  */
 
 const read = async (name: string): Promise<unknown> => JSON.parse(await readFile(new URL(name, import.meta.url), "utf8"));
@@ -21,16 +20,12 @@ const withoutLines = (traced: unknown): unknown => JSON.parse(JSON.stringify(tra
 const RUN_MS = 1_800_000;
 
 const spec = await readSpec();
-const all = await loadChecks();
-/** They start their own servers, or stream 256 MiB. */
-const costly = all.filter(({ id, needs }) => needs.nodes || needs.env || needs.restarts || id === "gateway-v1/limits/turn-bytes");
-const deferred = new Set(costly).difference(new Set(useSample().oneIn(3, costly)));
-const checks = all.filter((check) => !deferred.has(check));
+const checks = await loadChecks();
 const expected = (await read("./expected-failures.json")) as ExpectedFailure[];
 const run = withOwnServers((target) => runChecks(spec, target, checks));
 
 test("every check covers requirements of its profile, and has its own name", () => {
-  expect(mistakesIn(all, spec)).toEqual([]);
+  expect(mistakesIn(checks, spec)).toEqual([]);
 });
 
 test.each(checks.map((check, index) => ({ id: check.id, index })))(
@@ -45,19 +40,14 @@ test.each(checks.map((check, index) => ({ id: check.id, index })))(
 );
 
 test("every failure that is expected is one of a check that there is", () => {
-  const ids = new Set(all.map(({ id }) => id));
+  const ids = new Set(checks.map(({ id }) => id));
   expect(expected.filter(({ check }) => !ids.has(check))).toEqual([]);
 });
 
 test(
   "every MUST has a check that passes, and traceability.json says which",
   async () => {
-    const outcomes = await run;
-    // A deferred check keeps its place in the file until its turn.
-    const traced = traceability(
-      spec,
-      all.map((check) => outcomes[checks.indexOf(check)] ?? { check, status: "passed", ms: 0 }),
-    );
+    const traced = traceability(spec, await run);
     const borne = new Set(expected.map(({ rule }) => rule));
     expect(uncovered(traced).filter((id) => !borne.has(id))).toEqual([]);
     expect(withoutLines(await read("./traceability.json")), "Write it again: npm run conformance:all").toEqual(withoutLines(traced));

@@ -1,14 +1,11 @@
 import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
-import { useSample } from "../scripts/test/sample.ts";
 import { testAll } from "../scripts/test/test-all.ts";
 import { derivedExamples, isTooLarge } from "./test/derived-examples.ts";
 import { type Example, parsed } from "./test/example-files.ts";
 import { modelValidator, officialValidator, type Validator } from "./test/reference-validators.ts";
 import { brokenRules, rulesOf } from "./test/rules.ts";
 import { everywhere, SPECS, type Spec } from "./test/specs.ts";
-
-const sample = useSample();
 
 const WIRE = everywhere(({ wire }) => wire);
 const SENT = everywhere(({ sent }) => sent);
@@ -132,7 +129,7 @@ testAll("the model's schemas accept the valid examples and reject the others", W
   expect(wronglyValidated(modelValidator(type, spec.name), spec.examplesOf(type))).toEqual([]);
 });
 
-testAll("the official emitter's schemas accept the valid examples and reject the others", sample.oneIn(5, WIRE), ([, spec, type]) => {
+testAll("the official emitter's schemas accept the valid examples and reject the others", WIRE, ([, spec, type]) => {
   expect(wronglyValidated(officialValidator(type, spec.name), spec.examplesOf(type))).toEqual([]);
   expect(wronglyAccepted(officialValidator(type, spec.name), spec, type)).toEqual([]);
 });

@@ -1,12 +1,9 @@
 import { expect, test } from "vitest";
 import { DiminuendoClient } from "#sdk";
-import { useSample } from "../../../scripts/test/sample.ts";
 import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { DESK, expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
-
-const sample = useSample();
 
 /** Runs a turn up to its permission request, or to its end. Returns the session's ID. */
 async function sessionOf(client: DiminuendoClient, prompt: string, answers: boolean): Promise<string> {
@@ -37,7 +34,7 @@ test("every page is accessible in both themes, and fits on a phone and on a desk
     ["/settings", "Appearance"],
     ["/operations", "The gateway is ready"],
   ];
-  for (const viewport of sample.oneIn(2, [DESK, PHONE])) {
+  for (const viewport of [DESK, PHONE]) {
     const { page, complaints } = await openConsole(browser, url, { viewport, hasTouch: viewport === PHONE });
     for (const [path, ready] of pages) {
       await page.goto(url + path);

@@ -1,15 +1,12 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { DiminuendoClient } from "#sdk";
-import { useSample } from "../../../scripts/test/sample.ts";
 import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { openConsole } from "./console-page.ts";
 import { SignInIssuer } from "./sign-in-issuer.ts";
-
-const sample = useSample();
 
 /** Parts of a session's page that are not there at first, and how people get to them. */
 const OPENED: readonly [part: string, open: (page: Page) => Promise<void>][] = [
@@ -57,7 +54,7 @@ test("questions, the queue and everything that opens over a page are accessible 
   const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, `${url}/s/${session.id}`);
   const question = page.getByRole("region", { name: "Whom should the program greet?" });
-  for (const [part, open] of sample.oneIn(2, OPENED)) {
+  for (const [part, open] of OPENED) {
     await question.waitFor();
     await open(page);
     expect(await findingsInBothThemes(page), part).toEqual([]);

@@ -1,13 +1,10 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { useSample } from "../../../scripts/test/sample.ts";
 import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { TestClient } from "../../test/fixtures/test-client.ts";
 import { startEndpoint } from "./testing/start-endpoint.ts";
-
-const sample = useSample();
 
 async function startSession(url: string, outlivesGateway: boolean) {
   const folder = await temporaryFolder();
@@ -71,31 +68,32 @@ test("the request after a turn that ended with its gateway holds the whole conve
   expect(messages().slice(2)).toEqual([conversation("Once upon")]);
 });
 
-test.each(
-  sample.oneIn(2, [
-    ["SIGKILL", true],
-    ["SIGKILL", false],
-    ["replace", true],
-    ["SIGTERM", false],
-  ] as const),
-)("after %s during a wait for the model, the snapshot has the wait only if the agent lives on (%s)", async (how, outlivesGateway) => {
-  const overloaded = { status: 529, headers: { "retry-after": "300" } };
-  const endpoint = await startEndpoint("openai", (_, index) => (index === 0 ? overloaded : { steps: [{ text: "Hello" }] }));
-  const { gateway, client, sessionId } = await startSession(endpoint.url, outlivesGateway);
-  const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "Hi" }, "ack");
-  const { retryAt } = await client.next("agent.retrying");
-  if (how === "replace") await gateway.replace();
-  else {
-    await gateway.end(how);
-    await gateway.restart();
-  }
-  const next = await TestClient.connect(gateway.url);
-  const { activeTurn } = await next.join(sessionId);
-  if (outlivesGateway) {
-    expect(activeTurn).toMatchObject({ turnId, retry: { reason: "overloaded", retryAt } });
-    await next.request({ type: "stop_turn", sessionId }, "ack");
-    expect(await next.turnEnd(turnId)).toMatchObject({ type: "turn_stopped" });
-  } else expect(activeTurn).toBeNull();
-  expect(await next.runTurn(sessionId, "Again")).toMatchObject({ finalText: "Hello" });
-  expect(endpoint.requests).toHaveLength(2);
-});
+test.each([
+  ["SIGKILL", true],
+  ["SIGKILL", false],
+  ["replace", true],
+  ["SIGTERM", false],
+] as const)(
+  "after %s during a wait for the model, the snapshot has the wait only if the agent lives on (%s)",
+  async (how, outlivesGateway) => {
+    const overloaded = { status: 529, headers: { "retry-after": "300" } };
+    const endpoint = await startEndpoint("openai", (_, index) => (index === 0 ? overloaded : { steps: [{ text: "Hello" }] }));
+    const { gateway, client, sessionId } = await startSession(endpoint.url, outlivesGateway);
+    const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "Hi" }, "ack");
+    const { retryAt } = await client.next("agent.retrying");
+    if (how === "replace") await gateway.replace();
+    else {
+      await gateway.end(how);
+      await gateway.restart();
+    }
+    const next = await TestClient.connect(gateway.url);
+    const { activeTurn } = await next.join(sessionId);
+    if (outlivesGateway) {
+      expect(activeTurn).toMatchObject({ turnId, retry: { reason: "overloaded", retryAt } });
+      await next.request({ type: "stop_turn", sessionId }, "ack");
+      expect(await next.turnEnd(turnId)).toMatchObject({ type: "turn_stopped" });
+    } else expect(activeTurn).toBeNull();
+    expect(await next.runTurn(sessionId, "Again")).toMatchObject({ finalText: "Hello" });
+    expect(endpoint.requests).toHaveLength(2);
+  },
+);

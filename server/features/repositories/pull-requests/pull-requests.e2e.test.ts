@@ -10,7 +10,6 @@ import type {
   SessionPullRequest,
 } from "../../../../generated/gateway/types.ts";
 import { testWith } from "../../../../scripts/test/needs.ts";
-import { useSample } from "../../../../scripts/test/sample.ts";
 import {
   commitFiles,
   createRepository,
@@ -27,8 +26,6 @@ import { sh, signingProgram, startReview } from "../deliveries/testing/test-revi
 import { watchDelay } from "./pull-request-watch.ts";
 import { MockHost, type TestHost } from "./testing/mock-hosts.ts";
 import { startGitea } from "./testing/real-gitea.ts";
-
-const sample = useSample();
 
 /** The binary of a real server. */
 const GITEA = process.env["GITEA"] ?? "";
@@ -113,7 +110,7 @@ async function lifeOfPullRequest(host: TestHost): Promise<void> {
   if (host instanceof MockHost) expect(host.answered.filter((line) => line.endsWith(" 304"))).not.toEqual([]);
 }
 
-test.each(sample.oneIn(2, ["github", "gitlab"] as const))(
+test.each(["github", "gitlab"] as const)(
   "a pull request at %s is created once, updated, polled until it is closed, and followed by one that is reviewed and merged",
   async (kind) => lifeOfPullRequest(await MockHost.start(kind)),
   TIME_LIMIT_MS,
