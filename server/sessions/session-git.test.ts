@@ -72,6 +72,13 @@ test("the progress of a clone is announced but not stored", async () => {
   expect([transact.mock.calls.length, announceEverywhere.mock.calls.length, record.source?.state]).toEqual([1, 3, "ready"]);
 });
 
+test("the state of a clone is announced only to the readers of its session", async () => {
+  const created = newRecord("id", { agentType: "echo", name: "Test", projectId: null, metadata: {}, cwd: null, createdBy: "ada" }, 1);
+  const [find, announceEverywhere] = [async () => ({ record: { ...created, visibility: "private", members: ["bob"] } }), vi.fn()];
+  await gitFieldSetter(stub({ transact: vi.fn() }), stub({ find }), stub({ announceEverywhere }))("acme", "id", {});
+  expect(announceEverywhere).toHaveBeenCalledExactlyOnceWith(expect.anything(), { tenantId: "acme", only: ["ada", "bob"] });
+});
+
 async function prepared() {
   const layout = new Layout(await temporaryFolder());
   const isolationOf = vi.fn((..._given: unknown[]) => undefined);

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { AccessTenant } from "../test/fixtures/access-tenant.ts";
 import { RawClient } from "./acp/testing/raw-client.ts";
+import { HttpClient } from "./acp/transport/testing/http-client.ts";
 
 const INITIALIZE = { jsonrpc: "2.0", id: 1, method: "initialize", params: { protocolVersion: 1 } };
 
@@ -29,4 +30,16 @@ test("REST and /acp need a token, and a notification needs the permission of its
     .poll(() => tenant.ok("ada", "GET journal?type=access."))
     .toMatchObject({ items: [{ actor: "user:bob", data: { action: "session/cancel" } }] });
   expect(await editor.refusal("session/prompt", { sessionId, prompt: [{ type: "text", text: "go" }] })).toBe("FORBIDDEN");
+});
+
+test("a connection to /acp over HTTP is unknown to other users, tenants and credentials", async () => {
+  const tenant = await AccessTenant.open();
+  const { key } = await tenant.ok("ada", "POST api-keys", { name: "ci", permissions: ["session:read"] });
+  const { connectionId } = await HttpClient.open(tenant.gateway, "acme~ada");
+  const statuses: number[] = [];
+  for (const token of ["acme~eve", "globex~ada", key, "acme~ada"]) {
+    const client = Object.assign(new HttpClient(tenant.gateway, token), { connectionId });
+    statuses.push((await client.send({ id: 1, method: "session/list", params: {} })).status);
+  }
+  expect(statuses).toEqual([404, 404, 404, 202]);
 });

@@ -133,3 +133,14 @@ test("a turn that another gateway requests needs a member, and changes no settin
   session.record.credentialScope = "shared";
   await expectNeedsMember(serve);
 });
+
+test("only those with automation:read learn of runs", async () => {
+  const tenant = await AccessTenant.open();
+  await tenant.limitBob("automation:read");
+  const [ada, bob] = [await tenant.gateway.connect("acme~ada"), await tenant.gateway.connect("acme~bob")];
+  const { id } = await tenant.ok("ada", "POST automations", WAITING);
+  await tenant.ok("ada", `POST automations/${id}/run`);
+  await ada.next("automation_run");
+  await bob.request({ type: "ping" }, "pong");
+  expect(JSON.stringify(bob.heard)).not.toContain(id);
+});

@@ -36,6 +36,7 @@ test("attempts and their attempts follow their session, also for the member who 
   await connection.join(first);
   await ada.call("PATCH", `/sessions/${origin}`, { visibility: "private" });
   await connection.next("session_deleted", ({ sessionId }) => sessionId === first);
+  const outsider = await gateway.connect("acme~eve");
   expect(await seen(ben, ids)).not.toContain(true);
   expect(await seen(ada, ids)).not.toContain(false);
   expect(await ada.call("GET", `/sessions/${first}`)).toMatchObject({ attemptOf: origin, excludesCreator: true, members: ["ada"] });
@@ -52,6 +53,8 @@ test("attempts and their attempts follow their session, also for the member who 
   expect(await seen(ben, ids)).not.toContain(true);
   await ada.call("DELETE", `/sessions/${second}`);
   expect(JSON.stringify(await ben.call("GET", "/journal"))).not.toMatch(new RegExp(ids.join("|")));
+  await outsider.request({ type: "ping" }, "pong");
+  expect(JSON.stringify(outsider.heard)).not.toMatch(new RegExp(ids.join("|")));
   await ada.call("PATCH", `/sessions/${origin}`, { visibility: "tenant" });
   expect(await seen(ben, ids)).toEqual(ids.map((id) => id !== second));
 });

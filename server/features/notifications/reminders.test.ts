@@ -6,6 +6,7 @@ import type { WebhookNotification } from "../../../generated/gateway/types.ts";
 import { addJob } from "../../core/jobs/add-job.ts";
 import { JobRunner } from "../../core/jobs/job-runner.ts";
 import { testLog } from "../../core/observability/testing/test-log.ts";
+import { stub } from "../../core/request/testing/access-checks.ts";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
 import type { NewItem } from "./inbox/inbox-store.ts";
 import { Reminders, type RemindersOptions } from "./requests/reminders.ts";
@@ -75,6 +76,20 @@ test("after 29 s nobody is told that an agent waits, after 31 s whoever runs the
   expect(told).toEqual([]);
   await pass(2);
   expect(told).toEqual(["ada: Which?"]);
+});
+
+test("the request of a private session is sent only to its readers", async () => {
+  const told: string[] = [];
+  const requests = [{ type: "question_requested", turnId: "t", requestId: "q", question: "Which?" }];
+  const summary = async () => ({ name: "Attempt", createdBy: "ada", runner: "bob", readers: ["ada"], requests });
+  const members = { read: async () => ({ removed: 0, role: "member" }), list: async () => [] };
+  const tell = async (_tenantId: string, { userId }: NewItem) => {
+    told.push(userId);
+    return [];
+  };
+  const { job } = new Reminders(stub({ sessions: { summary }, members, delivery: { tell } }));
+  await job.run({ sessionId: "s", requestId: "q" }, stub({ tenantId: "acme" }));
+  expect(told).toEqual(["ada"]);
 });
 
 test("a person's own webhook gets a text for chats, a test says when nobody accepts it, and devices that are gone are forgotten", async () => {

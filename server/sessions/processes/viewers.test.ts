@@ -39,3 +39,15 @@ test("a slow connection skips output without delaying others, and continues with
   deliver("screen", true);
   expect([fast.bytes === before[0], slow.bytes === before[1]]).toEqual([true, false]);
 });
+
+test.each<[string, Partial<ViewerConnection>]>([
+  ["has left the session", { hasJoined: () => false }],
+  ["may no longer write", { membership: new Member("ada", "acme", "", "viewer") }],
+])("a connection that %s receives no more of the screen", (_, change) => {
+  const viewers = new Viewers("s", () => undefined);
+  const [staying, lapsed] = [connection(Promise.resolve()), connection(Promise.resolve())];
+  for (const one of [staying, lapsed]) viewers.add(one);
+  Object.assign(lapsed, change);
+  viewers.deliver({ type: "screen", sessionId: "s", processId: "p", update: { data: "secret", columns: 80, rows: 24, snapshot: true } });
+  expect([staying.bytes > 0, lapsed.bytes]).toEqual([true, 0]);
+});

@@ -6,6 +6,7 @@ import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { BOB, CAROL, joinRoom, OWNER, startRoomsGateway, trigger, VIEWER } from "../../features/rooms/testing/rooms-gateway.ts";
 import { collect, nextEvent, openSocket } from "../../features/rooms/testing/socket-io-client.ts";
+import { CHAT_GRANT, issue } from "../../features/rooms/testing/visitors.ts";
 import { apiOf, OPERATOR } from "../../features/tenants/testing/test-tenants.ts";
 import type { TokenVerifier } from "../../identity/people/auth/authenticator.ts";
 import { SseClient } from "../../test/fixtures/sse-client.ts";
@@ -136,4 +137,25 @@ test.each(["polling", "websocket"])("a client by %s that the gateway cannot admi
   const gateway = await startRoomsGateway({ verifier });
   const bob = openSocket(gateway.url, { auth: { token: BOB }, transports: [transport] });
   expect(await nextEvent(bob, "dialogue:connected")).toMatchObject({ userId: "bob" });
+});
+
+test("a new room is announced only to those who see it, and its creator to no visitor", async () => {
+  const gateway = await startRoomsGateway();
+  await gateway.request("PUT", "/api/v1/roles/sender", { token: OWNER, body: { permissions: ["room:write"] } });
+  await gateway.request("PATCH", "/api/v1/members/carol", { token: OWNER, body: { role: "sender" } });
+  const visitor = await issue(gateway, { rooms: [{ ...CHAT_GRANT, roomId: "open" }] });
+  const listen = async (token: string) => {
+    const socket = openSocket(gateway.url, { auth: { token }, transports: ["websocket"] });
+    const created: { id: string; createdById?: string }[] = [];
+    socket.on("dialogue:roomCreated", (room) => created.push(room));
+    await nextEvent(socket, "dialogue:connected");
+    return async () => {
+      await socket.emitWithAck("dialogue:listRooms");
+      return created.map(({ id, createdById }) => [id, createdById]);
+    };
+  };
+  const listeners = await Promise.all([BOB, CAROL, visitor].map(listen));
+  await gateway.create(OWNER, { id: "closed", name: "Closed", visibility: "private" });
+  await gateway.create(OWNER, { id: "open", name: "Open" });
+  expect(await Promise.all(listeners.map((announced) => announced()))).toEqual([[["open", "ada"]], [], [["open", undefined]]]);
 });

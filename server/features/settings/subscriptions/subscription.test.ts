@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { Member } from "../../../core/request/membership.ts";
+import { memberWithout } from "../../../core/request/testing/access-checks.ts";
 import { Subscription } from "./subscription.ts";
 
 function subscribed(): { subscription: Subscription; told: string[] } {
@@ -57,4 +58,14 @@ test("one that has ended keeps and tells nothing", () => {
   subscription.goLive(0);
   subscription.deliver(2, "c");
   expect([told, subscription.droppedUpTo, subscription.isLive]).toEqual([[], 0, false]);
+});
+
+test("a subscriber who has lost the permission receives no more changes", () => {
+  const [member, told] = [memberWithout(), [] as string[]];
+  const subscription = new Subscription({ notify: (text) => void told.push(text) }, member, "config:read");
+  subscription.goLive(0);
+  subscription.deliver(1, "before");
+  member.grant = memberWithout("config:read").grant;
+  subscription.deliver(2, "afterwards");
+  expect(told).toEqual(["before"]);
 });

@@ -83,6 +83,26 @@ test("who is invited learns of the session and works in it; who is removed loses
   activity.destroy();
 });
 
+test("others learn nothing of the activity, new agent, copy and deletion of a private session", async () => {
+  const { agents, pia, eve, sessionId: named, as, exported } = await setUp("private");
+  const sessionId = await pia.createSession("scripted", { visibility: "private" });
+  await pia.join(sessionId);
+  const ended = pia.runTurn(sessionId, "Go");
+  const turn = await agents.next();
+  const activityOf = async (user: string) => (await as(user, "GET", "activity")).text;
+  await expect.poll(() => activityOf("pia")).toContain(sessionId);
+  expect(await activityOf("eve")).not.toContain(sessionId);
+  turn.complete();
+  await ended;
+  await expect.poll(async () => (await as("pia", "POST", `sessions/${sessionId}/conversations`, { agentType: "echo" })).status).toBe(202);
+  await pia.next("session_updated", ({ session }) => session.id === sessionId && session.agentType === "echo");
+  expect((await as("pia", "DELETE", `sessions/${sessionId}`)).status).toBe(204);
+  await as("pia", "POST", "imports", { fileId: (await exported("pia")).file.id, copyExisting: true });
+  await pia.next("session_created", ({ session }) => ![named, sessionId].includes(session.id));
+  await eve.request({ type: "ping" }, "pong");
+  expect(JSON.stringify(eve.heard)).not.toMatch(new RegExp(`${SECRET}|${sessionId}`));
+});
+
 test("a session that becomes private leaves the search, the journal and the files of others, also after its deletion", async () => {
   const { ben, sessionId, path, as, upload, attach } = await setUp("tenant");
   const fileId = await upload("pia", SECRET);
