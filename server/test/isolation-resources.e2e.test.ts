@@ -1,18 +1,25 @@
-import { expect, test } from "vitest";
+import { assert, expect, test } from "vitest";
 import type { Answer } from "./endpoints/answer.ts";
-import { ENDPOINTS, type Endpoint, type EndpointRequest, exampleRequest } from "./endpoints/endpoints.ts";
+import { ENDPOINTS, type Endpoint, type EndpointRequest, endpointAt, exampleRequest } from "./endpoints/endpoints.ts";
 import { shareTenants } from "./endpoints/share-tenants.ts";
-import type { TestTenant } from "./endpoints/test-tenant.ts";
+import { TestTenant } from "./endpoints/test-tenant.ts";
 
 const OF_TENANTS = ENDPOINTS.filter(({ authenticated, forOperators }) => authenticated && !forOperators);
 const WITH_IDS = OF_TENANTS.filter(({ path }) => path.includes("{"));
 const READS = OF_TENANTS.filter(({ method }) => method === "GET");
+/** Paths of resources that belong to one person. The names of MCP connections are those of the tenant's servers. */
+const PERSONAL = /^\/api\/v1\/(me(?!\/mcp-connections)|inbox|exports|imports|uploads)\//;
 
 const tenantFor = shareTenants();
 
 /** Returns the name of the first ID in a path. */
 function firstId(path: string): string {
   return /\{(\w+)\}/.exec(path)?.[1] ?? "";
+}
+
+/** Whether an endpoint is a `PUT` that creates. It does so for its caller, whoever else has a resource of that name. */
+function creates({ method, responses }: Endpoint): boolean {
+  return method === "PUT" && responses.some(({ status }) => status === 201);
 }
 
 /** Reads the resource of a request, and the resources and lists that contain it. */
@@ -28,20 +35,57 @@ function revealed({ status, headers, text }: Answer, id = ""): object {
 }
 
 /** Checks that an endpoint answers another tenant as if the resource did not exist, and leaves it as it is. */
-async function expectIsolated(owner: TestTenant, endpoint: Endpoint): Promise<void> {
+async function expectIsolated(owner: TestTenant, existing: EndpointRequest): Promise<void> {
+  const { endpoint } = existing;
   const { key, fixture } = endpoint;
   const stranger = owner.neighbor();
-  const prepared = await owner.prepare(endpoint);
-  const existing = { ...prepared, headers: { ...prepared.headers, "x-request-id": "same" } };
   const name = firstId(endpoint.path);
   const missing = { ...existing, path: { ...existing.path, [name]: exampleRequest(endpoint).path[name] ?? "" } };
   const before = await stateOf(owner, existing);
   const [toExisting, toMissing] = [await stranger.send(existing), await stranger.send(missing)];
   expect(await stateOf(owner, existing), key).toEqual(before);
   if (!fixture.hasGlobalIds) expect(revealed(toExisting, existing.path[name]), key).toEqual(revealed(toMissing, missing.path[name]));
-  // A `PUT` that creates does so in the tenant of its caller.
-  const creates = endpoint.method === "PUT" && endpoint.responses.some(({ status }) => status === 201);
-  expect((fixture.hasGlobalIds ? await owner.send(missing) : toMissing).status, key).toBe(creates ? 201 : 404);
+  expect((fixture.hasGlobalIds ? await owner.send(missing) : toMissing).status, key).toBe(creates(endpoint) ? 201 : 404);
+}
+
+/** Checks that neither another member nor the same user in another tenant finds, lists or changes a personal resource. */
+async function expectPersonal(owner: TestTenant, existing: EndpointRequest): Promise<void> {
+  const { endpoint, path } = existing;
+  const { gateway, agents } = owner;
+  const [id = "", list] = [path[firstId(endpoint.path)], endpointAt("GET", endpoint.path.split("/{")[0] ?? "")];
+  const before = await stateOf(owner, existing);
+  const others = [new TestTenant(gateway, agents, "bob", owner.id), new TestTenant(gateway, agents, owner.userId, owner.neighbor().id)];
+  for (const other of others) {
+    if (list !== undefined) expect((await other.send({ endpoint: list, path })).text, list.key).not.toContain(id);
+    expect((await other.send(existing)).status, `${endpoint.key} as ${other.token}`).toBe(creates(endpoint) ? 201 : 404);
+  }
+  if (list !== undefined && !creates(endpoint)) expect((await owner.send({ endpoint: list, path })).text, list.key).toContain(id);
+  expect(await stateOf(owner, existing), endpoint.key).toEqual(before);
+}
+
+/**
+ * Checks that a child, such as a review, is answered below another parent as if it did not exist, is in no list there, and stays as it is.
+ * Skips children with a name or a number, which every parent can have.
+ */
+async function expectOnlyBelowParent(owner: TestTenant, existing: EndpointRequest): Promise<void> {
+  const { endpoint, path } = existing;
+  const [, collection = "", parentPath = "", child = ""] = /^(([^{]+\{\w+\})[^{]+)\/\{(\w+)\}/.exec(endpoint.path) ?? [];
+  const [id = "", readParent, list] = [path[child], endpointAt("GET", parentPath), endpointAt("GET", collection)];
+  if (!/^[0-9a-f-]{32,}$/.test(id)) return;
+  assert(readParent, `No endpoint reads ${parentPath}.`);
+  const parent = firstId(parentPath);
+  const misplaced = { ...existing, path: { ...path, [parent]: (await owner.prepare(readParent)).path[parent] ?? "" } };
+  const unknown = id.replaceAll(/[a-f]/g, "a");
+  const before = await stateOf(owner, existing);
+  const toMisplaced = await owner.send(misplaced);
+  const toUnknown = await owner.send({ ...misplaced, path: { ...misplaced.path, [child]: unknown } });
+  expect(toMisplaced.status, endpoint.key).toBeGreaterThanOrEqual(400);
+  expect(revealed(toMisplaced, id), endpoint.key).toEqual(revealed(toUnknown, unknown));
+  expect(await stateOf(owner, existing), endpoint.key).toEqual(before);
+  if (endpoint.method === "GET") expect((await owner.send(existing)).status, endpoint.key).toBe(200);
+  if (list === undefined) return;
+  expect((await owner.send({ endpoint: list, path })).text, list.key).toContain(id);
+  expect((await owner.send({ endpoint: list, path: misplaced.path })).text, list.key).not.toContain(id);
 }
 
 /** The endpoints of a fixture are one test, so that they share its state. */
@@ -50,10 +94,16 @@ const GROUPS = [...Map.groupBy(WITH_IDS, ({ fixture, resource }) => fixture.requ
   endpoints,
 }));
 
-test.each(GROUPS)("$resources: another tenant is answered as if a resource did not exist, and changes nothing", async ({ endpoints }) => {
+test.each(GROUPS)("$resources: another tenant, person or parent neither finds nor changes them", async ({ endpoints }) => {
   const owner = await tenantFor(endpoints[0]);
   owner.keepsState = true;
-  for (const endpoint of endpoints) await expectIsolated(owner, endpoint);
+  for (const endpoint of endpoints) {
+    const prepared = await owner.prepare(endpoint);
+    const existing = { ...prepared, headers: { ...prepared.headers, "x-request-id": "same" } };
+    await expectIsolated(owner, existing);
+    await expectOnlyBelowParent(owner, existing);
+    if (PERSONAL.test(endpoint.path)) await expectPersonal(owner, existing);
+  }
 });
 
 test("the resources of a tenant are in no list of another", async () => {
