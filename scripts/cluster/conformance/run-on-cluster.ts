@@ -29,11 +29,16 @@ export interface ClusterRun {
 
 const LAUNCHER = fileURLToPath(new URL("gateways.ts", import.meta.url));
 const EXPECTED = new URL("../../../conformance/expected-failures.json", import.meta.url);
-/** Checks whose connection, process or starting agent a drain would end without a sign, beside those that mostly wait. */
-const OUTLASTING = ["acp-v1/http/idle", "gateway-v2/agents/slow-start-in-an-editor", "rest-v2/processes/life"];
-/** A drain rejects requests, closes connections, and stops idle agents. The repetition shows whether a failure had another cause. */
+/** Checks that need a connection for longer than a gateway lives while they are replaced, beside those that mostly wait. */
+const OUTLASTING = ["acp-v1/http/idle"];
+/**
+ * A drain rejects requests, closes connections, and stops idle agents. The repetition shows whether a failure had another cause.
+ * `OUTCOME_UNKNOWN` is no such sign: the spec reserves it for a gateway that fails.
+ */
 const SIGNS_OF_DRAIN =
-  /\b(server_shutdown|SHUTTING_DOWN|GATEWAY_RESTARTED|OUTCOME_UNKNOWN|1001|503|inactive|connection (was )?(closed|stopped)|did not answer|hang up|ECONNRESET)\b/;
+  /\b(server_shutdown|SHUTTING_DOWN|GATEWAY_RESTARTED|1001|503|inactive|connection (was )?(closed|stopped)|did not answer|hang up|ECONNRESET)\b/;
+/** Steps that need a process of an earlier request. It ends when its session moves (docs/guides/terminals.md), and REST shows no sign. */
+const NEED_PROCESS = ["rest-v2/processes/life.ndjson:4", "rest-v2/processes/life.ndjson:5"];
 
 /** Runs checks of the conformance suite with each connection to another of three gateways, or to the front of three workers. */
 export async function runOnCluster(run: ClusterRun): Promise<ReportedOutcome[]> {
@@ -90,6 +95,6 @@ async function startTarget(gateway: readonly string[], lasting: WeakSet<ServerRe
 }
 
 /** Whether a failure may be the effect of a drain, which the protocol allows at any time. Checks do not reconnect. */
-function hasMetDrain({ what, received }: Outcome): boolean {
-  return SIGNS_OF_DRAIN.test(JSON.stringify([what, received]));
+function hasMetDrain({ what, received, place = "" }: Outcome): boolean {
+  return NEED_PROCESS.includes(place) || SIGNS_OF_DRAIN.test(JSON.stringify([what, received]));
 }
