@@ -1,5 +1,6 @@
+import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
 import { onTestFinished, vi } from "vitest";
 import { readIfExists } from "../../../core/util/files.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
@@ -27,11 +28,13 @@ const optionalDependencies = { ["binary-" + (fault === "dropped" ? process.platf
 fs.writeFileSync("node_modules/.package-lock.json", JSON.stringify({ packages: { "node_modules/agent": { optionalDependencies } } }));
 `;
 
-/** Makes a stand-in for npm the only program in `PATH`, until the test ends. Returns its folder, and the packages that it was asked for. */
+/** Puts a stand-in for npm first in `PATH`, until the test ends. Returns its folder, and the packages that it was asked for. */
 export async function stubNpm(): Promise<{ bin: string; calls: () => Promise<string[]> }> {
   const bin = await temporaryFolder();
   await writeFile(join(bin, "npm"), NPM, { mode: 0o755 });
-  vi.stubEnv("PATH", bin);
+  // The user's own Codex would take precedence over an installed one. Other folders stay, because the test may still need git or a shell.
+  const folders = (process.env["PATH"] ?? "").split(delimiter).filter((folder) => !existsSync(join(folder, "codex-acp")));
+  vi.stubEnv("PATH", [bin, ...folders].join(delimiter));
   onTestFinished(() => void vi.unstubAllEnvs());
   return { bin, calls: async () => ((await readIfExists(join(bin, "calls"))) ?? "").split("\n").slice(0, -1) };
 }
