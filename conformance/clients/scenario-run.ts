@@ -16,7 +16,7 @@ export class ScenarioRun {
   readonly failures = new Set<string>();
   /** Ways in which the items of a stream are delivered, by its name. */
   readonly ways = new Map<string, readonly string[]>();
-  /** Arrival times of named messages. */
+  /** Times at which named messages arrived, and named commands were sent. */
   readonly times = new Map<string, number>();
   /** Time at which the gateway last closed or rejected a connection. */
   lostAt = 0;

@@ -18,7 +18,10 @@ export async function runUserStep(run: ScenarioRun, step: Step): Promise<boolean
 
 function command(run: ScenarioRun, { do: name, ...parameters }: DoStep): void {
   const { as } = parameters;
-  if (as !== undefined) run.ways.set(as, waysOf(run, name));
+  if (as !== undefined) {
+    run.ways.set(as, waysOf(run, name));
+    run.times.set(as, performance.now());
+  }
   const id = run.driver.send(name, run.fill({ ...parameters }));
   run.commands.set(as ?? `${name} ${id}`, id);
 }
