@@ -40,7 +40,7 @@ export function comparisonsModule(context: ModuleContext, { sessions, files: { u
     const { ComparisonFiles } = await import("./comparison-files.ts");
     return new ComparisonFiles({ storage, store, sessions, runner: await runner(), copyFromFork });
   };
-  const parts = { store, storage, gateways, sessions, uploads, files, members: people.members, logger, now };
+  const parts = { store, storage, gateways, sessions, uploads, files, members: people.members, apiKeys: people.apiKeys, logger, now };
   const terms = new ComparisonTerms({ sessions, repositories: repositories.registry.store, settings });
   const [forkAttempt, endAttempts] = [attemptForks(parts), attemptEnds(parts)];
   return {

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import type { Member } from "../../core/request/membership.ts";
-import { expectNeeds, memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
-import { memberCall } from "../../sessions/api/background/member-call.ts";
+import { memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
 import { Approvers } from "../../sessions/approvers.ts";
 import { openTestSessions } from "../../sessions/testing/test-sessions.ts";
 import { ComparisonsOperations } from "./comparisons-operations.ts";
@@ -28,15 +27,6 @@ async function prepared(permissions: "ask" | "allow", role = "member") {
     feedback: (membership: Member) => operations.feedback(input, stub({ membership })),
   };
 }
-
-test("each later step of a comparison needs session:write", async () => {
-  const { session } = await prepared("ask");
-  const step = (member: Member) =>
-    memberCall(stub({ members: { current: async () => member } }), session, { userId: "bob", isAutomatic: false }, "comparison");
-  await expectNeeds(["session:write"], step);
-  session.record.visibility = "private";
-  expect(await outcomeOf(() => step(memberWithout()))).toMatch(/^SESSION_NOT_FOUND/);
-});
 
 test.each(["create", "feedback"] as const)("only approvers start turns whose requests are all allowed: %s", async (name) => {
   const [asking, allowing] = [await prepared("ask"), await prepared("allow")];

@@ -1,7 +1,8 @@
 import { randomUUID } from "node:crypto";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { DurableEvent, Import } from "../../../generated/gateway/types.ts";
+import type { DurableEvent, Export, Import } from "../../../generated/gateway/types.ts";
+import { RestartRecovery } from "../../sessions/directory/restart-recovery.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { archiveOf, lines, tenantOf } from "./testing/archives.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
@@ -89,4 +90,43 @@ test("a member has a limited number of open jobs, which can be cancelled, and wh
   await ada.call("POST", `jobs/${ids[0]}/retry`);
   const ended = await cy.ended<Import>(`imports/${ids[0]}`);
   expect(ended).toMatchObject({ state: "failed", error: 'Your role "viewer" does not include session:create.' });
+});
+
+test("a job that waits fails once its API key is deleted", async () => {
+  let behind = 3_600_000;
+  const { gateway, ada } = await started(() => Date.now() - behind);
+  const { id: keyId, key } = await ada.call<{ id: string; key: string }>("POST", "api-keys", { name: "CI", permissions: ["session:read"] });
+  const { id } = await new TransferClient(gateway, key).call("POST", "exports", { what: "sessions" });
+  await ada.call("POST", `jobs/${id}/cancel`);
+  await ada.call("DELETE", `api-keys/${keyId}`);
+  behind = 0;
+  await ada.call("POST", `jobs/${id}/retry`);
+  expect(await ada.ended<Export>(`exports/${id}`)).toMatchObject({ state: "failed", error: expect.stringContaining("was deleted") });
+  expect(await ada.items("files")).toEqual([]);
+});
+
+test("an export omits a session that becomes private after the sessions were listed", async () => {
+  const { ada, cy } = await started();
+  const create = async () => (await ada.call("POST", "sessions", { agentType: "echo" })).id;
+  const [open, closed] = [await create(), await create()];
+  // An export calls it between the listing and the reading of its sessions.
+  vi.spyOn(RestartRecovery.prototype, "complete").mockImplementationOnce(() =>
+    ada.call("PATCH", `sessions/${closed}`, { visibility: "private" }),
+  );
+  const { archive } = await cy.export({ what: "sessions" });
+  // A ZIP file has the names of its entries uncompressed.
+  expect([open, closed].map((id) => archive.includes(id))).toEqual([true, false]);
+});
+
+test("the archive of an export lasts until the time that the export names", async () => {
+  let time: number | undefined;
+  const { ada } = await started(() => time ?? Date.now());
+  const begun = Date.now();
+  const { file, expiresAt = "" } = await ada.export({ what: "sessions" });
+  expect(Date.parse(expiresAt) - LIMITS.exportTime).toSatisfy((stored: number) => stored >= begun && stored <= Date.now());
+  const statusAt = async (offset: number) => {
+    time = Date.parse(expiresAt) + offset;
+    return (await ada.fetch("GET", `files/${file?.id}/content`)).status;
+  };
+  expect([await statusAt(-1), await statusAt(0)]).toEqual([200, 404]);
 });

@@ -4,7 +4,15 @@ import type { Import, Permission } from "../../../generated/gateway/types.ts";
 import { AgentCatalogue, Catalogues } from "../../agents/catalogue.ts";
 import { testCatalogues } from "../../agents/testing/test-catalogues.ts";
 import type { Member } from "../../core/request/membership.ts";
-import { expectNeeds, expectNeedsMember, memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
+import {
+  expectNeeds,
+  expectNeedsMember,
+  keyWithout,
+  memberWithout,
+  outcomeOf,
+  pass,
+  stub,
+} from "../../core/request/testing/access-checks.ts";
 import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
 import { importedRecord } from "../rooms/room-changes.ts";
 import { runExport } from "./export-job.ts";
@@ -69,9 +77,11 @@ test("an export checks again when it runs that its caller may read all that it c
 });
 
 test("a job has the permissions that both the member and the API key of its request have", async () => {
-  await expectNeedsMember(async (memberOf) => accessOf(stub({ key: null }), await memberOf()));
-  const access = accessOf(stub({ key: { id: "key", permissions: ["file:read", "room:read"] } }), memberWithout("room:read"));
-  expect(access.identity.permissions).toEqual(["file:read"]);
+  await expectNeedsMember((current) => accessOf(stub({ members: { current } }), "acme", stub({ key: null })));
+  const members = { current: async () => memberWithout("room:read") };
+  const apiKeys = { accessOf: async () => ({ membership: keyWithout(memberWithout(), "skill:read") }) };
+  const key = { id: "key", permissions: ["file:read", "room:read", "skill:read"] };
+  expect((await accessOf(stub({ members, apiKeys }), "acme", stub({ key }))).identity.permissions).toEqual(["file:read"]);
 });
 
 test("importing the file of another user needs file:read", async () => {

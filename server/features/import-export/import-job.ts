@@ -156,8 +156,9 @@ async function importPart(part: ArchivePart, context: ImportContext, items: Impo
 }
 
 /** Ends an import that was aborted, or whose caller has lost access since it began. @throws GatewayError FORBIDDEN */
-async function checkStillAllowed({ signal, members, tenantId, by }: ImportContext): Promise<void> {
-  requirePermission(accessOf(by, await members.current(tenantId, by.userId)), "session:create");
+async function checkStillAllowed(context: ImportContext): Promise<void> {
+  const { signal, tenantId, by } = context;
+  requirePermission(await accessOf(context, tenantId, by), "session:create");
   signal.throwIfAborted();
 }
 

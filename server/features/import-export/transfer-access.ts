@@ -2,8 +2,9 @@ import type { ExportExtent, UploadedFile } from "../../../generated/gateway/type
 import { requirePermission, requireRecentSignIn } from "../../core/request/authorize.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { CredentialAccess, type Member, type Membership } from "../../core/request/membership.ts";
+import { CredentialAccess, type Membership } from "../../core/request/membership.ts";
 import { type FileReader, fileReader, TENANT_PARTS } from "../../files/uploads/file-privacy.ts";
+import type { TransferServices } from "./transfer-services.ts";
 import type { Requester } from "./transfer-store.ts";
 
 /** Checks that a caller may read everything that an export contains. @throws GatewayError FORBIDDEN */
@@ -32,10 +33,23 @@ export function requesterOf({ membership, actor }: Call, now: number): Requester
   return { userId, key: limited, hasRecentSignIn: hasRecentSignIn(membership, now), origin: actor };
 }
 
-/** Returns the access of a job: the current role of its caller, limited by the API key of the request. @throws GatewayError FORBIDDEN */
-export function accessOf({ key }: Requester, member: Member | null): Membership {
+/**
+ * Returns the access of a job: the current role of its caller, limited to the permissions that the API key of the request had and still has.
+ *
+ * @throws GatewayError FORBIDDEN
+ */
+export async function accessOf(
+  { members, apiKeys }: Pick<TransferServices, "members" | "apiKeys">,
+  tenantId: string,
+  { userId, key }: Requester,
+): Promise<Membership> {
+  const member = await members.current(tenantId, userId);
   if (member === null) throw new GatewayError("FORBIDDEN", "The user who requested it is no longer a member.");
-  return key === null ? member : new CredentialAccess(member, { key: { id: key.id, version: 0, permissions: new Set(key.permissions) } });
+  if (key === null) return member;
+  const current = await apiKeys.accessOf({ tenantId, userId, keyId: key.id });
+  if (current === null) throw new GatewayError("FORBIDDEN", "The API key that requested it was deleted or has expired.");
+  const permissions = new Set(key.permissions.filter((permission) => current.membership.may(permission)));
+  return new CredentialAccess(member, { key: { id: key.id, version: 0, permissions } });
 }
 
 function hasRecentSignIn(membership: Membership, now: number): boolean {

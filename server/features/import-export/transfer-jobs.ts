@@ -81,14 +81,14 @@ export class TransferJobs {
     context: JobContext,
     work: (run: TransferRun) => Promise<Statement[]>,
   ): Promise<Statement[]> {
-    const { storage, members, directory } = this.#services;
+    const { storage, directory } = this.#services;
     const { tenantId, job } = context;
     const staging = stagingIn(storage.layout);
     const folder = staging.files;
     const tally = new Tally();
     try {
       await directory.openTenant(tenantId);
-      const membership = accessOf(by, await members.current(tenantId, by.userId));
+      const membership = await accessOf(this.#services, tenantId, by);
       await mkdir(folder, { recursive: true });
       const run = { ...this.#services, ...context, membership, folder, staging, tally, root: storage.layout.folders, limits: LIMITS };
       return await currentActor.run(by.origin, () => work(run));

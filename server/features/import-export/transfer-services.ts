@@ -4,6 +4,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { Uploads } from "../../files/uploads/uploads.ts";
+import type { ApiKeyDirectory } from "../../identity/people/api-keys/api-key-directory.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { RoleStore } from "../../identity/people/roles/role-store.ts";
 import type { Approvers } from "../../sessions/approvers.ts";
@@ -46,6 +47,7 @@ export interface TransferServices extends Pick<ModuleContext, "storage" | "gatew
   readonly defaultVisibility: Settings["defaultVisibility"];
   readonly approvers: Pick<Approvers, "admit">;
   readonly members: Pick<MemberDirectory, "current" | "list">;
+  readonly apiKeys: Pick<ApiKeyDirectory, "accessOf">;
   readonly roles: Pick<RoleStore, "list" | "read" | "write">;
   readonly rooms: RoomTransfer;
   readonly skills: Pick<SkillsService, "list" | "archiveOf" | "create" | "enable">;

@@ -30,7 +30,7 @@ interface Needs {
 
 export function transfersModule({ storage, gateways, now }: ModuleContext, needs: Needs) {
   const { git, owners } = needs.parts;
-  const { members, roles } = needs.people;
+  const { members, apiKeys, roles } = needs.people;
   const { configStore, defaultVisibility } = needs.settings;
   const { registry, repositories: clones } = needs.repositories;
   const services: TransferServices = {
@@ -45,6 +45,7 @@ export function transfersModule({ storage, gateways, now }: ModuleContext, needs
     configStore,
     defaultVisibility,
     members,
+    apiKeys,
     roles,
     rooms: new RoomTransfer(gateways, needs.rooms.rooms),
     skills: needs.skills.skills,

@@ -24,6 +24,7 @@ export function reviewsModule(context: ModuleContext, { sessions, people, reposi
     ...context,
     sessions,
     members: people.members,
+    apiKeys: people.apiKeys,
     store: new ReviewStore(context),
     checkpoints: new CheckpointHistory(context.storage),
     diffs: repositories.proposalParts.diffs,

@@ -8,6 +8,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { journalEntry } from "../../core/storage/journal-entry.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
+import { requesterOf } from "../../sessions/api/background/member-call.ts";
 import type { CheckpointHistory } from "../../sessions/changes/checkpoint-history.ts";
 import { type Diffs, reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import { changedFiles, changeTotals } from "../../sessions/changes/tree-diff.ts";
@@ -110,7 +111,7 @@ export class Reviews {
         ...{ id, sessionId: session.record.id, ...terms, ...work, state: "reviewing", step: 1, due: [], findings: [] },
         restrictions: restrictionsFor(session.record),
         isAutomatic: allowance !== undefined,
-        requester: { userId: membership.userId, isAutomatic: call.isAutomatic || membership.key !== null },
+        requester: { ...requesterOf(membership), isAutomatic: call.isAutomatic || membership.key !== null },
         ...{ createdBy: membership.userId, createdAt: now(), updatedAt: now(), version: 1 },
       };
       if (failure !== undefined) interrupt(review, failure);

@@ -2,7 +2,6 @@ import type { ErrorCode, TurnResult } from "../../../generated/gateway/types.ts"
 import { startTimeout } from "../../../packages/async/timeout.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { ApiKeyDirectory } from "../../identity/people/api-keys/api-key-directory.ts";
 import { type MemberCallParts, memberCall } from "../../sessions/api/background/member-call.ts";
 import { answerRequests } from "../../sessions/api/background/request-policy.ts";
 import { findTurn, type SupervisorParts, TurnSupervisor } from "../../sessions/api/background/turn-supervisor.ts";
@@ -20,7 +19,6 @@ import { turnResult } from "./turn-result.ts";
 
 export interface TurnCallOptions extends SupervisorParts, MemberCallParts, Pick<ModuleContext, "now"> {
   readonly owners: Pick<OwnerCalls, "whileOwned">;
-  readonly apiKeys: Pick<ApiKeyDirectory, "permissionsOf">;
   readonly checker: Pick<OutputChecker, "check" | "checkSchema">;
 }
 
@@ -122,13 +120,9 @@ export class TurnCall {
   }
 
   /** Returns a call in the name of the caller. @throws GatewayError if the member or their API key has lost access */
-  async #asCaller(): Promise<SessionCall> {
+  #asCaller(): Promise<SessionCall> {
     const { userId, keyId, turnId } = this.#call;
-    const { tenantId } = this.#session.log;
-    if (keyId !== null && !(await this.#options.apiKeys.permissionsOf({ tenantId, userId, keyId })).includes("session:write")) {
-      throw new GatewayError("FORBIDDEN", "The API key of the call can no longer run turns.");
-    }
-    return memberCall(this.#options, this.#session, { userId, isAutomatic: keyId !== null }, turnId);
+    return memberCall(this.#options, this.#session, { userId, isAutomatic: keyId !== null, keyId: keyId ?? undefined }, turnId);
   }
 
   /** @param time Unix milliseconds */

@@ -1,6 +1,8 @@
+import type { Permission } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { requirePermission } from "../../../core/request/authorize.ts";
 import { Call } from "../../../core/request/call.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { visibleTo } from "../../errors.ts";
 import type { Subscriber } from "../../log/broadcaster.ts";
 import type { SessionRuntime } from "../../runtime/session-runtime.ts";
@@ -9,6 +11,8 @@ import { type BackgroundSessionsOptions, requireMember } from "./background-sess
 
 export interface MemberCallParts extends Pick<ModuleContext, "logger"> {
   readonly members: BackgroundSessionsOptions["members"];
+  /** Finds the current permissions of an API key; none if it was deleted or has expired. */
+  readonly apiKeys: { permissionsOf(key: { tenantId: string; userId: string; keyId: string }): Promise<readonly Permission[]> };
 }
 
 /** The member on whose behalf a job forks, prompts or archives. */
@@ -16,21 +20,27 @@ export interface Requester {
   readonly userId: string;
   /** True for an API key, which cannot use personal credentials. */
   readonly isAutomatic: boolean;
+  /** API key of the request; absent if it had none, or if an earlier version has stored it. */
+  readonly keyId?: string | undefined;
 }
 
 export function requesterOf({ userId, key }: SessionCall["membership"]): Requester {
-  return { userId, isAutomatic: key !== null };
+  return { userId, isAutomatic: key !== null, ...(key !== null && { keyId: key.id }) };
 }
 
-/** Returns a call by which a job continues a member's request. @throws GatewayError if they have lost their access since */
+/** Returns a call by which a job continues a member's request. @throws GatewayError if they or their API key have lost access since */
 export async function memberCall(
-  { members, logger }: MemberCallParts,
+  { members, apiKeys, logger }: MemberCallParts,
   session: SessionRuntime,
-  { userId, isAutomatic }: Requester,
+  { userId, isAutomatic, keyId }: Requester,
   correlationId: string,
 ): Promise<SessionCall> {
-  const membership = await requireMember(members, { tenantId: session.log.tenantId, userId });
+  const { tenantId } = session.log;
+  const membership = await requireMember(members, { tenantId, userId });
   requirePermission(membership, "session:write");
+  if (keyId !== undefined && !(await apiKeys.permissionsOf({ tenantId, userId, keyId })).includes("session:write")) {
+    throw new GatewayError("FORBIDDEN", "The API key of the request can no longer run turns.");
+  }
   const context = { membership, session: visibleTo(userId, session), correlationId, logger: () => logger };
   return new Call<SessionRuntime, Subscriber>({
     ...context,
