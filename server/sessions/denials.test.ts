@@ -5,6 +5,7 @@ import { expectNeedsMember, memberWithout, outcomeOf, pass, stub } from "../core
 import { AccessTenant, type ApiRequest } from "../test/fixtures/access-tenant.ts";
 import { RawClient } from "../transports/acp/testing/raw-client.ts";
 import { backgroundSessions } from "./api/background/background-sessions.ts";
+import { leaversModule } from "./leavers-module.ts";
 import { TenantMcpServers } from "./mcp/tenant-mcp-servers.ts";
 import { EffectRunner } from "./runtime/effect-runner.ts";
 
@@ -112,4 +113,40 @@ test.each(["runTurn", "answer"] as const)("`%s` in the background needs a member
   };
   await expectNeedsMember((memberOf) => send("tenant", memberOf));
   expect(await outcomeOf(() => send("private", async () => memberWithout()))).toMatch(/^SESSION_NOT_FOUND/);
+});
+
+test("waiting for events fails for a member who loses the session meanwhile", async () => {
+  const waitAs = (userId: string) => {
+    const session = { record: { id: "session", createdBy: "ada", visibility: "tenant" }, log: { committedSeq: 0 } };
+    const joinLog = (_id: string, subscriber: { deliverEvents(events: object): void }) =>
+      setImmediate(() => {
+        session.record.visibility = "private";
+        subscriber.deliverEvents({ lastSeq: 1 });
+      });
+    const define = (_name: string, operation: (...call: unknown[]) => unknown) => (request: unknown) =>
+      operation(session, request, new AbortController().signal);
+    const sessions = backgroundSessions(stub({ owners: { define }, broadcaster: { joinLog, leaveLog: () => undefined } }));
+    return outcomeOf(() => sessions.awaitEvents(stub({ afterSeq: 0, userId })));
+  };
+  expect([await waitAs("bob"), await waitAs("ada")]).toEqual([expect.stringMatching(/^SESSION_NOT_FOUND/), "passed"]);
+});
+
+test.each([
+  ["is still removed", [{}], ["of bob", "charged to bob"]],
+  ["has joined again", [], []],
+])("the job that follows the removal of a member who %s", async (_state, removed, expected) => {
+  const queue = [
+    { turnId: "of bob", userId: "bob" },
+    { turnId: "of ada", userId: "ada" },
+    { turnId: "charged to bob", userId: "system", chargedTo: "bob" },
+  ];
+  const stopped: string[] = [];
+  const session = { state: { queue, active: null }, queue: { positionOf: () => 1, withdraw: (turnId: string) => stopped.push(turnId) } };
+  const define = (_name: string, operation: (...call: unknown[]) => unknown) => (request: unknown) => operation(session, request);
+  const { jobs } = leaversModule(
+    stub({ storage: { query: async () => removed, onNotification: () => undefined }, gateways: { serve: () => undefined } }),
+    stub({ parts: { owners: { define }, directory: { recovery: { live: async () => ({ working: ["session"] }) } } } }),
+  );
+  await jobs[0]?.run({ userId: "bob" }, stub({ tenantId: "acme" }));
+  expect(stopped).toEqual(expected);
 });

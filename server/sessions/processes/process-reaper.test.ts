@@ -2,7 +2,11 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { HostedProcesses } from "../../../generated/gateway/types.ts";
 import { testLog } from "../../core/observability/testing/test-log.ts";
+import type { Member } from "../../core/request/membership.ts";
+import { memberWithout, stub } from "../../core/request/testing/access-checks.ts";
+import { sessionNotFound } from "../errors.ts";
 import { ProcessReaper } from "./process-reaper.ts";
+import { processesModule } from "./processes-module.ts";
 
 test("the reaper has a timer only while there are processes, and the idle time of later ones begins again", async () => {
   vi.useFakeTimers();
@@ -22,4 +26,38 @@ test("the reaper has a timer only while there are processes, and the idle time o
     await vi.advanceTimersByTimeAsync(10_000);
     expect(processes).toEqual([]);
   }
+});
+
+test.each([
+  ["nothing changes", {}, []],
+  ["their tenant is suspended", { isActive: false }, ["of ada", "of bob"]],
+  ["they are removed", { bob: null }, ["of bob"]],
+  ["they lose session:write", { bob: memberWithout("session:write") }, ["of bob"]],
+  ["the session becomes private", { readers: ["ada"] }, ["of bob"]],
+])("the terminals that end for a member when %s", async (_change, change, expected) => {
+  vi.useFakeTimers();
+  const state = { isActive: true, bob: memberWithout() as Member | null, readers: ["ada", "bob"] };
+  const removed = new Set<string>();
+  const items = ["ada", "bob"].map((createdBy) => ({ id: `of ${createdBy}`, createdBy }));
+  const hosts = {
+    processes: [{ tenantId: "acme", sessionId: "s", items }],
+    processesOf: () => ({ call: async (_sessionId: string, _method: string, id: string) => removed.add(id) }),
+  };
+  const records = {
+    findFor: async ({ userId }: { userId: string }) => (state.readers.includes(userId) ? {} : Promise.reject(sessionNotFound("s"))),
+  };
+  const terminals = processesModule(
+    stub({ config: {}, gate: { isActive: () => state.isActive }, now: Date.now, logger: testLog() }),
+    stub({
+      parts: { hosts, records, directory: { keepWhile: () => undefined } },
+      people: { members: { current: async (_tenantId: string, userId: string) => (userId === "bob" ? state.bob : memberWithout()) } },
+      previews: { targets: { isInUse: () => true } },
+    }),
+  );
+  await terminals.start();
+  onTestFinished(() => terminals.stop());
+  await vi.advanceTimersByTimeAsync(10_000);
+  Object.assign(state, change);
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect([...removed]).toEqual(expected);
 });
