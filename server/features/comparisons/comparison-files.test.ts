@@ -1,9 +1,10 @@
 import { expect, test, vi } from "vitest";
 import { stub } from "../../core/request/testing/access-checks.ts";
 import { ComparisonFiles, type ComparisonFilesOptions } from "./comparison-files.ts";
-import type { Cell } from "./progress.ts";
+import { type Cell, cellsOf } from "./progress.ts";
+import type { TestRunRequest } from "./runs/test-run.ts";
 import { TestRunner } from "./runs/test-runner.ts";
-import type { StoredComparison } from "./stored-comparison.ts";
+import type { Progress, StoredComparison } from "./stored-comparison.ts";
 
 test.each([
   { original: "open", attempts: ["open", "sandboxed"], expected: "sandboxed" },
@@ -25,4 +26,26 @@ test.each([
   await files.test("acme", { progress } as unknown as StoredComparison, {} as Cell, new AbortController().signal);
   expect(run.mock.calls).toMatchObject([[{ session: { agentType: expected, restrictions } }]]);
   expect(isolationOf).toHaveBeenCalledWith(expected, restrictions.hosts);
+});
+
+test("the code of each side is run with the tests of each side, and shares a run only with equal code and equal tests", async () => {
+  const sideOf = (id: string, codeDigest: string, testsDigest: string) => ({ sessionId: id, checkpoint: id, codeDigest, testsDigest });
+  const attempts = [sideOf("a", "fix", "weak"), sideOf("b", "fix", "strict")].map((snapshot) => ({ ...snapshot, step: null, snapshot }));
+  const progress: Progress = stub({ base: sideOf("base", "", ""), attempts, settings: { command: "npm test", paths: ["checks/"] } });
+  const runs = new Map<string, string[]>();
+  for (const cell of cellsOf(progress)) {
+    const run = async ({ code, tests, testPaths }: TestRunRequest) => {
+      runs.set(cell.key, [...(runs.get(cell.key) ?? []), `${code.checkpoint} with ${tests.checkpoint}`]);
+      expect(testPaths).toEqual(["checks/"]);
+      return { status: "passed" };
+    };
+    const files = new ComparisonFiles(
+      stub({ sessions: { records: { find: async () => ({}) } }, runner: { run, rulesFor: async () => ({}) } }),
+    );
+    await files.test("acme", stub({ progress }), cell, new AbortController().signal);
+  }
+  expect([...runs.values()].map(String)).toEqual([
+    ...["base with base", "base with a", "base with b"],
+    ...["a with base,b with base", "a with a,b with a", "a with b,b with b"],
+  ]);
 });
