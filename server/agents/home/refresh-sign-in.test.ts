@@ -9,6 +9,7 @@ import { readHomeFile, writeHomeFile } from "./home-files.ts";
 import { refreshSignIn } from "./refresh-sign-in.ts";
 import { SignInCopies } from "./sign-in-copies.ts";
 import { folderWith } from "./testing/folder-with.ts";
+import { dueRequest, TOKEN_GRANTS, withGrantedTokens } from "./token-grants.ts";
 
 const [CLAUDE, CODEX, OPENCODE] = [".claude/.credentials.json", ".codex/auth.json", ".local/share/opencode/auth.json"];
 const GRANTED = { access_token: "new", refresh_token: "second", id_token: "id", expires_in: 7200 };
@@ -82,4 +83,15 @@ test("a running session receives new access tokens, but neither has the refresh 
   await writeHomeFile(home, CLAUDE, JSON.stringify(claude(1, "of another account")));
   await copies.close();
   expect((await read()).claudeAiOauth).toMatchObject({ accessToken: "new", refreshToken: "second" });
+});
+
+test.each([
+  [CLAUDE, { expires_in: 7200 }, 7_200_000],
+  [OPENCODE, {}, 3_600_000],
+  [CODEX, { access_token: codex(7200).tokens.access_token }, 7_200_000],
+  [CODEX, {}, 8 * 86_400_000],
+])("in %s, the tokens of the response %j last %i ms, and are due 15 minutes before", (path, response, lifetime) => {
+  const grant = TOKEN_GRANTS.get(path) ?? expect.unreachable();
+  const text = withGrantedTokens(grant, "{}", { access_token: "new", refresh_token: "second", ...response }, 0);
+  expect([-1, 0].map((offset) => dueRequest(grant, text, lifetime - 900_000 + offset) !== null)).toEqual([false, true]);
 });

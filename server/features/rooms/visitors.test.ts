@@ -182,6 +182,7 @@ test("tokens and revocations survive a restart, tokens expire, and each visitor 
   const codes = await Promise.all([revoked, busy, valid, OWNER].map((token) => codeOf(gateway, token)));
   expect(codes).toEqual(["AUTH_FAILED", "RATE_LIMITED", "ok", "ok"]);
   time += 599_999;
+  expect(await codeOf(gateway, valid)).toBe("ok");
   expect(await (await gateway.connect(valid)).closed).toMatchObject({ reason: "The token has expired." });
   time++;
   expect(await codeOf(gateway, valid)).toBe("AUTH_FAILED");

@@ -82,7 +82,9 @@ test("for 24 hours after a rotation, an endpoint accepts deliveries with either 
   };
   const during = await test();
   for (const secret of [previous, rotated.secret]) expect(verified(secret, during).type).toBe("webhook.tested");
-  now += 86_400_000;
+  now += 86_399_999;
+  expect(String((await test()).headers["webhook-signature"]).split(" ")).toHaveLength(2);
+  now++;
   const after = await test();
   // The verifier compares the time with that of this machine.
   const signatures = String(after.headers["webhook-signature"]).split(" ");

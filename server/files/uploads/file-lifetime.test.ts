@@ -69,6 +69,7 @@ test("a link works without a token until it expires, and not while its file is d
   const { gateway, ada, clock } = await startFilesGateway();
   const [id, other] = [await ada.upload("<script>", "a.html"), await ada.upload("other")];
   const { url, token, expiresAt } = await ada.sign(id, { expiresInSeconds: 60 });
+  expect(Date.parse(expiresAt)).toBe((Math.floor(clock.now / 1000) + 60) * 1000);
   const response = await fetch(url);
   const headers = ["etag", "x-content-type-options", "referrer-policy"].map((name) => response.headers.get(name));
   expect([await response.text(), ...headers]).toEqual(["<script>", `"${hashOf("<script>")}"`, "nosniff", "no-referrer"]);

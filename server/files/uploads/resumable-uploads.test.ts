@@ -77,7 +77,9 @@ test("the archive of an import is its uploader's alone, and expires", async () =
   const session = await max.ask<{ id: string }>("POST", "/sessions", { agentType: "echo" });
   const turn = await max.ask("POST", `/sessions/${session.body.id}/turns`, { text: "Read it", attachments: [{ fileId: id }] });
   expect([await max.list(), (await max.content(id)).status, turn.status, (await ada.content(id)).status]).toEqual([[], 404, 404, 200]);
-  clock.now += LIMITS.unusedUploadTime;
+  clock.now += LIMITS.unusedUploadTime - 1;
+  expect((await ada.content(id)).status).toBe(200);
+  clock.now++;
   expect([(await ada.content(id)).status, (await ada.usage()).usedBytes]).toEqual([404, 0]);
 });
 

@@ -11,6 +11,7 @@ import { IdentityDatabase } from "../provider/database.ts";
 import { SqliteStore } from "../provider/store/sqlite-store.ts";
 
 const INVALID = { status: 400, body: { error: "invalid_grant" } };
+const MONTH_MS = 30 * 86_400_000;
 const LONG_AGO = new Date(0).toISOString();
 
 test("an application gets tokens only as allowed, and loses them in every way in which a sign-in ends", async () => {
@@ -20,6 +21,8 @@ test("an application gets tokens only as allowed, and loses them in every way in
   onTestFinished(() => store.close());
   const [ada, bob, stranger] = [accounts.person(), accounts.person(), accounts.person()];
   await Promise.all([ada.join("any", "ada@example.com"), bob.join("any", "bob@example.com")]);
+  const signIns = await store.query<{ createdAt: string; expiresAt: string }>("SELECT createdAt, expiresAt FROM session");
+  expect(signIns.map((row) => Math.round((Date.parse(row.expiresAt) - Date.parse(row.createdAt)) / 60_000))).toEqual([43_200, 43_200]);
   const app = await OauthApplication.register(stranger);
   const connect = async (tenantId?: string) => (await app.redeem(await app.allowedBy(ada, [], tenantId))).body;
   const listed = async () => (await ada.auth("applications")).body.applications;
@@ -39,14 +42,24 @@ test("an application gets tokens only as allowed, and loses them in every way in
   const query = app.query({ client_id: `https://127.0.0.1:${(server.address() as AddressInfo).port}/client.json` });
   expect([(await ada.auth("applications/request", { query })).body.error, connections]).toEqual(["invalid_client", 0]);
 
+  /** Expects an action to let the only application live for a time. The process has its own clock. */
+  const expectLifetime = async <Result>(ms: number, action: () => Promise<Result>): Promise<Result> => {
+    const [before, result] = [Date.now(), await action()];
+    const [row] = await store.query<{ expiresAt: string }>("SELECT expiresAt FROM session WHERE method = 'application'");
+    const start = Date.parse(row?.expiresAt ?? "") - ms;
+    expect([start >= before, start <= Date.now()], `lifetime of ${ms} ms`).toEqual([true, true]);
+    return result;
+  };
+
   // A code is bound to its request.
-  const code = await app.allowedBy(ada, ["session:write", "tenant:admin"]);
+  const code = await expectLifetime(300_000, () => app.allowedBy(ada, ["session:write", "tenant:admin"]));
   for (const name of ["code", "code_verifier", "client_id", "redirect_uri"])
     expect(await app.redeem(code, { [name]: "x" })).toMatchObject(INVALID);
-  const { body: first, headers } = await app.redeem(code);
+  const { body: first, headers } = await expectLifetime(MONTH_MS, () => app.redeem(code));
   expect([headers.get("cache-control"), headers.get("set-cookie")]).toEqual(["no-store", null]);
   const { sid: id, sub: userId = "", ...claims } = decodeJwt(first.access_token);
   expect(claims).toMatchObject({ aud: `${ada.url}/api/v1/mcp`, tenant_id: "main", scope: "session:read session:write" });
+  expect([first.expires_in, Number(claims.exp) - Number(claims.iat)]).toEqual([600, 600]);
   expect(await listed()).toMatchObject([{ id, name: "Editor", destination: "127.0.0.1", tenantId: "main" }]);
   expect((await ada.auth("sessions")).body.sessions).toHaveLength(1);
   expect([(await bob.auth("applications")).body, (await bob.auth("applications/revoke", { id })).body]).toEqual([
@@ -61,7 +74,12 @@ test("an application gets tokens only as allowed, and loses them in every way in
   expect((await app.refresh(first.refresh_token, { scope: "session:create" })).body.error).toBe("invalid_scope");
   const [one, other] = await Promise.all([app.refresh(first.refresh_token), app.refresh(first.refresh_token, { scope: "session:read" })]);
   expect(other.body).toMatchObject({ scope: "session:read", refresh_token: one.body.refresh_token });
-  expect((await app.refresh(one.body.refresh_token)).status).toBe(200);
+  // Shortly before its expiry, an application is listed, survives a sweep, and lives on by its use.
+  const soon = Date.now() + 60_000;
+  await store.run("UPDATE session SET expiresAt = ? WHERE method = 'application'", new Date(soon).toISOString());
+  await new IdentityDatabase(store).sweep(soon - 1);
+  expect(await listed()).toHaveLength(1);
+  expect((await expectLifetime(MONTH_MS, () => app.refresh(one.body.refresh_token))).status).toBe(200);
   expect(await app.redeem(code)).toMatchObject(INVALID);
   await expect.poll(() => accounts.ended).toContain(id);
 

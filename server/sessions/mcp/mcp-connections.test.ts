@@ -7,7 +7,10 @@ import { authorizedFetch } from "../../agents/mcp/authorized-fetch.ts";
 import { HOSTED_CLIENT, HostedServer } from "../../agents/mcp/testing/hosted-server.ts";
 import type { AgentContext } from "../../agents/runtime/agent-runtime.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { stub } from "../../core/request/testing/access-checks.ts";
 import { type SharedGatewayOptions, useGateway } from "../../test/fixtures/shared-gateway.ts";
+import { OAuthClient } from "./oauth-client.ts";
+import { statusOf } from "./oauth-grant.ts";
 
 const [ADA, BOB] = ["acme~ada", "acme~bob"];
 const CONNECTION = "me/mcp-connections/hosted";
@@ -78,7 +81,7 @@ test("a connection serves only the personal sessions of its member, until they d
 
 test("a token is renewed once for all requests, an outage keeps the grant, and a revocation ends it", async () => {
   let ahead = 0;
-  const { hosted, signIn, complete, connect, status, create, agentOf } = await stage({ now: () => Date.now() + ahead });
+  const { hosted, connect, status, create, agentOf } = await stage({ now: () => Date.now() + ahead });
   await connect();
   const [first, second] = [await agentOf(await create()), await agentOf(await create())];
   const useAll = async () => {
@@ -86,9 +89,7 @@ test("a token is renewed once for all requests, an outage keeps the grant, and a
     return hosted.refreshes;
   };
   expect(await useAll()).toBe(0);
-  const late = await signIn();
   ahead = 3_590_000;
-  expect(await complete(late)).toBe(404);
   hosted.isIssuerDown = true;
   expect(await useAll()).toBe(0);
   hosted.isIssuerDown = false;
@@ -170,4 +171,46 @@ test("settings that cannot work are rejected, and discovery stays in the permitt
   onTestFinished(() => void forbidden.close());
   hosted.issuer = `http://127.0.0.2:${(forbidden.address() as AddressInfo).port}`;
   expect(await problem()).toContain("in a private network");
+});
+
+test("a sign-in can be completed for 15 minutes, and its token is used until a minute before it expires", async () => {
+  let now = Date.now();
+  const { hosted, signIn, complete, status, create, agentOf } = await stage({ now: () => now });
+  const late = await signIn();
+  now += 900_000;
+  expect(await complete(late)).toBe(404);
+  const inTime = await signIn();
+  now += 899_999;
+  expect(await complete(inTime)).toBe(200);
+  const use = await agentOf(await create());
+  const useAfter = async (ms: number) => {
+    now += ms;
+    expect([await use(), await status()]).toEqual([expect.stringContaining(RESULT), "connected"]);
+    return hosted.refreshes;
+  };
+  expect([await useAfter(3_539_999), await useAfter(1), await useAfter(3_539_999), await useAfter(1)]).toEqual([0, 1, 1, 2]);
+});
+
+test.each([
+  [{ refresh: null, renewAt: 1000 }, 999, "connected"],
+  [{ refresh: null, renewAt: 1000 }, 1000, "expired"],
+  [{ refresh: "token", renewAt: 1000 }, 1000, "connected"],
+  [{ refresh: null, renewAt: null }, Number.MAX_SAFE_INTEGER, "connected"],
+])("a grant with %j at the time %i is %s", (tokens, now, status) => {
+  expect(statusOf({ access: "token", ...tokens }, now)).toBe(status);
+});
+
+test.each([
+  [30, 15_000],
+  [undefined, null],
+])("a token that lasts %s seconds is renewed after %s ms", async (seconds, renewAt) => {
+  const issuer = createServer((_request, response) => {
+    response.setHeader("content-type", "application/json");
+    response.end(JSON.stringify({ access_token: "token", token_type: "Bearer", expires_in: seconds }));
+  });
+  await once(issuer.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => issuer.close().closeAllConnections());
+  const url = `http://127.0.0.1:${(issuer.address() as AddressInfo).port}`;
+  const registration = stub({ issuer: url, metadata: { token_endpoint: url }, client: { client_id: "gateway" } });
+  expect(await new OAuthClient({ url, oauth: {} }, ["127.0.0.1"], () => 0).refresh(registration, "former")).toMatchObject({ renewAt });
 });

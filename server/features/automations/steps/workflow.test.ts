@@ -112,3 +112,17 @@ test("an automation has either a prompt or steps that follow those to which they
   expect(workflow.body).not.toHaveProperty("prompt");
   expect((await automated.call("PATCH", `${AUTOMATIONS}/${id}`, { prompt: "Go" })).body).not.toHaveProperty("steps");
 });
+
+test("a decision can be made for a week, unless its step names a time", async () => {
+  let now: number | undefined;
+  const steps = [approval("late", { after: [] }), approval("early", { after: [], withinHours: 167 })];
+  const { automated, runId } = await begin(steps, {}, { now: () => now ?? Date.now() });
+  const [late] = (await automated.until("waiting", runId)).steps ?? [];
+  const end = Date.parse(late?.decideUntil ?? "");
+  expect(end - Date.parse(late?.startedAt ?? "")).toBe(7 * 86_400_000);
+  // The end of the other step makes the run look at both.
+  now = end - 1;
+  await automated.run((await automated.create()).id);
+  const read = async () => statuses((await automated.call<RecordedRun>("GET", `${RUNS}/${runId}`)).body);
+  await expect.poll(read).toEqual(["late waiting", "early rejected"]);
+});

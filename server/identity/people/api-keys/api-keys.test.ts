@@ -119,8 +119,9 @@ test("after a rotation the previous secret works for the overlap, and not withou
     (await call(gateway, "acme~ada", "POST", `${KEYS}/${first.id}/rotate`, { overlapMinutes })).body as unknown as ApiKeyWithSecret;
   const second = await rotate(10);
   expect(second).toMatchObject({ id: first.id, previousExpiresAt: new Date(now + 600_000).toISOString() });
+  now += 599_999;
   expect([await statusOf(gateway, first.key), await statusOf(gateway, second.key)]).toEqual([200, 200]);
-  now += 600_000;
+  now++;
   expect([await statusOf(gateway, first.key), await statusOf(gateway, second.key)]).toEqual([401, 200]);
   const third = await rotate(0);
   expect([await statusOf(gateway, second.key), await statusOf(gateway, third.key)]).toEqual([401, 200]);

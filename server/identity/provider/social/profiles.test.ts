@@ -3,9 +3,9 @@ import { readIdTokenProfile } from "./profiles.ts";
 
 const PERSONAL = "9188040d-6c67-4c5b-b112-36a304b66dad";
 
-function read(tid: string, directory: string, claims: object = {}) {
+function read(tid: string, directory: string, claims: object = {}, now = 1000) {
   const token = { iss: `https://login.microsoftonline.com/${tid}/v2.0`, aud: "app", exp: 2, sub: "s", tid, oid: "o", email: "a@b.example" };
-  return readIdTokenProfile({ service: "microsoft", clientId: "app", clientSecret: "x", directory }, { ...token, ...claims }, 1000);
+  return readIdTokenProfile({ service: "microsoft", clientId: "app", clientSecret: "x", directory }, { ...token, ...claims }, now);
 }
 
 test.each([
@@ -31,4 +31,9 @@ test.each([
 
 test.each([{ tid: PERSONAL }, { aud: "other" }, { exp: 1 }, { oid: undefined }])("an ID token with %j is rejected", (claims) => {
   expect(() => read("acme", "common", claims)).toThrow();
+});
+
+test("an ID token is accepted until its expiry", () => {
+  expect(read("acme", "common", {}, 1999)).not.toBeNull();
+  expect(() => read("acme", "common", {}, 2000)).toThrow("time");
 });

@@ -1,12 +1,12 @@
 import { exportJWK, generateKeyPair, type JWK, SignJWT } from "jose";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { SsoProvider } from "../protocol.ts";
 import type { Accounts } from "../store/account-store.ts";
 import { BackchannelLogout } from "./backchannel-logout.ts";
 
 const ISSUER = "https://login.acme.example";
 
-test("a logout counts directly after a rotation of keys, and unknown keys share one request", async () => {
+test("a logout counts directly after a rotation of keys and for 11 minutes, and unknown keys share one request", async () => {
   const provider = { id: "main.acme", issuer: ISSUER, clientId: "gateway", endpoints: { keys: `${ISSUER}/keys` } } as SsoProvider;
   const keys: JWK[] = [];
   let requests = 0;
@@ -30,4 +30,12 @@ test("a logout counts directly after a rotation of keys, and unknown keys share 
   const tokens = [await signed("new", true), await signed("unknown", false), await signed("other", false)];
   expect(await Promise.all(tokens.map(send))).toEqual([200, 400, 400]);
   expect(requests).toBe(2);
+
+  // 10 minutes, and one for the clocks.
+  vi.useFakeTimers({ toFake: ["Date"] });
+  const [issuedAt, late] = [Date.now(), await signed("late", true)];
+  vi.setSystemTime(issuedAt + 660_000);
+  expect(await send(late)).toBe(200);
+  vi.setSystemTime(issuedAt + 661_000);
+  expect(await send(late)).toBe(400);
 });

@@ -1,0 +1,94 @@
+import { cp } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { stub } from "../../core/request/testing/access-checks.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { createRecovery, prepareReset } from "./account-recovery.ts";
+import { IdentityDatabase } from "./database.ts";
+import { checkSignIn, enterTenant, findSignIn } from "./endpoints.ts";
+import { RefreshTokens } from "./refresh-tokens.ts";
+import { endAgedSessions } from "./sso/directories.ts";
+import { isWithinAge } from "./sso/sso-claims.ts";
+import { SqliteStore } from "./store/sqlite-store.ts";
+
+const NOW = Date.UTC(2030, 0, 1);
+const [MINUTE, DAY] = [60_000, 86_400_000];
+
+/** Returns the accounts of `ada@example.com`, with one session for each provider. It has the provider's ID, and began at `NOW`. */
+async function accountsWith(...providers: string[]): Promise<SqliteStore> {
+  const path = join(await temporaryFolder(), "identity.db");
+  await cp(new URL("../../../scripts/compatibility/released/accounts-1/identity.db", import.meta.url), path);
+  const store = new SqliteStore(path);
+  onTestFinished(() => store.close());
+  store.sqlite.exec("DROP TABLE session; CREATE TABLE session (id TEXT PRIMARY KEY, provider, createdAt, authTime, expiresAt)");
+  for (const id of providers) await store.run("INSERT INTO session VALUES (?, ?, ?, NULL, NULL)", id, id, new Date(NOW).toISOString());
+  return store;
+}
+
+/** Returns the result of a call at a time after `NOW`, or the code of its error. */
+function after(ms: number, call: () => Promise<unknown>): Promise<unknown> {
+  vi.useFakeTimers({ toFake: ["Date"], now: NOW + ms });
+  return call().catch((error: { body: { code: string } }) => error.body.code);
+}
+
+test("an operator's link to reset a password works for 24 hours, and no sweep removes it before", async () => {
+  const accounts = await accountsWith();
+  const { token = "", expiresAt } = (await createRecovery(accounts, "ada@example.com", NOW)) ?? {};
+  expect(expiresAt).toBe(NOW + DAY);
+  await new IdentityDatabase(accounts).sweep(NOW + DAY - 1);
+  const worksAfter = (ms: number) => prepareReset(accounts, token, NOW + ms, async () => undefined);
+  expect([await worksAfter(DAY), await worksAfter(DAY - 1)]).toEqual([false, true]);
+});
+
+test("a refresh token counts as reused 30 seconds after it was replaced, and its successor does not", async () => {
+  const tokens = new RefreshTokens(await accountsWith("a"));
+  const first = await tokens.create("a");
+  const second = (await tokens.replace(first, NOW)) ?? "";
+  const isReused = async (token: string, ms: number) => (await tokens.ownerOf(token, NOW + ms))?.isReused;
+  expect([await isReused(first, 29_999), await isReused(first, 30_000), await isReused(second, 29 * DAY)]).toEqual([false, true, false]);
+});
+
+test("a single sign-on ends at the maximum age of its own provider", async () => {
+  const accounts = await accountsWith("long", "short", "unknown");
+  const providers = stub([
+    { id: "short", maxAgeMs: 5 * MINUTE },
+    { id: "long", maxAgeMs: DAY },
+  ]);
+  const leftAfter = async (ms: number) => {
+    await endAgedSessions(accounts, providers, NOW + ms);
+    return accounts.sqlite.prepare("SELECT id FROM session ORDER BY id").pluck().all().join();
+  };
+  expect([await leftAfter(5 * MINUTE), await leftAfter(5 * MINUTE + 1)]).toEqual(["long,short,unknown", "long,unknown"]);
+  expect([await leftAfter(DAY), await leftAfter(DAY + 1)]).toEqual(["long,unknown", "unknown"]);
+});
+
+test.each([
+  [undefined, 30 * DAY],
+  [5 * MINUTE, 5 * MINUTE],
+])("with the maximum age %s, a provider's sign-in is accepted for %i ms", (maxAgeMs, limit) => {
+  const isAccepted = (authTime: number | null, ms: number) => isWithinAge(stub({ authTime }), NOW + ms, maxAgeMs);
+  expect([isAccepted(NOW, limit - 1), isAccepted(NOW, limit), isAccepted(null, 0)]).toEqual([true, false, maxAgeMs === undefined]);
+});
+
+test("an access token lasts 10 minutes, or as long as the tenant's maximum age leaves", async () => {
+  const lifetimeAfter = (ms: number, maxAgeMs: number | null) => {
+    const gateway = { ask: async (question: string) => (question === "membership" ? "member" : { isAllowed: true, maxAgeMs }) };
+    const caller = stub({ user: {}, session: { createdAt: new Date(NOW) } });
+    return after(ms, () => enterTenant(stub({ gateway, database: { isAddressAccepted: async () => true } }), caller, "acme", null));
+  };
+  expect([await lifetimeAfter(29 * DAY, null), await lifetimeAfter(DAY - 10 * MINUTE, DAY)]).toEqual([600, 600]);
+  expect([await lifetimeAfter(DAY - 1000, DAY), await lifetimeAfter(DAY, DAY)]).toEqual([1, "SIGN_IN_TOO_OLD"]);
+});
+
+test("the session of a refresh token is found until its expiry", async () => {
+  const found = { user: {}, session: { expiresAt: new Date(NOW) } };
+  const context = { adapter: { findOne: async () => found.session }, internalAdapter: { findUserById: async () => found.user } };
+  const find = () => findSignIn(stub({ context }), "a");
+  expect([await after(0, find), await after(1, find)]).toEqual([found, null]);
+});
+
+test("a sign-in can allow an application for 15 minutes", async () => {
+  const session = { user: {}, session: { createdAt: new Date(NOW) } };
+  const check = () => checkSignIn(stub({ path: "/applications/allow", context: { session } }), stub({}));
+  expect([await after(15 * MINUTE, check), await after(15 * MINUTE + 1, check)]).toEqual([undefined, "STEP_UP_REQUIRED"]);
+});
