@@ -1,4 +1,5 @@
 import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -8,6 +9,7 @@ import { API_KEY } from "../../verify-agents/model/model-api.ts";
 import { ScriptedModel } from "../../verify-agents/model/scripted-model.ts";
 import { AGENTS } from "../../verify-agents/rig/agents.ts";
 import { isIsolated } from "../../verify-agents/rig/isolation.ts";
+import { programPath } from "../../verify-agents/rig/programs.ts";
 import { callRest, GatewayClient } from "../gateway-client.ts";
 import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, progress, report } from "../result.ts";
@@ -19,7 +21,8 @@ import { rounds, size } from "../whole/settings.ts";
 import { BRIEFLY, settle } from "../whole/usage.ts";
 
 /*
- * Measures the time from sending a task to the first text of Claude Code, whose model answers at once. Prints the result of the row.
+ * Measures the time from sending a task to the first text of Claude Code, whose model answers at once: through gateways, with the
+ * agent's own command, and through its ACP adapter without a gateway. Prints the result of the row.
  */
 
 const FILES = size(5000, 50);
@@ -31,6 +34,10 @@ const TASK = "Say that you are done.";
 /** The scripted model's answer. An agent reports some of its errors as text, too. */
 const ANSWER = "Done.";
 const KEYS = { ANTHROPIC_API_KEY: API_KEY };
+/** The executable of Claude Code that the adapter starts, so that both sides run the same version. */
+const CLAUDE = programPath(`@anthropic-ai/claude-agent-sdk-linux-${process.arch}/claude`);
+/** Arguments with which `claude -p` prints text as it arrives, and accepts further turns. */
+const STREAMING = ["--input-format", "stream-json", "--output-format", "stream-json", "--include-partial-messages", "--verbose"];
 
 /** Runs two turns in a new session. Returns the time until the first text of each, in ms. */
 type Conversation = () => Promise<Sample<"first" | "later">>;
@@ -40,6 +47,22 @@ interface AcpMessage {
   result?: { sessionId?: string };
   error?: { message: string };
   params?: { update?: { sessionUpdate: string; content?: { text?: string } } };
+}
+
+/** A line of the output of `claude -p`. */
+interface PrintedMessage {
+  type: string;
+  is_error?: boolean;
+  result?: string;
+  event?: { delta?: { type?: string; text?: string } };
+}
+
+/** A program that reads and writes lines of JSON. */
+interface JsonProgram<Message> {
+  send(message: object): void;
+  /** @throws Error if the program has exited */
+  receive(): Promise<Message>;
+  kill(): Promise<void>;
 }
 
 if (!isIsolated()) throw new Error("Real agents must run without a network. Use npm run bench -- claude-code.");
@@ -56,24 +79,40 @@ report({ row: "claude-code", figures });
 process.exit(0);
 
 async function measure(gateways: Lineup<MeasuredGateway>, origin: string, home: string): Promise<Figure[]> {
-  const direct = () => talkDirectly(origin, home);
+  const command = () => talkToCommand(origin, home, 0);
+  const earlyCommand = () => talkToCommand(origin, home, TYPING_MS);
+  const adapter = () => talkToAdapter(origin, home);
   progress("warming up");
   const [[own, ofBaseline, inSandbox]] = await Promise.all([
     forAllSystems(gateways, (gateway) => conversationsOn(gateway, origin)),
-    direct(),
+    command().then(adapter),
   ]);
   progress("conversations");
-  const conversations = [direct, own?.prepared, own?.plain, ofBaseline?.plain, inSandbox?.prepared];
-  const [alone, prepared, plain, baseline, sandboxed] = await alternate(rounds(2), conversations, (converse) => converse());
-  const beside = { name: "agent alone" };
-  const first = { key: "first", unit: "ms", beside: { ...beside, maxRatio: 1.1 } } as const;
-  const later = { key: "later", name: "the same in a later turn", unit: "ms", beside } as const;
+  const [atSend, prepared, early, plain, adapted, baseline, sandboxed] = await alternate(
+    rounds(),
+    [command, own?.prepared, earlyCommand, own?.plain, adapter, ofBaseline?.plain, inSandbox?.prepared],
+    (converse) => converse(),
+  );
+  const first = (name: string, beside: string, maxRatio?: number) =>
+    ({ key: "first", name, unit: "ms", beside: { name: beside, maxRatio } }) as const;
+  const later = { ...first("later turn", "`claude -p`, running", 1.5), key: "later" } as const;
+  const besideAdapter = first("the same", "ACP adapter and Claude Code");
   const figures = [
-    ...compare([prepared, baseline, alone], [{ ...first, name: "Send to first text, wall time" }]),
-    ...compare([plain, baseline, alone], [{ ...first, name: "the same without preparation", beside }, later]),
+    ...compare([prepared, baseline, atSend], [first("prepared session: Send to first text, wall time", "`claude -p`", 1.5)]),
+    ...compare([prepared, baseline, early], [first("the same", "`claude -p`, started early")]),
+    ...compare([plain, baseline, atSend], [first("without preparation", "`claude -p`")]),
+    ...compare([plain, baseline, adapted], [besideAdapter]),
+    ...compare([plain, baseline, atSend], [later]),
+    ...compare([plain, baseline, adapted], [{ ...besideAdapter, key: "later" }]),
   ];
   if (sandboxed === undefined) return figures;
-  return [...figures, ...compare([sandboxed, baseline, alone], [{ ...first, name: "in a sandbox: Send to first text, wall time" }, later])];
+  return [
+    ...figures,
+    ...compare(
+      [sandboxed, baseline, atSend],
+      [first("in a sandbox: prepared session", "`claude -p`", 1.5), { ...later, name: "in a sandbox: later turn" }],
+    ),
+  ];
 }
 
 /** Returns the conversations of a gateway, after a first one, which pays for the mirror and the start of the agent host. */
@@ -103,23 +142,46 @@ async function conversationsOn({ pid, port }: MeasuredGateway, origin: string): 
   return { plain, prepared };
 }
 
-/** Starts the agent in a checkout that exists, as an editor does. */
-async function talkDirectly(cwd: string, home: string): ReturnType<Conversation> {
-  const env = { PATH: process.env["PATH"], HOME: home, ...KEYS, ...entry.env };
+/**
+ * Runs `claude -p` in a checkout that exists, without an adapter or a gateway.
+ *
+ * @param leadMs time between its start and the first task. With 0, its start is part of the measured time.
+ */
+async function talkToCommand(cwd: string, home: string, leadMs: number): ReturnType<Conversation> {
+  const started = performance.now();
+  const claude = startProgram<PrintedMessage>(CLAUDE, ["-p", ...STREAMING], cwd, home);
+  const firstText = async (since: number) => {
+    claude.send({ type: "user", message: { role: "user", content: TASK } });
+    let time: number | undefined;
+    for (;;) {
+      const { type, is_error: isError, result, event: { delta } = {} } = await claude.receive();
+      if (isError) throw new Error(`claude -p failed: ${result}`);
+      if (delta?.type === "text_delta") time ??= timeOfAnswer(delta.text, since);
+      if (type === "result") return time ?? Number.NaN;
+    }
+  };
+  await sleep(leadMs);
+  const first = await firstText(leadMs === 0 ? started : performance.now());
+  await sleep(READING_MS);
+  const later = await firstText(performance.now());
+  await claude.kill();
+  return { first, later };
+}
+
+/** Starts the ACP adapter in a checkout that exists, as an editor does. The adapter starts Claude Code. */
+async function talkToAdapter(cwd: string, home: string): ReturnType<Conversation> {
   const began = performance.now();
-  const agent = spawn(entry.command, entry.args ?? [], { cwd, env, stdio: ["pipe", "pipe", "ignore"], detached: true });
-  const lines = createInterface({ input: agent.stdout })[Symbol.asyncIterator]();
+  const adapter = startProgram<AcpMessage>(entry.command, entry.args ?? [], cwd, home);
   /** Returns the result of a request, and the time from `since` until the first text before it. */
   const call = async (method: string, params: object, since = began) => {
-    agent.stdin.write(`${JSON.stringify({ jsonrpc: "2.0", id: method, method, params })}\n`);
+    adapter.send({ jsonrpc: "2.0", id: method, method, params });
     let time: number | undefined;
-    for (let line = await lines.next(); !line.done; line = await lines.next()) {
-      const { id, result, error, params: { update } = {} } = JSON.parse(line.value) as AcpMessage;
+    for (;;) {
+      const { id, result, error, params: { update } = {} } = await adapter.receive();
       if (error !== undefined) throw new Error(`${method}: ${error.message}`);
       if (update?.sessionUpdate === "agent_message_chunk") time ??= timeOfAnswer(update.content?.text, since);
       if (id === method) return { ...result, time: time ?? Number.NaN };
     }
-    throw new Error(`The agent exited during ${method}.`);
   };
   await call("initialize", { protocolVersion: 1, clientCapabilities: {} });
   const { sessionId } = await call("session/new", { cwd, mcpServers: [] });
@@ -128,8 +190,27 @@ async function talkDirectly(cwd: string, home: string): ReturnType<Conversation>
   const first = await firstText(began);
   await sleep(READING_MS);
   const later = await firstText(performance.now());
-  signalGroup(Number(agent.pid), "SIGKILL");
+  await adapter.kill();
   return { first, later };
+}
+
+/** Starts a program with the variables that the gateways give the agent. */
+function startProgram<Message>(command: string, args: readonly string[], cwd: string, home: string): JsonProgram<Message> {
+  const env = { PATH: process.env["PATH"], HOME: home, ...KEYS, ...entry.env };
+  const child = spawn(command, args, { cwd, env, stdio: ["pipe", "pipe", "ignore"], detached: true });
+  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+  return {
+    send: (message) => child.stdin.write(`${JSON.stringify(message)}\n`),
+    async receive() {
+      const line = await lines.next();
+      if (line.done) throw new Error(`${command} exited before it answered.`);
+      return JSON.parse(line.value) as Message;
+    },
+    async kill() {
+      signalGroup(Number(child.pid), "SIGKILL");
+      await once(child, "exit");
+    },
+  };
 }
 
 /** @throws Error if the text is not the model's */

@@ -11,7 +11,7 @@ const PACKAGE = fileURLToPath(new URL("../programs/", import.meta.url));
 type Packages = Readonly<Record<string, { readonly version?: string; readonly optional?: boolean }>>;
 
 /** Returns the absolute path of an installed file. @param path relative to `node_modules` */
-function programPath(path: string): string {
+export function programPath(path: string): string {
   return join(PACKAGE, "node_modules", path);
 }
 
