@@ -1,6 +1,7 @@
-import { globSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import manifest from "../../../package.json" with { type: "json" };
 import { useGateway } from "../fixtures/shared-gateway.ts";
 import { Page, ROOT } from "./page.ts";
 
@@ -12,8 +13,18 @@ test("the program runs as written and prints the answer", async () => {
 });
 
 test("the README is short, and links to the index of the manual", () => {
-  expect(README.text.split("\n").length).toBeLessThanOrEqual(80);
+  expect(README.text.split("\n").length).toBeLessThanOrEqual(110);
   expect(README.text).toContain("](docs/README.md)");
+});
+
+test("the excerpt is a whole declaration of the spec, without its description", () => {
+  const spec = readFileSync(join(ROOT, "spec/gateway/client-messages.tsp"), "utf8");
+  expect(spec).toContain(`*/\n${README.block("typespec", "model ")}\n`);
+});
+
+test("the README names the versions of Node that the package requires and installs", () => {
+  expect(README.text).toContain(`\`${manifest.engines.node}\``);
+  expect(README.text).toContain(`installs Node ${Number.parseInt(manifest.devDependencies.node, 10)} `);
 });
 
 test("the index lists every page of the manual", async () => {
