@@ -83,6 +83,14 @@ test("a push adds commits, and drops some only if it names the commit that the s
   expect(await push({ commit: third, replaces: "1".repeat(40) })).toMatchObject({ branch: OWN, previous: second });
 });
 
+test("a confirmed push does not replace a commit that reaches the server after the check", async () => {
+  const { second, third, url, push, atServer, checkPush } = await prepared();
+  await push({ commit: third });
+  checkPush.mockImplementationOnce(() => sh(url, `git update-ref refs/heads/${OWN} $(git commit-tree -m Late -p ${third} main^{tree})`));
+  await expect(push({ commit: second, replaces: third })).rejects.toMatchObject({ code: "CONFLICT" });
+  expect(await sh(url, `git log -1 --format=%s ${await atServer(OWN)}`)).toBe("Late");
+});
+
 test("nothing is pushed for an unknown commit, or for a base that is missing, the session's own or contains the commit", async () => {
   const { first, second, url, push, atServer } = await prepared();
   await expect(push({ commit: "1".repeat(40) })).rejects.toMatchObject({ code: "NOT_FOUND", data: { details: [{ path: "/commit" }] } });
@@ -141,6 +149,7 @@ test("a name that is given in the clone is pushed, but not that of the base or o
   }
   await expect(rename("a.lock")).rejects.toMatchObject({ code: "INVALID_MESSAGE" });
   await expect(rename("Main")).rejects.toMatchObject(offers("Main-2"));
+  await expect(rename("theirs")).rejects.toThrow("already exists");
   await rename("next");
   expect(await sh(workspace, "git branch --format='%(refname:short)' --list next 'feature/*'")).toBe("next");
   expect(await push({ commit: second, preferred: "feature/SHOP-12" })).toMatchObject({ branch: "feature/SHOP-12" });
