@@ -1,55 +1,21 @@
-import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { NoSandbox } from "../../agents/process/no-sandbox.ts";
 import { createLogger } from "../../core/observability/logger.ts";
 import { stub } from "../../core/request/testing/access-checks.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { SessionRecord } from "../session-record.ts";
-import { type Checkpoint, decodeCheckpoint, EMPTY_TREE, encodeCheckpoint } from "./checkpoint.ts";
+import { decodeCheckpoint, EMPTY_TREE, encodeCheckpoint } from "./checkpoint.ts";
 import { CheckpointStore } from "./checkpoint-store.ts";
 import { Checkpoints } from "./checkpoints.ts";
-import { type GitPlace, GitSandboxes } from "./git-sandboxes.ts";
-import { type Restore, restoreCheckpoint } from "./restore-checkpoint.ts";
-import { type CheckpointRequest, storeCheckout, takeCheckpoint } from "./take-checkpoint.ts";
+import { GitSandboxes } from "./git-sandboxes.ts";
+import { storeCheckout } from "./take-checkpoint.ts";
+import { FIRST, repository } from "./testing/test-repository.ts";
 
-const NAMES = { GIT_AUTHOR_NAME: "A", GIT_AUTHOR_EMAIL: "a@example.com", GIT_COMMITTER_NAME: "A", GIT_COMMITTER_EMAIL: "a@example.com" };
-const FIRST = "git init -qb main; mkdir d; echo a > a; echo b > d/b; echo .env > .gitignore; git add -A; git commit -qm first";
 const STATE = `git status --porcelain=v2 --branch -uall; git ls-files -s
   find . -name .git -prune -o -type l -printf '%p -> %l\\n' -o -type f -printf '%p %m ' -exec cksum {} ';' | sort`;
-
-async function repository(script: string) {
-  const root = realpathSync(mkdtempSync(join(tmpdir(), "checkpoints-")));
-  onTestFinished(() => rmSync(root, { recursive: true, force: true }));
-  const workspace = join(root, "workspace");
-  mkdirSync(workspace);
-  const env = { PATH: process.env["PATH"], HOME: root, ...NAMES };
-  const sh = (command: string) => execFileSync("sh", ["-ec", command], { cwd: workspace, env, encoding: "latin1", stdio: "pipe" });
-  sh(script);
-  const store = await CheckpointStore.open(join(root, "store"), null);
-  const common = (place: Partial<GitPlace>) => ({
-    place: { sandbox: new NoSandbox(), workspace, scratch: mkdtempSync(join(root, "scratch-")), mirror: null, isIsolated: false, ...place },
-    store,
-    signal: new AbortController().signal,
-  });
-  const read = (options: Partial<CheckpointRequest>, place: Partial<GitPlace> = {}) =>
-    takeCheckpoint({ ...common(place), previous: null, earlier: undefined, onRead() {}, ...options });
-  return {
-    root,
-    sh,
-    store,
-    read,
-    take: async (previous: Checkpoint | null = null, place: Partial<GitPlace> = {}) => (await read({ previous }, place)).checkpoint,
-    restore: (checkpoint: Checkpoint, options: Partial<Restore> = {}, place: Partial<GitPlace> = {}) =>
-      restoreCheckpoint({ ...common(place), checkpoint, isInPlace: false, ...options }),
-  };
-}
-
 const CHANGES = [
   ["a commit on another branch", "git checkout -qb other; echo x > x; git add -A; git commit -qm x"],
   ["files that become folders and links", "rm -r a d; mkdir a; echo x > a/x; ln -s a d; chmod -x run"],
@@ -116,12 +82,6 @@ test("a checkpoint reads no uncommitted file again, also in a new sandbox and af
   expect(["a", "kept", "new"].map(has).join("")).toBe("new\n");
 });
 
-test("a file that changes within the second of the index is noticed, and so is one that is only touched", async () => {
-  const { read, store } = await repository(`${FIRST}; cp -p a ../a; echo x > a; touch -r ../a a; touch -t 200101010000 d/b`);
-  const { checkpoint, paths } = await read({});
-  expect([await store.git.text(["show", `${checkpoint.tree}:a`]), paths.touched]).toEqual(["x", expect.arrayContaining(["a", "d/b"])]);
-});
-
 test("a chmod counts within the second of the file's last change, and in a new scratch folder after git has seen it", async () => {
   const { sh, read } = await repository(FIRST);
   const first = await read({});
@@ -130,15 +90,6 @@ test("a chmod counts within the second of the file's last change, and in a new s
   sh("chmod 600 d/b; touch -t 200101010000 d/b; git status");
   const third = await read({ earlier: second });
   expect([second.paths.touched, third.paths.touched]).toEqual([expect.arrayContaining(["a"]), expect.arrayContaining(["d/b"])]);
-});
-
-test("edits that the index hides are in no checkpoint, and outlast a restore with their marks", async () => {
-  const { sh, read, take, restore } = await repository(FIRST);
-  const clean = await take();
-  sh("git update-index --assume-unchanged a .gitignore; git update-index --skip-worktree d/b; echo x > a; echo y > d/b; rm .gitignore");
-  expect(await read({})).toMatchObject({ checkpoint: clean, paths: { ignored: [".gitignore", "a", "d/b"] } });
-  await restore(clean);
-  expect(sh("cat .gitignore a d/b; git status --short")).toBe(".env\nx\ny\n");
 });
 
 test.for([
@@ -192,42 +143,6 @@ test.for(["a\0b", "../../x", "/x", "", "x".repeat(300)])("a checkpoint from an a
   for (const { id, bytes } of objects) expect(decodeCheckpoint(id, bytes.subarray(bytes.indexOf(0) + 1).toString())).toBeNull();
 });
 
-test("nested repositories and huge files are skipped and kept, and no program of a repository runs", async () => {
-  const plant = `git config filter.x.clean 'touch ~/ran; cat'; git config core.fsmonitor 'touch ~/ran'; echo '* filter=x' > .gitattributes
-    for hook in reference-transaction post-index-change; do printf '#!/bin/sh\\ntouch ~/ran' > .git/hooks/$hook; chmod +x .git/hooks/$hook; done`;
-  const { root, sh, take, restore } = await repository(`${FIRST}; git init -q empty; truncate -s 101M huge; mkdir sub; (cd sub; ${FIRST})
-    git add sub; touch .gitmodules; (cd sub; ${plant}; echo changed > a); ${plant}; echo changed > a`);
-  const checkpoint = await take();
-  expect(checkpoint.skipped).toEqual([
-    { path: "empty", reason: "repository" },
-    { path: "huge", reason: "size" },
-    { path: "sub", reason: "submodule" },
-  ]);
-  sh("echo small > huge; echo again > a");
-  await restore(checkpoint);
-  expect(sh("cat huge a; ls -A empty")).toBe("small\nchanged\n.git\n");
-  expect(existsSync(join(root, "ran"))).toBe(false);
-});
-
-test("a repository that lacks an object, or borrows from another one, gets no checkpoint", async () => {
-  const { sh, take, store } = await repository(FIRST);
-  sh("rm -f .git/objects/$(git rev-parse :a | sed 's|..|&/|')");
-  await expect(take()).rejects.toThrow("The repository is incomplete.");
-  sh("echo ../../../other > .git/objects/info/alternates");
-  await expect(take()).rejects.toThrow("borrows objects");
-  expect(await store.git.text(["for-each-ref"])).toBe("");
-});
-
-test("a damaged repository is set aside with its branches, and is put back if a new one does not help", async () => {
-  const { sh, take, restore } = await repository(`${FIRST}; git branch other`);
-  const checkpoint = await take();
-  sh("echo [ > .git/config");
-  const before = sh("ls .git; cat .git/config .git/refs/heads/other");
-  await expect(restore({ ...checkpoint, branch: "no name" })).rejects.toThrow("no name");
-  expect(sh("ls .git; cat .git/config .git/refs/heads/other")).toBe(before);
-  expect(sh(`cat ${await restore(checkpoint)}/refs/heads/other`)).toBe(sh("git rev-parse HEAD"));
-});
-
 test("a submodule is reported while it has uncommitted changes, also in its own submodules", async () => {
   const { sh, take } = await repository(`${FIRST}; mkdir 'é s'; cd 'é s'; ${FIRST}; mkdir in; (cd in; ${FIRST})
     git submodule -q add ./in; git commit -qm in; cd ..; git submodule -q add './é s'; git submodule -q absorbgitdirs`);
@@ -250,16 +165,6 @@ test("the folder of a deleted session is not created again", async () => {
   await expect(CheckpointStore.open(join(root, "deleted/store"), null)).rejects.toThrow("ENOENT");
 });
 
-test("a damaged repository is not replaced if the store cannot supply the checkpoint", async () => {
-  const { sh, take, restore } = await repository(`${FIRST}; git branch other`);
-  const checkpoint = await take();
-  // Only the commits stay in the store.
-  sh(`cd ../store; git rev-list --all | git pack-objects -q ../kept; rm -f objects/pack/*; mv ../kept-* objects/pack
-    cd ../workspace; echo junk > .git/index`);
-  await expect(restore(checkpoint)).rejects.toThrow("The checkpoint is incomplete.");
-  expect(sh("git branch --list other")).toContain("other");
-});
-
 test("a restore ends each unfinished operation and removes locks, without setting the repository aside", async () => {
   const { sh, take, restore } = await repository(`${FIRST}; git config user.name Kept`);
   const checkpoint = await take();
@@ -270,30 +175,6 @@ test("a restore ends each unfinished operation and removes locks, without settin
   expect(sh("ls .git .git/refs/heads; cat .git/config")).toBe(before);
   await expect(restore({ ...checkpoint, branch: "no name" })).rejects.toThrow("no name");
   expect(sh("ls .git")).not.toContain("damaged");
-});
-
-test("a restore keeps the files and folders that it is asked to, and ignored ones", async () => {
-  const { sh, take, restore } = await repository(`${FIRST}; echo local > .git/info/exclude; touch local global`);
-  const place = { ignoreRules: "global\n" };
-  const checkpoint = await take(null, place);
-  expect(checkpoint.tree).toBe(checkpoint.index);
-  sh("mkdir -p k/in k2; touch k/in/x k2/x é other .env; echo mine > a");
-  await restore(checkpoint, { kept: ["k", "é", "a"] }, place);
-  expect(sh("cat a; rm é; LC_ALL=C ls -A; ls k/in")).toBe("mine\n.env\n.git\n.gitignore\na\nd\nglobal\nk\nlocal\nx\n");
-});
-
-test("the repository of a user keeps its locks, its index and its lender, and is never replaced", async () => {
-  const { sh, take, restore } = await repository(FIRST);
-  const checkpoint = await take();
-  const inPlace = () => restore(checkpoint, { isInPlace: true });
-  sh("echo new > a; touch .git/index.lock .git/objects/info/alternates");
-  await expect(inPlace()).rejects.toThrow("File exists");
-  sh("rm .git/index.lock; mv .git/index ..; echo junk > .git/index");
-  await expect(inPlace()).rejects.toThrow("Git has failed");
-  expect(sh("cat a .git/index; mv ../index .git")).toBe("new\njunk\n");
-  expect(await inPlace()).toBeNull();
-  expect(sh("cat a .git/objects/info/alternates")).toBe("a\n");
-  expect((await take()).id).toBe(checkpoint.id);
 });
 
 test("a clone borrows from its mirror, also after a restore, and its clean checkout equals a checkpoint", async () => {
@@ -346,35 +227,6 @@ test("the content of LFS pointers is stored if it has its hash, and is given to 
   sh("rm -rf .git");
   await restore(checkpoint);
   expect(sh(`cat ${folderOf(good)}/*; ls .git/lfs`)).toBe("gooddiminuendo\nobjects\n");
-});
-
-test("a store takes commits with harmless flaws, but no incomplete pack, and loses nothing when it combines 64 packs", async () => {
-  const { sh, take, store } = await repository(FIRST);
-  const { signal } = new AbortController();
-  const commitWith = (tree: string) =>
-    sh(
-      `printf 'tree ${tree}\\nauthor A <a> 1 +00000\\ncommitter A <a> 1 +0000\\n\\nOld\\n' | git hash-object -w --literally -t commit --stdin`,
-    ).trim();
-  async function* packOf(id: string) {
-    yield Buffer.from(sh(`echo ${id} | git pack-objects -q --stdout`), "latin1");
-  }
-  const checkpoint = await take();
-  const flawed = commitWith(checkpoint.tree);
-  await store.receive(packOf(flawed), []);
-  await expect(store.receive(packOf(commitWith("1".repeat(40))), [])).rejects.toThrow("cannot be stored");
-  const loose = () => sh("ls ../store/refs/checkpoints || true");
-  sh("cd ../store; for n in $(seq 61); do : > objects/pack/$n.pack; done; touch packed-refs.lock");
-  await store.compact(signal);
-  expect(loose()).toBe(`${checkpoint.id}\n`);
-  sh("touch ../store/objects/pack/62.pack");
-  await store.compact(signal);
-  expect([loose(), sh("ls ../store/objects/pack | grep -c idx")]).toEqual(["", "1\n"]);
-  expect([await store.read(checkpoint.id), await store.git.text(["cat-file", "-t", flawed])]).toEqual([checkpoint, "commit"]);
-
-  const names = Array.from({ length: LIMITS.changedPathsBytes / 128 + 1 }, (_, index) => String(index).padStart(127, "0"));
-  const input = names.map((name) => `100644 blob ${"1".repeat(40)}\t${name}\n`).join("");
-  const tree = await store.git.text(["mktree", "--missing"], { input });
-  expect(await store.changedPaths(EMPTY_TREE, tree, signal)).toEqual(names.slice(0, -1));
 });
 
 /** Returns the checkpoints of a session whose workspace a script prepares. */

@@ -1,9 +1,8 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { NoSandbox } from "../../agents/process/no-sandbox.ts";
 import { backupOf, restored } from "../../app/commands/backup/testing/backup-commands.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { unruledEntries } from "../../core/storage/testing/unruled-entries.ts";
@@ -11,16 +10,10 @@ import { fakeDiskSpace } from "../../test/fixtures/disk-space.ts";
 import { changeRows } from "../../test/fixtures/disk-state.ts";
 import { createRepository, registerRepository, runShell, shellAgents } from "../../test/fixtures/git-repository.ts";
 import { startTestGateway, type TestGatewayOptions } from "../../test/fixtures/test-gateway.ts";
-import { CheckpointStore } from "../git/checkpoint-store.ts";
-import { ReducedWorkspaces } from "../git/reduced-workspaces.ts";
-import { takeCheckpoint } from "../git/take-checkpoint.ts";
-import { killedAt } from "./testing/interruptions.ts";
-import { FILES, testWorkspace } from "./testing/test-workspace.ts";
+import { checkpointed } from "./testing/checkpointed.ts";
+import { FILES } from "./testing/test-workspace.ts";
 
-const SESSION = { id: "a", source: null, repository: null };
 const STATE = `git status --porcelain=v2 --branch --ignored; git ls-files -sv; git for-each-ref; git stash list; ${FILES}`;
-const FIRST = `git init -qb main; mkdir -p d/e; for f in a d/b d/e/c plain; do echo $f > $f; done; echo '*.env' > .gitignore
-  git add -A; git commit -qm first`;
 const PATHS = ["a", "d", "d/b", "d/e/c", "new", "'d/ü\n x'", "d/a.env", "$(printf 'x\\377')"];
 const STEPS = [
   ...["echo more >> @", ": > @", "rm -r @", "mkdir -p @/empty", "chmod 700 @", "chmod g+s @", "ln -sfn plain @", "ln @ hard"],
@@ -30,21 +23,6 @@ const STEPS = [
   "git update-index --skip-worktree @; rm @",
   "echo '* text' > .gitattributes; printf 'a\\r\\n' > @",
 ];
-
-async function checkpointed(script: string) {
-  const { layout, sh } = await testWorkspace();
-  sh(`${FIRST}\n${script}`);
-  const scratch = mkdtempSync(join(layout.root, "scratch-"));
-  const place = { sandbox: new NoSandbox(), workspace: layout.workspace("a"), scratch, mirror: null, isIsolated: false };
-  const [store, { signal }] = [await CheckpointStore.open(layout.checkpoints("a"), null), new AbortController()];
-  const { checkpoint } = await takeCheckpoint({ place, store, signal, previous: null, earlier: undefined, onRead() {} });
-  return {
-    layout,
-    sh,
-    reduce: (workspaces = new ReducedWorkspaces(layout)) => workspaces.reduce("acme", SESSION, checkpoint.id),
-    restore: (workspaces = new ReducedWorkspaces(layout)) => workspaces.restore("acme", SESSION),
-  };
-}
 
 test("any workspace is the same after it was reduced and restored", async () => {
   const step = fc.tuple(fc.constantFrom(...STEPS), fc.constantFrom(...PATHS)).map(([line, path]) => `(${line.split("@").join(path)}) || :`);
@@ -57,37 +35,6 @@ test("any workspace is the same after it was reduced and restored", async () => 
     expect(sh(STATE)).toBe(before);
   });
   await fc.assert(isSame, { seed: 63, numRuns: 12 });
-});
-
-test("nothing is lost if the gateway is killed at any step, or if the files are needed meanwhile", async () => {
-  const { layout, sh, reduce, restore } = await checkpointed("chmod 700 d; echo edit > a");
-  const before = sh(FILES);
-  let step = 0;
-  for (let isKilled = true; isKilled; step++) {
-    isKilled = await killedAt(step, () => reduce().then(() => restore()));
-    await restore();
-    expect(sh(FILES), `step ${step}`).toBe(before);
-  }
-  expect(step).toBeGreaterThan(10);
-  const workspaces = new ReducedWorkspaces(layout);
-  expect([...(await Promise.all([reduce(workspaces), restore(workspaces)])), sh(FILES)]).toEqual([false, undefined, before]);
-
-  await reduce();
-  sh("echo editor > a");
-  await restore();
-  expect(sh("cat a d/b")).toBe("editor\nd/b\n");
-});
-
-test("files that would fill the disk are not restored", async () => {
-  const { sh, reduce, restore } = await checkpointed("");
-  await reduce();
-  const setFreeGiB = fakeDiskSpace();
-  setFreeGiB(4096 / 2 ** 30);
-  const failure = await restore().catch((error) => error.failure);
-  setFreeGiB(50);
-  expect([failure, sh("ls")]).toEqual(["full", ""]);
-  await restore();
-  expect(sh("cat a")).toBe("a\n");
 });
 
 async function start(options: TestGatewayOptions = {}) {

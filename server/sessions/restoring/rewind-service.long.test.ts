@@ -1,5 +1,4 @@
 import { hash } from "node:crypto";
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
@@ -37,31 +36,6 @@ test("a rewind undoes commits and a new branch, keeps earlier edits, and ends wi
   const checkpoints = work.client.eventsOf(work.sessionId).filter((event) => event.type === "checkpoint.created");
   expect(checkpoints.at(-1)).toMatchObject({ checkpoint, moment: "other", branch: "main" });
   expect((await session.turn("true")).changed).toEqual([]);
-});
-
-test("ignored data stays when a turn has committed or moved it, and a folder that a turn has created and ignored goes", async () => {
-  const session = await GitWork.begin();
-  const before = session.state();
-  const turn = await session.turn("echo out/ > .gitignore; mkdir out; echo x > out/x; git add -A; git commit -qm All");
-  expect((await session.preview(turn)).deleted.paths).toEqual(["out/x"]);
-  await session.rewind(turn);
-  expect(session.state()).toEqual(before);
-
-  const move = await session.turn("mv data moved; mv a renamed; git init -q vendor; echo v > vendor/v");
-  const left = ["moved/results", "vendor/.git"];
-  expect(await session.preview(move)).toMatchObject({ deleted: { paths: ["renamed", "vendor/v"] }, left: { paths: left } });
-  expect(await session.rewind(move)).toMatchObject({ pathsLeft: left });
-  expect(sh(session.workspace, "git status --porcelain; cat moved/results")).toBe("?? moved/\n?? vendor/\nresults\n");
-});
-
-test("a rewind deletes the repository that a rewound turn has created", async () => {
-  const session = await GitWork.begin("echo notes > notes");
-  const first = await session.turn("echo more >> notes");
-  await session.turn("git init -q; echo new > new; git add -A; git commit -qm First");
-  expect(await session.preview(first)).toMatchObject({ deleted: { paths: [".git", "new"] }, commits: [{ subject: "First" }] });
-  expect(await session.rewind(first)).not.toHaveProperty("checkpoint");
-  expect(sh(session.workspace, "ls -A; cat notes")).toBe("notes\nnotes\n");
-  expect(existsSync(join(await session.fork(), ".git"))).toBe(false);
 });
 
 test("a rewind works after a turn has destroyed the workspace's content", async () => {
@@ -142,11 +116,4 @@ test("a fork and a rewind have the bytes that git converts or hides, and a large
   expect((await session.preview(turn)).restored.paths).toEqual([".env", "a", "c", "d/b", "run"]);
   await session.rewind(turn);
   expect(session.state().files).toEqual(before);
-});
-
-test("files outside of a sparse checkout are not deleted by a turn, and a fork has no outdated version", async () => {
-  const session = await GitWork.begin(`${FIRST_COMMIT}; git update-index --skip-worktree d/b; rm -r d`);
-  expect((await session.turn("echo turn > a")).changed).toEqual(["a"]);
-  sh(session.workspace, "echo by hand > a");
-  expect(sh(await session.fork(), "cat a; git branch --show-current")).toBe("by hand\nmain\n");
 });

@@ -1,0 +1,120 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { EMPTY_TREE } from "./checkpoint.ts";
+import { FIRST, repository } from "./testing/test-repository.ts";
+
+test("a file that changes within the second of the index is noticed, and so is one that is only touched", async () => {
+  const { read, store } = await repository(`${FIRST}; cp -p a ../a; echo x > a; touch -r ../a a; touch -t 200101010000 d/b`);
+  const { checkpoint, paths } = await read({});
+  expect([await store.git.text(["show", `${checkpoint.tree}:a`]), paths.touched]).toEqual(["x", expect.arrayContaining(["a", "d/b"])]);
+});
+
+test("edits that the index hides are in no checkpoint, and outlast a restore with their marks", async () => {
+  const { sh, read, take, restore } = await repository(FIRST);
+  const clean = await take();
+  sh("git update-index --assume-unchanged a .gitignore; git update-index --skip-worktree d/b; echo x > a; echo y > d/b; rm .gitignore");
+  expect(await read({})).toMatchObject({ checkpoint: clean, paths: { ignored: [".gitignore", "a", "d/b"] } });
+  await restore(clean);
+  expect(sh("cat .gitignore a d/b; git status --short")).toBe(".env\nx\ny\n");
+});
+
+test("nested repositories and huge files are skipped and kept, and no program of a repository runs", async () => {
+  const plant = `git config filter.x.clean 'touch ~/ran; cat'; git config core.fsmonitor 'touch ~/ran'; echo '* filter=x' > .gitattributes
+    for hook in reference-transaction post-index-change; do printf '#!/bin/sh\\ntouch ~/ran' > .git/hooks/$hook; chmod +x .git/hooks/$hook; done`;
+  const { root, sh, take, restore } = await repository(`${FIRST}; git init -q empty; truncate -s 101M huge; mkdir sub; (cd sub; ${FIRST})
+    git add sub; touch .gitmodules; (cd sub; ${plant}; echo changed > a); ${plant}; echo changed > a`);
+  const checkpoint = await take();
+  expect(checkpoint.skipped).toEqual([
+    { path: "empty", reason: "repository" },
+    { path: "huge", reason: "size" },
+    { path: "sub", reason: "submodule" },
+  ]);
+  sh("echo small > huge; echo again > a");
+  await restore(checkpoint);
+  expect(sh("cat huge a; ls -A empty")).toBe("small\nchanged\n.git\n");
+  expect(existsSync(join(root, "ran"))).toBe(false);
+});
+
+test("a repository that lacks an object, or borrows from another one, gets no checkpoint", async () => {
+  const { sh, take, store } = await repository(FIRST);
+  sh("rm -f .git/objects/$(git rev-parse :a | sed 's|..|&/|')");
+  await expect(take()).rejects.toThrow("The repository is incomplete.");
+  sh("echo ../../../other > .git/objects/info/alternates");
+  await expect(take()).rejects.toThrow("borrows objects");
+  expect(await store.git.text(["for-each-ref"])).toBe("");
+});
+
+test("a damaged repository is set aside with its branches, and is put back if a new one does not help", async () => {
+  const { sh, take, restore } = await repository(`${FIRST}; git branch other`);
+  const checkpoint = await take();
+  sh("echo [ > .git/config");
+  const before = sh("ls .git; cat .git/config .git/refs/heads/other");
+  await expect(restore({ ...checkpoint, branch: "no name" })).rejects.toThrow("no name");
+  expect(sh("ls .git; cat .git/config .git/refs/heads/other")).toBe(before);
+  expect(sh(`cat ${await restore(checkpoint)}/refs/heads/other`)).toBe(sh("git rev-parse HEAD"));
+});
+
+test("a damaged repository is not replaced if the store cannot supply the checkpoint", async () => {
+  const { sh, take, restore } = await repository(`${FIRST}; git branch other`);
+  const checkpoint = await take();
+  // Only the commits stay in the store.
+  sh(`cd ../store; git rev-list --all | git pack-objects -q ../kept; rm -f objects/pack/*; mv ../kept-* objects/pack
+    cd ../workspace; echo junk > .git/index`);
+  await expect(restore(checkpoint)).rejects.toThrow("The checkpoint is incomplete.");
+  expect(sh("git branch --list other")).toContain("other");
+});
+
+test("a restore keeps the files and folders that it is asked to, and ignored ones", async () => {
+  const { sh, take, restore } = await repository(`${FIRST}; echo local > .git/info/exclude; touch local global`);
+  const place = { ignoreRules: "global\n" };
+  const checkpoint = await take(null, place);
+  expect(checkpoint.tree).toBe(checkpoint.index);
+  sh("mkdir -p k/in k2; touch k/in/x k2/x é other .env; echo mine > a");
+  await restore(checkpoint, { kept: ["k", "é", "a"] }, place);
+  expect(sh("cat a; rm é; LC_ALL=C ls -A; ls k/in")).toBe("mine\n.env\n.git\n.gitignore\na\nd\nglobal\nk\nlocal\nx\n");
+});
+
+test("the repository of a user keeps its locks, its index and its lender, and is never replaced", async () => {
+  const { sh, take, restore } = await repository(FIRST);
+  const checkpoint = await take();
+  const inPlace = () => restore(checkpoint, { isInPlace: true });
+  sh("echo new > a; touch .git/index.lock .git/objects/info/alternates");
+  await expect(inPlace()).rejects.toThrow("File exists");
+  sh("rm .git/index.lock; mv .git/index ..; echo junk > .git/index");
+  await expect(inPlace()).rejects.toThrow("Git has failed");
+  expect(sh("cat a .git/index; mv ../index .git")).toBe("new\njunk\n");
+  expect(await inPlace()).toBeNull();
+  expect(sh("cat a .git/objects/info/alternates")).toBe("a\n");
+  expect((await take()).id).toBe(checkpoint.id);
+});
+
+test("a store takes commits with harmless flaws, but no incomplete pack, and loses nothing when it combines 64 packs", async () => {
+  const { sh, take, store } = await repository(FIRST);
+  const { signal } = new AbortController();
+  const commitWith = (tree: string) =>
+    sh(
+      `printf 'tree ${tree}\\nauthor A <a> 1 +00000\\ncommitter A <a> 1 +0000\\n\\nOld\\n' | git hash-object -w --literally -t commit --stdin`,
+    ).trim();
+  async function* packOf(id: string) {
+    yield Buffer.from(sh(`echo ${id} | git pack-objects -q --stdout`), "latin1");
+  }
+  const checkpoint = await take();
+  const flawed = commitWith(checkpoint.tree);
+  await store.receive(packOf(flawed), []);
+  await expect(store.receive(packOf(commitWith("1".repeat(40))), [])).rejects.toThrow("cannot be stored");
+  const loose = () => sh("ls ../store/refs/checkpoints || true");
+  sh("cd ../store; for n in $(seq 61); do : > objects/pack/$n.pack; done; touch packed-refs.lock");
+  await store.compact(signal);
+  expect(loose()).toBe(`${checkpoint.id}\n`);
+  sh("touch ../store/objects/pack/62.pack");
+  await store.compact(signal);
+  expect([loose(), sh("ls ../store/objects/pack | grep -c idx")]).toEqual(["", "1\n"]);
+  expect([await store.read(checkpoint.id), await store.git.text(["cat-file", "-t", flawed])]).toEqual([checkpoint, "commit"]);
+
+  const names = Array.from({ length: LIMITS.changedPathsBytes / 128 + 1 }, (_, index) => String(index).padStart(127, "0"));
+  const input = names.map((name) => `100644 blob ${"1".repeat(40)}\t${name}\n`).join("");
+  const tree = await store.git.text(["mktree", "--missing"], { input });
+  expect(await store.changedPaths(EMPTY_TREE, tree, signal)).toEqual(names.slice(0, -1));
+});
