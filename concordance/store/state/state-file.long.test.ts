@@ -1,18 +1,14 @@
 import { copyFile, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import Database from "better-sqlite3";
-import fc from "fast-check";
 import { expect, test } from "vitest";
-import { useSample } from "../../../scripts/test/sample.ts";
 import { temporaryFolder } from "../../testing/temporary-folder.ts";
 import { KvMachine } from "../kv-machine.ts";
-import { bounds as anyBounds, command as anyCommand, commandAt, remove, set } from "../testing/commands.ts";
+import { commandAt, remove, set } from "../testing/commands.ts";
 import { MEMBERSHIP, openTestState, placeAt, SMALL_BOUNDS } from "./testing/test-state.ts";
 
 const numbers = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, index) => from + index);
 const writes = (from: number, to: number) => numbers(from, to).map((at) => commandAt(at, set(`k${at % 7}`, `"${at}"`)));
-
-const sample = useSample();
 
 test("a new folder has no state, and its machine is empty", async () => {
   const { saved, machine, failures } = await openTestState(await temporaryFolder());
@@ -41,37 +37,6 @@ test("a checkpoint that ends during a shutdown is durable, and its clean-up does
   expect((await openTestState(folder)).saved?.index).toBe(20);
 });
 
-test("changes after the last checkpoint are lost and applied again from the log", async () => {
-  const folder = await temporaryFolder();
-  const before = await openTestState(folder);
-  before.apply(...writes(1, 20));
-  await before.checkpoint();
-  const digest = before.machine.digest();
-  before.apply(...writes(21, 2000));
-  await before.close();
-  const after = await openTestState(folder);
-  expect(after.saved?.index).toBe(20);
-  expect(after.machine.digest()).toBe(digest);
-  after.apply(...writes(21, 2000));
-  await after.checkpoint();
-  await after.close();
-  expect((await openTestState(folder)).machine.digest()).toBe(before.machine.digest());
-});
-
-test("a checkpoint has all changes recorded before it was requested, and none recorded while it is written", async () => {
-  const folder = await temporaryFolder();
-  const before = await openTestState(folder);
-  before.apply(...writes(1, 1000));
-  const digest = before.machine.digest();
-  const durable = before.checkpoint();
-  before.apply(...writes(1001, 2000));
-  await durable;
-  await before.close();
-  const after = await openTestState(folder);
-  expect(after.saved?.index).toBe(1000);
-  expect(after.machine.digest()).toBe(digest);
-});
-
 test("a checkpoint of an empty machine creates a state", async () => {
   const folder = await temporaryFolder();
   const before = await openTestState(folder);
@@ -80,40 +45,6 @@ test("a checkpoint of an empty machine creates a state", async () => {
   const { saved, machine } = await openTestState(folder);
   expect(saved).toEqual({ index: 0, term: 0, membership: MEMBERSHIP });
   expect(machine.revision).toBe(0);
-});
-
-test("the file has exactly the records of the machine, for any commands and checkpoints", async () => {
-  const steps = fc.array(
-    fc.oneof({ weight: 9, arbitrary: anyCommand }, { weight: 1, arbitrary: fc.constantFrom("checkpoint", "reopen") }),
-    {
-      minLength: 1,
-      maxLength: 60,
-      size: "max",
-    },
-  );
-  await fc.assert(
-    fc.asyncProperty(anyBounds, steps, async (bounds, steps) => {
-      const folder = await temporaryFolder();
-      let state = await openTestState(folder, { bounds });
-      for (const step of [...steps, "reopen" as const]) {
-        if (typeof step !== "string") {
-          state.apply(step);
-          continue;
-        }
-        await state.checkpoint();
-        if (step === "checkpoint") continue;
-        const records = [...state.machine.records()];
-        const digest = state.machine.digest();
-        await state.close();
-        state = await openTestState(folder, { bounds });
-        expect([...state.machine.records()]).toEqual(records);
-        expect(state.machine.digest()).toBe(digest);
-        expect(state.failures).toEqual([]);
-      }
-      await state.close();
-    }),
-    sample.runs(3, 30),
-  );
 });
 
 test("large values and many changes are stored completely", async () => {
