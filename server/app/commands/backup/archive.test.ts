@@ -121,6 +121,14 @@ test("a backup overwrites no file, and is not written into the data folder or of
   expect(readdirSync(dataDir)).toEqual(["journal"]);
 });
 
+test("a backup fails if the tenants have a configuration that is not in the data folder, unless it is left out on purpose", async () => {
+  const dataDir = await folderWith({ "tenants/acme/registry.db": "" });
+  const registry = new Database(join(dataDir, "tenants/acme/registry.db"));
+  registry.exec("CREATE TABLE sessions (id); CREATE TABLE journal_sources AS SELECT 1 AS position").close();
+  await expect(backupOf(dataDir)).rejects.toThrow("The configuration is not in the data folder");
+  expect(existsSync((await backupOf(dataDir, { without: ["configuration"] })).file)).toBe(true);
+});
+
 test("a damaged, cut, foreign or newer archive is rejected, and changes nothing", async () => {
   const dataDir = await folderWith({ [`${WORKSPACE}/file`]: "original text", [`${WORKSPACE}/noise`]: randomBytes(100_000) });
   const bytes = readFileSync((await backupOf(dataDir)).file);

@@ -1,0 +1,40 @@
+import { join } from "node:path";
+import { expect, test, vi } from "vitest";
+import { ConcordanceClient, ConcordanceError } from "#concordance-client";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { eraseUser } from "./devices/erase-user.ts";
+import { useSharedStore } from "./testing/shared-store.ts";
+import { testCaller, testConfiguration } from "./testing/test-configuration.ts";
+
+const THEME = { scope: "user", key: "theme" } as const;
+
+const store = useSharedStore();
+const started = () => testConfiguration(store.addresses);
+const newCaller = (userId = "ada") => testCaller(userId, store.tenantId);
+
+test("an erasure finds devices that were never registered, also below the digest of a long ID", async () => {
+  const { service, store: configs } = await started();
+  const long = "é".repeat(72);
+  for (const user of ["ada", "adam", long]) {
+    await service.set({ ...THEME, value: 1 }, newCaller(user));
+    await service.set({ scope: "device", deviceId: user === long ? "d".repeat(60) : "d", key: "k", value: 1 }, newCaller(user));
+  }
+  for (const user of ["ada", long]) await eraseUser(configs, store.tenantId, user);
+  const root = `tenant:${store.tenantId}`;
+  expect(await configs.namespaces(root)).toEqual([`${root}/user:adam/devices/d`, `${root}/user:adam/preferences`]);
+});
+
+test("an erasure and a purge work on a store that does not list namespaces", async () => {
+  vi.spyOn(ConcordanceClient.prototype, "namespaces").mockImplementation(() => {
+    throw new ConcordanceError("METHOD_NOT_FOUND", "The method does not exist.");
+  });
+  const { service, store: configs } = await started();
+  const callers = [newCaller(), newCaller("bob"), testCaller("ada", `${store.tenantId}b`)];
+  const counts = () =>
+    Promise.all(callers.map(async (caller) => (await service.list({ scope: "user", prefix: "", limit: 1 }, caller)).items.length));
+  for (const caller of callers) await service.set({ ...THEME, value: 1 }, caller);
+  await eraseUser(configs, store.tenantId, "ada");
+  expect(await counts()).toEqual([0, 1, 1]);
+  await configs.purge(store.tenantId, join(await temporaryFolder(), "backup"));
+  expect(await counts()).toEqual([0, 0, 1]);
+});
