@@ -4,8 +4,9 @@ import { expect, test } from "vitest";
 import { range, useSample } from "../../scripts/test/sample.ts";
 import type { Entry } from "../raft/entry.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
-import { openLog } from "./log-file.ts";
+import { type LogFile, openLog } from "./log-file.ts";
 import { crashImage } from "./testing/crash-image.ts";
+import { readFolder } from "./testing/read-folder.ts";
 import { plain, ScriptedLog } from "./testing/scripted-log.ts";
 import { commands, openTestLog, persist } from "./testing/test-log.ts";
 
@@ -117,6 +118,28 @@ test("a snapshot replaces the log, and compacted entries do not return", async (
   const again = await openTestLog(folder);
   expect(again.stored).toMatchObject({ base: { index: 5000, term: 2 }, entries: commands(5001, 2, ["after"]) });
   await again.log.close();
+});
+
+test("a file is removed only with its last entry, wherever a compaction ends", async () => {
+  const [folder, count] = [await temporaryFolder(), 25];
+  const write = async (change: (log: LogFile) => void) => {
+    const { log, persisted } = await openTestLog(folder, { segmentBytes: 10_000 });
+    change(log);
+    await persisted(1);
+    // Also waits until the files are in order.
+    await log.close();
+  };
+  for (let index = 1; index <= count; index += 1) {
+    await write((log) => log.persist(persist(1, { hardState: { term: 1, vote: null }, entries: commands(index, 1, ["x".repeat(1000)]) })));
+  }
+  for (let base = 1; base < count; base += 1) {
+    await write((log) => {
+      log.compact(base, 1);
+      log.persist(persist(1, { hardState: { term: base, vote: null } }));
+    });
+    expect(readFolder(folder)?.entries, `after ${base}`).toHaveLength(count - base);
+  }
+  expect(readdirSync(folder)).not.toContain("raft-00000001.wal");
 });
 
 test("files with compacted entries are used again", async () => {
