@@ -149,7 +149,8 @@ test("a name that is given in the clone is pushed, but not that of the base or o
   }
   await expect(rename("a.lock")).rejects.toMatchObject({ code: "INVALID_MESSAGE" });
   await expect(rename("Main")).rejects.toMatchObject(offers("Main-2"));
-  await expect(rename("theirs")).rejects.toThrow("already exists");
+  await sh(workspace, "git branch local main");
+  await expect(rename("local")).rejects.toThrow("already exists");
   await rename("next");
   expect(await sh(workspace, "git branch --format='%(refname:short)' --list next 'feature/*'")).toBe("next");
   expect(await push({ commit: second, preferred: "feature/SHOP-12" })).toMatchObject({ branch: "feature/SHOP-12" });

@@ -19,7 +19,7 @@ test("a rebase replaces a pushed branch only if it has each of its commits, and 
     git update-ref refs/checkpoints/a $(git commit-tree -m Checkpoint -p main -p two HEAD^{tree})
     git clone -q --bare --single-branch -b main --template= . ../mirror; echo $PWD/../mirror/objects > .git/objects/info/alternates`,
   );
-  const store = stub<Parameters<typeof isRebasedIn>[0]>({ path: join(folder, ".git"), git: Git.outside(folder) });
+  const store = stub({ path: join(folder, ".git"), git: Git.outside(folder) });
   for (const [pushed, head, isReplaced] of [
     ["own", "rebased", true],
     ["two", "rebased", false],
