@@ -18,7 +18,7 @@ import { StoredSessions } from "./stored-sessions.ts";
 
 const ID = randomUUID();
 const STATE = "find workspace home -name .git -prune -o -type f -exec cksum {} + | sort; git -C workspace status -sb --ignored";
-const FIRST = `git init -qb main --template=; printf '.env\\nnode_modules\\n.venv\\n' > .gitignore; echo 1 | tee a gone .env
+const FIRST = `git init -qb main --template=; printf '.env\\nnode_modules\\n.venv\\n' > .gitignore; for f in a gone .env; do echo 1 > $f; done
   git add -A; git commit -qm First; mkdir -p ../home/.codex/sessions; echo conversation > ../home/.codex/sessions/a`;
 
 // Only the test decides when a folder is stored.
