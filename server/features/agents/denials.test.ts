@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
+import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
 import { TenantAgents } from "./tenant-agents.ts";
 
 const MODEL = { api: "openai", model: "small", apiKey: "KEY" };
@@ -16,4 +17,15 @@ test.each([
   };
   expect(await write(false)).toMatch(withoutSandbox);
   expect(await write(true)).toBe("passed");
+});
+
+test("only those with credential:manage see the definition of a tenant's agent", async () => {
+  const tenant = await AccessTenant.open({ config: { integrationNetworks: ["127.0.0.1"] } });
+  const url = `${tenant.gateway.url}/internal`;
+  await tenant.ok("ada", "PUT agents/own", { api: "openai", url, model: "small", key: "a1confidential" });
+  const seen = () =>
+    Promise.all(["agents", "agents/own"].map(async (path) => JSON.stringify(await tenant.ok("bob", `GET ${path}`)).includes(url)));
+  expect(await seen()).toEqual([true, true]);
+  await tenant.limitBob("credential:manage");
+  expect(await seen()).toEqual([false, false]);
 });

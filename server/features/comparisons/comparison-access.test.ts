@@ -48,6 +48,16 @@ test("others see nothing of a private attempt, or of the comparison of a private
   expect(await ben.call("GET", `/comparisons/${id}`)).toMatchObject({ code: "NOT_FOUND" });
 });
 
+test("others do not learn that a private attempt was kept", async () => {
+  const { ada, ben, origin } = await start();
+  const { id, attempts } = await ada.until((await ada.start(origin, "Hello", ["echo", "echo"])).id);
+  const sessionId = attempts[0]?.sessionId;
+  await ada.call("PATCH", `/sessions/${sessionId}`, { visibility: "private" });
+  await ada.post(`/comparisons/${id}/keep`, { sessionId });
+  expect(await ada.call("GET", `/comparisons/${id}`)).toMatchObject({ keptSessionId: sessionId });
+  expect(JSON.stringify(await ben.call("GET", `/comparisons/${id}`))).not.toContain(sessionId);
+});
+
 test("an attempt that waits ends when it is deleted, another one is kept, or its member is removed", async () => {
   const { ada, ben, origin } = await start();
   const begin = async () =>

@@ -3,6 +3,8 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Session } from "../../../generated/gateway/types.ts";
 import { personalCredentialNames } from "../../agents/entry-secrets.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { MemoryFile } from "../../sessions/agent/agent-files.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { claudeLog, LOGIN_FIX } from "../import-export/testing/agent-logs.ts";
 import { TransferClient } from "../import-export/testing/transfer-client.ts";
@@ -71,6 +73,17 @@ test("neither an owner nor the creator's API key can direct a personal session, 
     expect([fork.isPersonal, await usedValue(ADA, fork.id)]).toEqual([undefined, "of-the-tenant"]);
   }
   expect(await json(BOB, "POST", `sessions/${id}/fork`, {})).toMatchObject({ isPersonal: true });
+});
+
+test("only its creator's fork of a personal session may continue from the files of its agent", async () => {
+  const { gateway, json, create, usedValue, store, storeForTenant } = await open();
+  await Promise.all([storeForTenant(), store(BOB, "of-bob")]);
+  const { id } = await create(BOB);
+  await usedValue(BOB, id);
+  const memoryOf = (sessionId: string) => new MemoryFile(new Layout(gateway.dataDir), sessionId);
+  await memoryOf(id).write(JSON.stringify({ acpSessionId: "of-bob", revision: "1" }));
+  const inherited = async (token: string) => memoryOf((await json<Session>(token, "POST", `sessions/${id}/fork`, {})).id).ofOriginal();
+  expect([await inherited(ADA), await inherited(BOB)]).toEqual([null, expect.stringContaining("of-bob")]);
 });
 
 test("a session that somebody else has directed never receives a personal credential", async () => {

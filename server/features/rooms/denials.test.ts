@@ -76,9 +76,10 @@ test("a client of Socket.IO needs room:read or room:write to connect", async () 
   expect(await socket.emitWithAck("dialogue:listRooms")).toMatchObject({ code: "PERMISSION_DENIED" });
 });
 
-/** Runs the job of an agent whose last turn was for a user. Returns the sessions of its turns, and the statements of its end as text. */
-async function answer(owner: Member | null, lastUserId = "bob") {
+/** Runs the job of an agent whose last turn was for a user. Returns the sessions and privacy of its turns, and its last statements as text. */
+async function answer(owner: Member | null, lastUserId = "bob", resource: object = ROOM) {
   const sessions: unknown[] = [];
+  const privacy: boolean[] = [];
   const { signal } = new AbortController();
   const turn = { jobId: "job", events: { ...NO_EVENTS, lines: ['{"from":"carol"}'] } };
   const job = answerJob(
@@ -86,11 +87,12 @@ async function answer(owner: Member | null, lastUserId = "bob") {
       store: { change: async () => undefined, read: async () => ({ turn, session: { id: "last", userId: lastUserId } }) },
       agents: {
         whileSeated: (_tenantId: string, _key: unknown, run: (removed: AbortSignal) => unknown) => run(signal),
-        find: async () => ({ resource: ROOM, agent: AGENT }),
+        find: async () => ({ resource, agent: AGENT }),
       },
       turns: {
-        run: async ({ sessionId }: { sessionId: unknown }) => {
+        run: async ({ sessionId, isPrivate }: { sessionId: unknown; isPrivate: boolean }) => {
           sessions.push(sessionId);
+          privacy.push(isPrivate);
           return { outcome: "stopped" };
         },
       },
@@ -98,13 +100,20 @@ async function answer(owner: Member | null, lastUserId = "bob") {
       now: Date.now,
     }),
   );
-  return { sessions, end: JSON.stringify(await job.run(stub({}), stub({ job: { id: "job" }, signal }))) };
+  return { sessions, privacy, end: JSON.stringify(await job.run(stub({}), stub({ job: { id: "job" }, signal }))) };
 }
 
 test("an agent works only while the user who has added it may, and not in the session of another user", async () => {
   for (const owner of [null, memberWithout("room:write"), memberWithout("session:write")]) {
-    expect(await answer(owner)).toEqual({ sessions: [], end: expect.stringContaining("FORBIDDEN") });
+    expect(await answer(owner)).toMatchObject({ sessions: [], end: expect.stringContaining("FORBIDDEN") });
   }
   expect((await answer(memberWithout())).sessions).toEqual(["last"]);
   expect((await answer(memberWithout(), "eve")).sessions).toEqual([null]);
+});
+
+test("the agent of a private room works in a private session, and for an outsider only with room:manage", async () => {
+  const closed = { ...ROOM, visibility: "private", createdBy: "ada", members: [] };
+  expect((await answer(memberWithout())).privacy).toEqual([false]);
+  expect((await answer(memberWithout(), "bob", closed)).privacy).toEqual([true]);
+  expect((await answer(memberWithout("room:manage"), "bob", closed)).privacy).toEqual([]);
 });

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
+import { stub } from "../../core/request/testing/access-checks.ts";
 import { openTestStorage, registerSession } from "../../core/storage/testing/test-storage.ts";
-import { hiddenSubjects } from "./current-hits.ts";
+import { currentHits, hiddenSubjects } from "./current-hits.ts";
 
 test("a file is hidden with a private session, unless a visible session has it, too", async () => {
   const { storage } = await openTestStorage();
@@ -15,4 +16,14 @@ test("a file is hidden with a private session, unless a visible session has it, 
   await storage.transact({ kind: "registry", tenantId: "acme" }, statements);
   expect(await hiddenSubjects(storage, { tenantId: "acme", userId: "ben" })).toEqual(["sessions/private", "files/secret"]);
   expect(await hiddenSubjects(storage, { tenantId: "acme", userId: "ada" })).toEqual([]);
+});
+
+test("a hit in a private attempt is dropped for a creator who has lost it", async () => {
+  const { storage } = await openTestStorage();
+  await registerSession(storage, "acme", "attempt");
+  const sql = `UPDATE sessions SET visibility = 'private', created_by = 'ben', excludes_creator = 1, members = '["ada"]'`;
+  await storage.transact({ kind: "registry", tenantId: "acme" }, [{ sql, params: [] }]);
+  const hit = { type: "session", subject: "sessions/attempt" };
+  const hitsOf = (userId: string) => currentHits(storage, { tenantId: "acme", userId }, [stub(hit)]);
+  expect([await hitsOf("ada"), await hitsOf("ben")]).toEqual([[hit], []]);
 });

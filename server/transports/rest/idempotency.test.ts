@@ -99,6 +99,8 @@ test("the keys of two users, and of two tenants, do not meet", async () => {
   expect(answers.map(({ status, replayed }) => [status, replayed])).toEqual(Array.from({ length: 4 }, () => [201, false]));
   expect(new Set(answers.map(({ body }) => body["id"])).size).toBe(4);
   expect([await count(gateway), await count(gateway, "globex~ada")]).toEqual([2, 2]);
+  const repeated = [await create(gateway, "key"), await create(gateway, "key", "A name", "acme~bob")];
+  expect(repeated.map(({ body }) => body)).toEqual(answers.slice(0, 2).map(({ body }) => body));
 });
 
 test("who may no longer do something is not told the answer either", async () => {

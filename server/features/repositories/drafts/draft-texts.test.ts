@@ -26,6 +26,7 @@ test.each<[Partial<Work>, object]>([
   [{ log: ["[SHOP-3] Add tax"] }, { title: "[SHOP-12] Fix the total" }],
   [{ log: ["OPS-3: Add tax"] }, { title: "Fix the total" }],
   [{ name: "Round a.js. Then run the…" }, { message: "Round a.js" }],
+  [{ name: "Use ghp_0123456789abc" }, { message: "Use [redacted]", title: "Use [redacted]" }],
   [{ commits: ["Round"] }, { message: "Update cart.ts", title: "Fix the total" }],
   [{ commits: ["Round"], pending: [] }, { title: "Round" }],
   [{ template: "## Why" }, { body: "- `src/cart.ts` +2 −1\n\n## Why" }],

@@ -206,6 +206,8 @@ test("an export has only the sessions that its caller sees, and an import keeps 
   expect([ofAda, ofPia].map(({ report }) => report.counts.find(({ kind }: { kind: string }) => kind === "sessions")?.done ?? 0)).toEqual([
     0, 1,
   ]);
+  const problems = async (user: string, { id }: { id: string }) => (await as(user, "GET", `exports/${id}/problems`)).body.items;
+  expect([await problems("ada", ofAda), await problems("ben", await exported("ben"))]).toMatchObject([[{}], []]);
   await as("pia", "POST", "imports", { fileId: ofPia.file.id, copyExisting: true });
   const listed = async (user: string) => (await as(user, "GET", "sessions")).body.items;
   await expect.poll(() => listed("pia")).toHaveLength(2);
