@@ -21,6 +21,8 @@ export function readerHandlers({ root, databases, settings: migrations }: Storag
       return pool.read({ kind: "session", sessionId }, (opened) => readEvents(opened, request));
     },
     roomEvents({ tenantId, selection }) {
+      // The database does not exist until a room of the tenant has been used.
+      if (!existsSync(layout.rooms(tenantId))) return { texts: [], stoppedAt: null };
       return pool.read({ kind: "rooms", tenantId }, (opened) => selectRoomEvents(opened, selection));
     },
     ping: () => null,

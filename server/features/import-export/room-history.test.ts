@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
-import type { RoomEvent } from "../../../generated/gateway/types.ts";
+import type { Permission, RoomEvent } from "../../../generated/gateway/types.ts";
 import { DATA_BYTES } from "../../../packages/rooms/src/core/limits.ts";
+import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { archiveOf, entriesOf, lines } from "./testing/archives.ts";
 import { TransferClient } from "./testing/transfer-client.ts";
@@ -59,4 +60,17 @@ test("a member imports no events in the name of others", async () => {
   const cy = new TransferClient(gateway, "acme~cy");
   expect((await cy.import(await chatWith(eventOf(1)))).problems).toEqual([]);
   expect(await cy.items("rooms/chat/events")).toMatchObject([{ seq: 1, from: "cy" }]);
+});
+
+test("an archive has rooms that were never used, and private ones of others only for those with room:manage", async () => {
+  const tenant = await AccessTenant.open();
+  await tenant.ok("ada", "POST rooms", CHAT);
+  await tenant.ok("ada", "POST rooms", { ...CHAT, id: "closed", visibility: "private" });
+  const exportedWithout = async (...lacking: Permission[]) => {
+    await tenant.limitBob(...lacking);
+    const { archive } = await new TransferClient(tenant.gateway, "acme~bob").export();
+    return String((await entriesOf(archive))["rooms.jsonl"]).match(/(?<="id":")\w+/g);
+  };
+  expect(await exportedWithout()).toEqual(["chat", "closed"]);
+  expect(await exportedWithout("room:manage")).toEqual(["chat"]);
 });
