@@ -1,6 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
 import type { Reply } from "../../../agents/model/testing/model-endpoint.ts";
 import { startEndpoint } from "../../../agents/model/testing/start-endpoint.ts";
@@ -48,4 +49,21 @@ test("a state is drafted and charged once, without tools and personal files; a f
   await writeFile(join(workspace, "b.txt"), "Changed\n");
   expect(await draft({})).toMatchObject({ source: "plain", problem: { code: "BUDGET_EXCEEDED" } });
   expect(endpoint.requests).toHaveLength(2);
+});
+
+test("neither the request for a draft nor the draft contains a credential of the agent", async () => {
+  const value = "a1confidential";
+  const endpoint = await startEndpoint("openai", () => ({ steps: [{ text: ANSWER.replace("Why", `Uses ${value}`) }] }));
+  const writer = { runtime: "ensemble", api: "openai", url: endpoint.url, model: "m", credentials: ["TOKEN"] } satisfies AgentConfig;
+  const gateway = await useGateway({ catalogue: new AgentCatalogue({ writer }) });
+  await gateway.request("PUT", "/api/v1/credentials/TOKEN", { body: { value } });
+  const sessionId = await (await gateway.connect()).createSession("writer", { name: "Add b" });
+  const workspace = gateway.workspaceOf(sessionId);
+  await mkdir(workspace, { recursive: true });
+  await commitFiles(workspace, { "a.txt": "a" });
+  const draft = async () => (await gateway.request("POST", `/api/v1/sessions/${sessionId}/drafts`, { body: {} })).json();
+  expect(await draft()).toMatchObject({ source: "plain" });
+  await writeFile(join(workspace, "b.txt"), `Found ${value} here\n`);
+  expect(await draft()).toMatchObject({ body: "## Uses [redacted]" });
+  expect(JSON.stringify(endpoint.requests[0]?.body)).toContain("Found [redacted] here");
 });
