@@ -1,10 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { ContentBlock, CreateTerminalResponse, PromptResponse, SessionUpdate } from "@agentclientprotocol/sdk";
-import type { Connection } from "./connection.ts";
+import { type AgentContext, type ContentBlock, methods, type PromptResponse, type SessionUpdate } from "@agentclientprotocol/sdk";
 
 /** Context of a command in a prompt. */
 export interface CommandContext {
-  readonly client: Connection;
+  readonly client: AgentContext;
   readonly sessionId: string;
   /** Workspace of the session. */
   readonly folder: string;
@@ -47,7 +46,8 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   async acp({ client, sessionId, folder }, rest) {
     const text = rest.replaceAll("{folder}", () => JSON.stringify(folder).slice(1, -1));
     const { method, params, result } = JSON.parse(text) as { method?: string; params?: object; result?: PromptResponse };
-    if (method !== undefined) await client[method === "session/update" ? "notify" : "request"](method, { ...params, sessionId });
+    if (method === methods.client.session.update) await client.notify<object>(method, { ...params, sessionId });
+    else if (method !== undefined) await client.request<unknown, object>(method, { ...params, sessionId });
     return result;
   },
   async think({ update }, rest) {
@@ -78,13 +78,13 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   /** Writes a file in the workspace: `write a.txt some text`. */
   async write({ client, sessionId, folder }, rest) {
     const [name = "", content = ""] = rest.split(/ (.*)/s);
-    await client.request("fs/write_text_file", { sessionId, path: `${folder}/${name}`, content });
+    await client.request(methods.client.fs.writeTextFile, { sessionId, path: `${folder}/${name}`, content });
     return undefined;
   },
   /** Writes a file with this number of bytes: `fill big.bin 5000000`. */
   async fill({ client, sessionId, folder }, rest) {
     const [name = "", bytes = ""] = rest.split(" ");
-    await client.request("fs/write_text_file", { sessionId, path: `${folder}/${name}`, content: "x".repeat(Number(bytes)) });
+    await client.request(methods.client.fs.writeTextFile, { sessionId, path: `${folder}/${name}`, content: "x".repeat(Number(bytes)) });
     return undefined;
   },
   /** Runs a shell command in a terminal, as a tool call. */
@@ -98,20 +98,16 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
       status: "in_progress",
       rawInput: { command: rest },
     });
-    const { terminalId } = (await client.request("terminal/create", {
-      sessionId,
-      command: "sh",
-      args: ["-c", rest],
-    })) as CreateTerminalResponse;
-    await update({ sessionUpdate: "tool_call_update", toolCallId, content: [{ type: "terminal", terminalId }] });
-    await client.request("terminal/wait_for_exit", { sessionId, terminalId });
-    await client.request("terminal/release", { sessionId, terminalId });
+    const terminal = await client.createTerminal({ sessionId, command: "sh", args: ["-c", rest] });
+    await update({ sessionUpdate: "tool_call_update", toolCallId, content: [{ type: "terminal", terminalId: terminal.id }] });
+    await terminal.waitForExit();
+    await terminal.release();
     await update({ sessionUpdate: "tool_call_update", toolCallId, status: "completed" });
     return undefined;
   },
   async permission({ client, sessionId, say }, rest) {
     const toolCall = { toolCallId: nextCall(), title: rest, kind: "edit" as const };
-    const answer = await client.request("session/request_permission", { sessionId, toolCall, options: OPTIONS });
+    const answer = await client.request(methods.client.session.requestPermission, { sessionId, toolCall, options: OPTIONS });
     await say(JSON.stringify(answer));
     return undefined;
   },
@@ -141,7 +137,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
       locations: [{ path }],
       content,
     };
-    const answer = await client.request("session/request_permission", { sessionId, toolCall, options: OPTIONS });
+    const answer = await client.request(methods.client.session.requestPermission, { sessionId, toolCall, options: OPTIONS });
     await say(JSON.stringify(answer));
     return undefined;
   },
@@ -171,7 +167,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     return undefined;
   },
   async ask({ client, sessionId, say }, rest) {
-    const answer = await client.request("elicitation/create", {
+    const answer = await client.request(methods.client.elicitation.create, {
       mode: "form",
       sessionId,
       message: rest,

@@ -2,22 +2,14 @@ import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
+import { Readable, Writable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
-import type {
-  CancelNotification,
-  InitializeRequest,
-  InitializeResponse,
-  NewSessionRequest,
-  NewSessionResponse,
-  PromptRequest,
-  PromptResponse,
-  SessionUpdate,
-} from "@agentclientprotocol/sdk";
+import { agent, methods, ndJsonStream } from "@agentclientprotocol/sdk";
 import { COMMANDS, type CommandContext } from "./commands.ts";
-import { Connection } from "./connection.ts";
 
 /*
  * Test agent of the conformance suite. Executes each line of a prompt as a command, and echoes lines that are not commands.
+ * It uses the official SDK, so that an independent implementation validates what the gateway sends to agents.
  * `conformance/README.md` lists the commands.
  */
 
@@ -40,48 +32,49 @@ if (process.argv.includes("--sign-in")) {
   process.exit(0);
 }
 
-const client = new Connection({
-  initialize: ({ clientCapabilities }: InitializeRequest): InitializeResponse => ({
+agent({ name: "conformance-agent" })
+  .onRequest(methods.agent.initialize, ({ params }) => ({
     protocolVersion: PROTOCOL_VERSION,
     agentCapabilities: { loadSession: false, promptCapabilities: { image: true, embeddedContext: true } },
-    authMethods: clientCapabilities?.auth?.terminal ? [{ id: "code", name: "Code", type: "terminal", args: ["--sign-in"] }] : [],
-  }),
-  "session/new": ({ cwd }: NewSessionRequest): NewSessionResponse => {
+    authMethods: params.clientCapabilities?.auth?.terminal ? [{ id: "code", name: "Code", type: "terminal", args: ["--sign-in"] }] : [],
+  }))
+  .onRequest(methods.agent.session.new, ({ params }) => {
     sessions += 1;
     const sessionId = `scripted-${sessions}`;
-    folders.set(sessionId, cwd);
+    folders.set(sessionId, params.cwd);
     return { sessionId };
-  },
-  "session/cancel": ({ sessionId }: CancelNotification) => cancels.get(sessionId)?.abort(),
-  "session/prompt": runPrompt,
-});
+  })
+  .onNotification(methods.agent.session.cancel, ({ params }) => cancels.get(params.sessionId)?.abort())
+  .onRequest(methods.agent.session.prompt, async ({ params, client }) => {
+    const { sessionId, prompt } = params;
+    const cancel = new AbortController();
+    cancels.set(sessionId, cancel);
+    const context: CommandContext = {
+      client,
+      sessionId,
+      folder: folders.get(sessionId) ?? "",
+      prompt,
+      cancelled: cancel.signal,
+      update: (update) => client.notify(methods.client.session.update, { sessionId, update }),
+      say: (text) =>
+        client.notify(methods.client.session.update, {
+          sessionId,
+          update: { sessionUpdate: "agent_message_chunk", content: { type: "text", text } },
+        }),
+    };
+    for (const line of textOf(prompt).split("\n")) {
+      const [word = "", rest = ""] = line.split(/ (.*)/s);
+      const command = COMMANDS[word];
+      const end = command === undefined ? await context.say(line) : await command(context, rest);
+      if (cancel.signal.aborted) return { stopReason: "cancelled" };
+      if (end) return end;
+    }
+    return { stopReason: "end_turn" };
+  })
+  .connect(ndJsonStream(Writable.toWeb(process.stdout), Readable.toWeb(process.stdin) as ReadableStream<Uint8Array>));
 
 // Exit explicitly: a cancelled command may never finish.
 process.stdin.once("end", () => void delay(0).then(() => process.exit(0)));
-
-async function runPrompt({ sessionId, prompt }: PromptRequest): Promise<PromptResponse> {
-  const cancel = new AbortController();
-  cancels.set(sessionId, cancel);
-  const update = (change: SessionUpdate) => client.notify("session/update", { sessionId, update: change });
-  const say = (text: string) => update({ sessionUpdate: "agent_message_chunk", content: { type: "text", text } });
-  const context: CommandContext = {
-    client,
-    sessionId,
-    folder: folders.get(sessionId) ?? "",
-    prompt,
-    cancelled: cancel.signal,
-    update,
-    say,
-  };
-  for (const line of textOf(prompt).split("\n")) {
-    const [word = "", rest = ""] = line.split(/ (.*)/s);
-    const command = COMMANDS[word];
-    const end = command === undefined ? await say(line) : await command(context, rest);
-    if (cancel.signal.aborted) return { stopReason: "cancelled" };
-    if (end) return end;
-  }
-  return { stopReason: "end_turn" };
-}
 
 function textOf(prompt: CommandContext["prompt"]): string {
   return prompt.flatMap((block) => (block.type === "text" ? [block.text] : [])).join("\n");
