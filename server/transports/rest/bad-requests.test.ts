@@ -1,62 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { refName, resolved } from "../../../spec/test/gateway-model.ts";
-import { ENDPOINTS, type Endpoint, exampleRequest, FULL_EXAMPLES, urlOf } from "../../test/endpoints/endpoints.ts";
-import { brokenValues } from "../../test/fixtures/broken-values.ts";
-import { diskState, settle } from "../../test/fixtures/disk-state.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
-import type { TestGateway } from "../../test/fixtures/test-gateway.ts";
-
-const OPERATIONS = ENDPOINTS.filter(({ authenticated }) => authenticated);
-
-/** Returns the URL of an endpoint with `query` in place of one of its parameters. */
-function urlWith(endpoint: Endpoint, parameter: string, query: string): string {
-  const request = exampleRequest(endpoint);
-  const { [parameter]: _replaced, ...others } = request.query ?? {};
-  return `${urlOf({ ...request, query: {} })}${query}&${new URLSearchParams(others)}`;
-}
-
-async function refusal(gateway: TestGateway, method: string, url: string, options: Parameters<TestGateway["request"]>[2] = {}) {
-  const response = await gateway.request(method, url, options);
-  const text = await response.text();
-  expect(response.headers.get("content-type"), `${method} ${url}`).toContain("application/problem+json");
-  const problem = JSON.parse(text) as { status: number; code: string; detail: string; details?: { path: string }[] };
-  expect(problem.status).toBe(response.status);
-  expect([...problem.detail].length).toBeLessThanOrEqual(LIMITS.errorMessageLength);
-  expect(text).not.toContain(gateway.dataDir);
-  return { status: problem.status, code: problem.code, paths: (problem.details ?? []).map(({ path }) => path) };
-}
-
-/** Returns a query that breaks the rule of a parameter. Text without a rule can only be repeated. */
-function wrongQuery({ wireName, schema }: Endpoint["parameters"][number]): string {
-  const { type, enum: words } = resolved(schema);
-  return type === "string" && words === undefined ? `?${wireName}=1&${wireName}=1` : `?${wireName}=nonsense`;
-}
-
-// `spec/parameters.test.ts`, `spec/limits.test.ts` and `spec/examples.test.ts` break every rule of the validators.
-test("every endpoint validates its query, and names the wrong parameter", async () => {
-  const gateway = await useGateway();
-  let tried = 0;
-  for (const operation of OPERATIONS) {
-    const parameter = operation.parameters.findLast((one) => one.in === "query");
-    if (parameter === undefined) continue;
-    tried++;
-    const refused = await refusal(gateway, operation.method, urlWith(operation, parameter.wireName, wrongQuery(parameter)));
-    expect(refused, operation.key).toMatchObject({ status: 400, code: "INVALID_MESSAGE" });
-    expect(refused.paths, operation.key).toContain(`/query/${parameter.wireName}`);
-  }
-  expect(tried).toBeGreaterThan(50);
-});
-
-test("a number in a query is written in decimal digits only", async () => {
-  const gateway = await useGateway();
-  for (const text of ["", "1.5", "1e1", "0x1", " 1", "1 ", "+1", "--1", "1,2", "Infinity", "９", "9".repeat(400)]) {
-    const refused = await refusal(gateway, "GET", `/api/v1/sessions?limit=${encodeURIComponent(text)}`);
-    expect(refused, text).toMatchObject({ status: 400, code: "INVALID_MESSAGE" });
-    expect(refused.paths, text).toContain("/query/limit");
-  }
-});
+import { OPERATIONS, refusal, urlWith } from "./testing/refusals.ts";
 
 test("a required query parameter that is missing is 400 and named; one that nobody knows is passed over", async () => {
   const gateway = await useGateway();
@@ -93,25 +39,6 @@ test("an iteration in a path that is no number above zero is rejected", async ()
     const refused = await refusal(gateway, "GET", `/api/v1/sessions/${sessionId}/files/at/${iteration}?path=a`);
     expect(refused, iteration).toEqual({ status: 400, code: "INVALID_MESSAGE", paths: ["/path/iteration"] });
   }
-});
-
-test("every endpoint validates its body, names the wrong field, and changes nothing", async () => {
-  const gateway = await useGateway({ isPrivate: true });
-  const client = await gateway.connect();
-  const sessionId = await client.createSession();
-  await settle(client);
-  const before = diskState(gateway.dataDir);
-  for (const operation of OPERATIONS) {
-    if (operation.body === null) continue;
-    const url = urlOf(exampleRequest(operation, { sessionId }));
-    const broken = brokenValues(operation.body, FULL_EXAMPLES.get(refName(operation.body.$ref ?? "")));
-    const { name, pointer, value } = broken.at(-1) ?? expect.fail(`The body of ${operation.key} has no rule.`);
-    const { status, code, paths } = await refusal(gateway, operation.method, url, { body: JSON.stringify(value) });
-    expect({ status, code }, `${operation.key} ${pointer} ${name}`).toEqual({ status: 400, code: "INVALID_MESSAGE" });
-    expect(paths, `${operation.key} ${pointer} ${name}`).toContain(`/body${pointer}`);
-  }
-  await settle(client);
-  expect(diskState(gateway.dataDir)).toEqual(before);
 });
 
 test("a body that is no JSON, or no object, is rejected and creates nothing", async () => {

@@ -2,10 +2,12 @@ import { randomUUID } from "node:crypto";
 import { expect, test } from "vitest";
 import { PERMISSIONS_OF } from "../../../generated/gateway/permissions.ts";
 import { GATEWAY } from "../../../spec/test/gateway-model.ts";
+import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { documentedAnswer } from "../../test/endpoints/answer.ts";
 import { ENDPOINTS, endpointNamed, exampleRequest, FIXTURES, urlOf } from "../../test/endpoints/endpoints.ts";
 import type { RequestValues } from "../../test/endpoints/fixture.ts";
 import { shareTenants } from "../../test/endpoints/share-tenants.ts";
+import { TestTenant } from "../../test/endpoints/test-tenant.ts";
 import { ConcordanceCluster } from "../../test/fixtures/concordance-process.ts";
 import { diskState, settle } from "../../test/fixtures/disk-state.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
@@ -35,49 +37,51 @@ test("the id of a request is repeated if it is a proper one, and replaced if it 
   }
 });
 
-test("a header without a bearer token is 401 as a problem", async () => {
+test("without a token, or with a wrong one, every endpoint but those of operations is 401 as a problem", async () => {
   const { gateway } = await tenantFor();
-  const endpoint = endpointNamed("Sessions.list");
-  for (const [headers, code] of [
-    [{}, "UNAUTHENTICATED"],
-    [{ authorization: "Basic YTpi" }, "UNAUTHENTICATED"],
-    [{ authorization: "Bearer" }, "UNAUTHENTICATED"],
-    [{ authorization: "Bearer nonsense" }, "AUTH_FAILED"],
-  ] as const) {
-    const answer = await documentedAnswer(endpoint, await gateway.request("GET", endpoint.path, { headers }));
-    expect(answer.body).toMatchObject({ code, status: 401, type: "about:blank", title: "Unauthorized" });
-    expect(answer.headers.get("www-authenticate")).toBe("Bearer");
+  for (const endpoint of ENDPOINTS) {
+    const { key, method, authenticated } = endpoint;
+    for (const [headers, code] of [
+      [{}, "UNAUTHENTICATED"],
+      [{ authorization: "Basic YTpi" }, "UNAUTHENTICATED"],
+      [{ authorization: "Bearer" }, "UNAUTHENTICATED"],
+      [{ authorization: "Bearer nonsense" }, "AUTH_FAILED"],
+    ] as const) {
+      const answer = await documentedAnswer(endpoint, await gateway.request(method, urlOf(exampleRequest(endpoint)), { headers }));
+      if (!authenticated) {
+        expect(answer.status, key).toBe(endpoint.resource === "FileLinks" ? 403 : 200);
+        continue;
+      }
+      expect(answer.body, key).toMatchObject({ code, status: 401, type: "about:blank", title: "Unauthorized" });
+      expect(answer.headers.get("www-authenticate"), key).toMatch(
+        endpoint.resource === "Mcp" ? /^Bearer .*resource_metadata="/ : /^Bearer$/,
+      );
+    }
   }
 });
 
-test("the spec documents the errors of authentication and permission for every endpoint that has them", () => {
-  const lacking = ENDPOINTS.filter(({ authenticated, permission, forOperators, errors }) => {
-    const codes = [
-      ...(authenticated ? ["UNAUTHENTICATED", "AUTH_FAILED"] : []),
-      ...(permission !== null || forOperators ? ["FORBIDDEN"] : []),
-    ];
-    return codes.some((code) => !errors.includes(code));
-  });
-  expect(lacking.map(({ key }) => key)).toEqual([]);
-});
-
-test("no endpoint that a viewer may call changes anything", async () => {
+test("a viewer gets what the role permits, and 403 for anything else, which changes nothing", async () => {
   // The data folder is compared, so no other tenant and no configuration store may write to it.
   const { addresses } = await ConcordanceCluster.start(1);
   const gateway = await startTestGateway({ withTokens: true, config: { concordance: { addresses, apiKey: "dev" } } });
+  const viewer = new TestTenant(gateway, new ScriptedAgents(), "vic", "acme");
   const client = await gateway.connect("acme~ada");
   const sessionId = await client.createSession();
   await client.request({ type: "manage_members", action: "add", userId: "vic", role: "viewer" }, "member_list");
-  await gateway.connect("acme~vic");
+  await gateway.connect(viewer.token);
   await settle(client);
   const before = diskState(gateway.dataDir);
-  const permitted: readonly (string | null)[] = [null, ...PERMISSIONS_OF.viewer];
-  for (const endpoint of ENDPOINTS) {
-    if (!endpoint.authenticated || endpoint.forOperators || !permitted.includes(endpoint.permission)) continue;
-    const request = exampleRequest(endpoint, { sessionId });
-    const response = await gateway.request(endpoint.method, urlOf(request), { ...request, token: "acme~vic" });
-    // Only the session exists, and its workspace is no repository.
-    expect([200, 202, 400, 404, 409], `${endpoint.key} ${await response.text()}`).toContain(response.status);
+  for (const endpoint of ENDPOINTS.filter(({ authenticated }) => authenticated)) {
+    const { key, method, path, permission, forOperators } = endpoint;
+    const { status, body } = await viewer.send(exampleRequest(endpoint, { sessionId }));
+    const isAllowed = permission === null ? !forOperators : (PERMISSIONS_OF.viewer as readonly string[]).includes(permission);
+    if (!isAllowed) expect(body, key).toMatchObject({ code: "FORBIDDEN", status: 403 });
+    // The workspace is no repository.
+    else if (key.startsWith("SessionChanges.") || key === "SessionBranch.read") expect(body, key).toMatchObject({ code: "INVALID_STATE" });
+    // The example is a notification.
+    else if (key === "Mcp.send") expect(status, key).toBe(202);
+    // Only the session exists, and the example of a body may be incomplete.
+    else expect(method !== "GET" ? [200, 400, 404] : path.includes("{") ? [200, 404] : [200], key).toContain(status);
   }
   await settle(client);
   expect(diskState(gateway.dataDir)).toEqual(before);

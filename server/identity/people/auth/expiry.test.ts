@@ -60,6 +60,19 @@ test("a connection that authenticates again stays for as long as the newest toke
   await settled(forever);
 });
 
+test("a token that ends in a hundred days does not end now", async () => {
+  const inMs = 100 * 86_400_000;
+  const gateway = await start();
+  const client = await gateway.connect(ending(inMs));
+  const stream = await SseClient.open(`${gateway.url}/api/v1/sessions/${await client.createSession()}/events`, bearer(ending(inMs)));
+  await stream.next("session_synced");
+  vi.advanceTimersByTime(1000);
+  // What a timer cannot hold must not make it ring at once, nor when it can hold no more.
+  vi.advanceTimersByTime(2 ** 31);
+  expect(await client.ask({ type: "ping" })).toMatchObject({ type: "pong" });
+  expect(stream.response.closed).toBe(false);
+});
+
 test("a stream of events ends with the token of whoever reads it, and nobody else's does", async () => {
   const gateway = await start();
   const client = await gateway.connect("acme~ada");
