@@ -49,20 +49,20 @@ test("runs that overlap are skipped, queued or allowed", async () => {
   for (const { id } of runs.toReversed()) await acme.until("succeeded", id);
 });
 
-test("all runs continue one session if the automation has its own, until it is archived", async () => {
+test("all runs continue one session if the automation has its own, until it is archived or made private", async () => {
   const acme = await AutomatedGateway.start();
   const { agents } = acme;
   const { id } = await acme.create({ session: "own" });
   const sessions: unknown[] = [];
-  for (let round = 0; round < 3; round++) {
+  for (let round = 0; round < 4; round++) {
     const { id: runId } = await acme.run(id);
     (await agents.next()).complete();
     const { sessionId } = await acme.until("succeeded", runId);
     sessions.push(sessionId);
     if (round === 1) await acme.call("POST", `/api/v1/sessions/${sessionId}/archive`);
+    if (round === 2) await acme.call("PATCH", `/api/v1/sessions/${sessionId}`, { visibility: "private" });
   }
-  expect(sessions[1]).toBe(sessions[0]);
-  expect(sessions[2]).not.toBe(sessions[0]);
+  expect(sessions.map((sessionId) => sessions.indexOf(sessionId))).toEqual([0, 0, 2, 3]);
 });
 
 test("cancelling a run stops its turn, and deleting the automation does, too", async () => {
