@@ -83,8 +83,10 @@ test("who is invited learns of the session and works in it; who is removed loses
   activity.destroy();
 });
 
-test("others learn nothing of the activity, new agent, copy and deletion of a private session", async () => {
+test("others learn nothing of the name, activity, new agent, copy and deletion of a private session", async () => {
   const { agents, pia, eve, sessionId: named, as, exported } = await setUp("private");
+  await eve.request({ type: "watch_sessions" }, "ack");
+  await as("pia", "PATCH", `sessions/${named}`, { name: `All ${SECRET}` });
   const sessionId = await pia.createSession("scripted", { visibility: "private" });
   await pia.join(sessionId);
   const ended = pia.runTurn(sessionId, "Go");
@@ -323,4 +325,22 @@ test("a run does not show the answer from a session that has become private mean
   await as("ada", "PATCH", `sessions/${(await run()).sessionId}`, { visibility: "private" });
   turn.complete();
   await expect.poll(run).toMatchObject({ status: "failed", error: { code: "INVALID_STATE" } });
+});
+
+test("a connection without session:read learns of no session", async () => {
+  const { gateway, pia, ben, as } = await setUp("tenant");
+  await as("ada", "PUT", "roles/chat", { permissions: ["room:read"] });
+  await as("ada", "PATCH", "members/eve", { role: "chat" });
+  const eve = await gateway.connect("acme~eve");
+  const sessionId = await pia.createSession();
+  await ben.next("session_created", ({ session }) => session.id === sessionId);
+  await eve.request({ type: "ping" }, "pong");
+  expect(JSON.stringify(eve.heard)).not.toContain(sessionId);
+});
+
+test("a deleted file is listed only for its uploader and those with file:manage", async () => {
+  const { as, upload } = await setUp("tenant");
+  await as("pia", "DELETE", `files/${await upload("pia", SECRET)}`);
+  const listed = async (user: string) => (await as(user, "GET", "files?deleted=true")).body.items.length;
+  expect(await Promise.all(["pia", "ada", "ben"].map(listed))).toEqual([1, 1, 0]);
 });
