@@ -1,13 +1,20 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { ScriptedAgents, scriptedSettings } from "../agents/testing/scripted-agents.ts";
 import type { Member } from "../core/request/membership.ts";
 import { expectNeedsMember, memberWithout, outcomeOf, pass, stub } from "../core/request/testing/access-checks.ts";
+import { openTestStorage, registerSession } from "../core/storage/testing/test-storage.ts";
 import { AccessTenant, type ApiRequest } from "../test/fixtures/access-tenant.ts";
 import { RawClient } from "../transports/acp/testing/raw-client.ts";
 import { backgroundSessions } from "./api/background/background-sessions.ts";
+import { runJobTurn } from "./api/background/job-turn.ts";
+import { SessionList } from "./directory/session-list.ts";
 import { leaversModule } from "./leavers-module.ts";
+import { Broadcaster } from "./log/broadcaster.ts";
 import { TenantMcpServers } from "./mcp/tenant-mcp-servers.ts";
 import { EffectRunner } from "./runtime/effect-runner.ts";
+import { listSessions, markPrepared, preparedSessionId } from "./session-store.ts";
+import { REQUESTER } from "./testing/job-access.ts";
+import { NO_HOOKS, openTestSessions } from "./testing/test-sessions.ts";
 
 test("only its creator directs a session with a personal key, on every interface", async () => {
   const agents = new ScriptedAgents(["TOKEN"]);
@@ -149,4 +156,62 @@ test.each([
   );
   await jobs[0]?.run({ userId: "bob" }, stub({ tenantId: "acme" }));
   expect(stopped).toEqual(expected);
+});
+
+test.each(["role", "membership", "API key", "session"])("a job approves nothing more once its member has lost the %s", async (lost) => {
+  const { session, storage, agents, accept, published } = await openTestSessions();
+  const broadcaster = new Broadcaster();
+  vi.spyOn(published, "push").mockImplementation((...committed) => {
+    broadcaster.publish(committed);
+    return 0;
+  });
+  let isLost = false;
+  const lacks = (what: string) => isLost && what === lost;
+  const current = async () => (lacks("membership") ? null : lacks("role") ? memberWithout("session:write") : memberWithout());
+  const apiKeys = { permissionsOf: async () => (lacks("API key") ? [] : ["session:write"]) };
+  const { turnId, begin } = await accept("bob");
+  const sessions = { broadcaster, turns: { acceptTurn: async () => ({ turnId }) } };
+  const waiting = Promise.withResolvers<void>();
+  const result = runJobTurn(stub({ storage, sessions, members: { current }, apiKeys }), {
+    call: stub({ session, membership: memberWithout(), replied: begin }),
+    requester: REQUESTER,
+    id: "job.1",
+    prompt: async () => ({ text: "Go" }),
+    permissions: "allow",
+    isStopped: async () => false,
+    onWaiting: async (isWaiting) => isWaiting && waiting.resolve(),
+    signal: AbortSignal.any([]),
+  });
+  const turn = await agents.next();
+  const ask = () => turn.output.requestPermission({ title: "Run", options: [{ optionId: "yes", name: "Allow", kind: "allow_once" }] });
+  expect(await ask()).toMatchObject({ optionId: "yes" });
+  isLost = true;
+  if (lost === "session") session.record.visibility = "private";
+  const second = ask();
+  expect(await Promise.race([second, waiting.promise.then(() => "waiting")])).toBe("waiting");
+  const [requestId = ""] = session.state.requests.keys();
+  await session.turn.answer(requestId, { dismissed: true }, "ada");
+  expect(await second).toMatchObject({ dismissed: true });
+  turn.complete();
+  await result;
+});
+
+test("a list omits a session that has become private since its row was written", async () => {
+  const { storage } = await openTestStorage();
+  const record = await registerSession(storage);
+  const loaded = async () => ({ record: { ...record, visibility: "private" }, log: { whenPersisted: async () => undefined } });
+  const list = new SessionList(storage, stub({ loaded, recovery: { withoutAgent: async () => [] } }), NO_HOOKS);
+  const listedFor = async (userId: string) =>
+    (await list.page({ tenantId: "acme", userId }, { limit: 10, includeArchived: false })).sessions.map(({ id }) => id);
+  expect([await listedFor("bob"), await listedFor("ada")]).toEqual([[], [record.id]]);
+});
+
+test("a prepared session is found only for its creator, and others do not list it", async () => {
+  const { storage } = await openTestStorage();
+  const [prepared, created] = [await registerSession(storage), await registerSession(storage)];
+  const preparedFor = (userId: string) => preparedSessionId(storage, "acme", userId);
+  expect(await preparedFor("ada")).toBeNull();
+  await storage.transact({ kind: "registry", tenantId: "acme" }, [markPrepared(prepared.id, 0)]);
+  expect([await preparedFor("bob"), await preparedFor("ada")]).toEqual([null, prepared.id]);
+  expect(await listSessions(storage, "acme", stub({ userId: "bob", search: "", limit: 10 }))).toMatchObject([{ id: created.id }]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { scriptedSettings } from "../../agents/testing/scripted-agents.ts";
+import { ScriptedAgents, scriptedSettings } from "../../agents/testing/scripted-agents.ts";
 import type { Member } from "../../core/request/membership.ts";
 import { expectNeedsMember, memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
 import type { Statement } from "../../core/storage/requests.ts";
@@ -143,4 +143,46 @@ test("only those with automation:read learn of runs", async () => {
   await ada.next("automation_run");
   await bob.request({ type: "ping" }, "pong");
   expect(JSON.stringify(bob.heard)).not.toContain(id);
+});
+
+test("the policy of a running turn approves nothing more once the creator has lost session:write", async () => {
+  const agents = new ScriptedAgents();
+  const tenant = await AccessTenant.open({ catalogue: agents.catalogue });
+  const automation = { ...HOOKED, agentType: "scripted", prompt: "Go", policy: { permissions: "allow" } };
+  const { id } = await tenant.ok("bob", "POST automations", automation);
+  await tenant.ok("bob", `POST automations/${id}/run`);
+  const turn = await agents.next();
+  const ask = () => turn.output.requestPermission({ title: "Run", options: [{ optionId: "yes", name: "Allow", kind: "allow_once" }] });
+  expect(await ask()).toMatchObject({ optionId: "yes" });
+  const [{ id: sessionId }] = (await tenant.ok("ada", "GET sessions")).items;
+  const ada = await tenant.gateway.connect("acme~ada");
+  await ada.join(sessionId);
+  await tenant.limitBob("session:write");
+  const second = ask();
+  const { requestId } = await ada.next("permission_requested");
+  await tenant.ok("ada", `GET sessions/${sessionId}/events`);
+  await tenant.ok("ada", `POST sessions/${sessionId}/answers`, { requestId, dismissed: true });
+  expect(await second).toMatchObject({ dismissed: true });
+  turn.complete();
+});
+
+test("the event of a run has the address of its actor only if the creator may read the audit", async () => {
+  const agents = new ScriptedAgents();
+  const tenant = await AccessTenant.open({ catalogue: agents.catalogue });
+  const triggers = [{ type: "event", types: ["session.created"] }];
+  await tenant.ok("bob", "POST automations", {
+    name: "Watch",
+    agentType: "scripted",
+    prompt: "{{event.actor}} {{event.address}}",
+    triggers,
+  });
+  const nextPrompt = async () => {
+    await tenant.ok("eve", "POST sessions", { agentType: "echo" });
+    const turn = await agents.next();
+    turn.complete();
+    return turn.input.text.trim();
+  };
+  expect(await nextPrompt()).toBe("user:eve 127.0.0.1");
+  await tenant.limitBob("audit:read");
+  expect(await nextPrompt()).toBe("user:eve");
 });

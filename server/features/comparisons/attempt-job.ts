@@ -141,6 +141,7 @@ async function runAttemptTurn(parts: ComparisonParts, { call, input, task, attem
   const { store } = parts;
   const { end: _end, ...fields } = await runJobTurn(parts, {
     call,
+    requester: attempt.step.requester,
     id: `${input.comparisonId}.${input.round}`,
     async prompt() {
       const attachments = attempt.step.kind === "task" ? await store.attachments(input) : [];

@@ -136,6 +136,7 @@ async function runFix(parts: ReviewParts, author: SessionRuntime, step: Step, si
   if (review?.step !== step.step) return;
   const { state, error, usage, end } = await runJobTurn(parts, {
     call: await memberCall(parts, author, review.requester, step.reviewId),
+    requester: review.requester,
     id: `${review.id}.${step.step}`,
     prompt: async (isRepeated) => {
       if (review.prompt !== undefined) return { text: review.prompt };

@@ -63,6 +63,7 @@ export async function askReviewer(
     const turn = await runJobTurn(parts, {
       ...{ usage, signal, permissions: review.permissions, maxCost: review.allowance.cost },
       call: await memberCall(parts, reviewer, review.requester, key.reviewId),
+      requester: review.requester,
       id: `${review.id}.${key.step}.${correction}`,
       prompt: async () => ({ text }),
       isStopped: async () => !(await store.isAt(key)),

@@ -1,7 +1,7 @@
 import { type JobDefinition, JobError, LaterError } from "../../core/jobs/job.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Queue } from "../../core/util/queues.ts";
-import { memberCall } from "../../sessions/api/background/member-call.ts";
+import { memberCall, nullIfDenied } from "../../sessions/api/background/member-call.ts";
 import type { SessionsService } from "../../sessions/api/sessions-service.ts";
 import type { OwnerCalls } from "../../sessions/directory/owner-calls.ts";
 import { unlessDeleted } from "../../sessions/errors.ts";
@@ -9,7 +9,7 @@ import { hasOtherTurns, hasTurn, upToDateQuery } from "../../sessions/history/hi
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { isOpenTurn, openTurnsOf } from "../../sessions/runtime/stop-turns.ts";
 import { CALL_JOB, type StoredCall } from "./stored-call.ts";
-import { isOutcome, nullIfDenied, TurnCall, type TurnCallOptions } from "./turn-call.ts";
+import { isOutcome, TurnCall, type TurnCallOptions } from "./turn-call.ts";
 
 export interface CallJobOptions extends TurnCallOptions {
   readonly owners: Pick<OwnerCalls, "define" | "whileOwned">;

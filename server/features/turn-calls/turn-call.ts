@@ -110,13 +110,11 @@ export class TurnCall {
 
   /** Answers the open requests of the current turn, as far as the policy does. @throws GatewayError if the turn was withdrawn */
   async #react(): Promise<void> {
-    const { withdrawn, requests } = this.#session.state;
+    const { withdrawn } = this.#session.state;
     const now = this.#options.now();
     // The log gets the end of a withdrawn turn only after the running turn.
     if (withdrawn.some(({ turnId }) => turnId === this.#turnId)) throw this.#stoppedAt(now);
-    if (requests.size === 0 || now >= this.#deadline) return;
-    const call = await this.#asCaller().catch(nullIfDenied);
-    if (call !== null) answerRequests(call, this.#turnId, this.#call);
+    if (now < this.#deadline) await answerRequests(this.#session, this.#turnId, this.#call, () => this.#asCaller());
   }
 
   /** Returns a call in the name of the caller. @throws GatewayError if the member or their API key has lost access */
@@ -138,12 +136,6 @@ export class TurnCall {
 /** Whether an error is the end of a call. It then has the result so far. */
 export function isOutcome(error: unknown): boolean {
   return error instanceof GatewayError && error.data.turn !== undefined;
-}
-
-/** Returns null for the error of a caller who has lost access to a session. @throws any other error */
-export function nullIfDenied(error: unknown): null {
-  if (error instanceof GatewayError && (error.code === "FORBIDDEN" || error.code === "SESSION_NOT_FOUND")) return null;
-  throw error;
 }
 
 /** Clients take `SHUTTING_DOWN` to mean that nothing has run, and would repeat the request. */

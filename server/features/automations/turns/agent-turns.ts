@@ -6,7 +6,6 @@ import { requirePermission } from "../../../core/request/authorize.ts";
 import { Call } from "../../../core/request/call.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { type Peer, Unreachable } from "../../../core/util/gateways.ts";
-import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
 import { type BackgroundSessions, nullIfDeleted, requireMember } from "../../../sessions/api/background/background-sessions.ts";
 import type { AgentTurnResult } from "../../../sessions/api/background/turn-outcome.ts";
 import { needsRestart } from "../../../sessions/api/background/turn-outcome.ts";
@@ -124,7 +123,6 @@ export class AgentTurns {
 
 interface RemoteTurnsOptions extends LocalTurnOptions, Pick<ModuleContext, "gateways"> {
   readonly owners: Pick<OwnerCalls, "serve">;
-  readonly members: Pick<MemberDirectory, "current">;
 }
 
 /** A turn as it is sent to the owner of its session. */

@@ -1,12 +1,12 @@
 import type { SessionRestrictions, SettingValues } from "../../../../generated/gateway/types.ts";
 import { toMicros } from "../../../billing/credits.ts";
 import { LaterError } from "../../../core/jobs/job.ts";
-import type { ModuleContext } from "../../../core/modules/module.ts";
 import { Call } from "../../../core/request/call.ts";
 import type { Member } from "../../../core/request/membership.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { currentSettings } from "../../../sessions/agent/settings/chosen-settings.ts";
+import { type MemberCallParts, requireWriter } from "../../../sessions/api/background/member-call.ts";
 import type { RequestPolicy } from "../../../sessions/api/background/request-policy.ts";
 import { type AgentTurnResult, turnOutcome } from "../../../sessions/api/background/turn-outcome.ts";
 import { runSupervised, type SupervisorParts } from "../../../sessions/api/background/turn-supervisor.ts";
@@ -18,7 +18,7 @@ import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.t
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import { readFailedPush } from "../../repositories/remotes/session-pushes.ts";
 
-export type LocalTurnOptions = SupervisorParts & Pick<ModuleContext, "logger">;
+export type LocalTurnOptions = SupervisorParts & Pick<MemberCallParts, "members" | "logger">;
 
 /** Permissions and settings of the agent for a turn. */
 export interface AgentTerms {
@@ -76,6 +76,7 @@ export async function runLocalTurn(options: LocalTurnOptions, session: SessionRu
       await storage.transact({ kind: "registry", tenantId: membership.tenantId }, [statement]);
     },
     policy: terms?.requests,
+    currentCall: () => requireWriter(options.members, session, membership.userId).then(() => call),
     maxCost: maxCost === null ? Number.POSITIVE_INFINITY : toMicros(maxCost),
     stop: signal,
     interrupted: later.signal,

@@ -2,19 +2,22 @@ import type { NewTurn, TurnUsage } from "../../../../generated/gateway/types.ts"
 import { toMicros } from "../../../billing/credits.ts";
 import { readTurnDuration, type TurnEnd, upToDateQuery } from "../../history/history.ts";
 import type { SessionCall } from "../../session-call.ts";
+import { type MemberCallParts, memberCall, type Requester } from "./member-call.ts";
 import { answerByPolicy, type RequestPolicy } from "./request-policy.ts";
 import { type AgentTurnResult, addUsage, needsRestart, turnOutcome } from "./turn-outcome.ts";
 import { findTurn, runSupervised, type SupervisorParts } from "./turn-supervisor.ts";
 
 const CLIENT_TURN_ID = /^[0-9a-f-]{36}(\.\d+){2,}$/;
 
-interface JobTurnParts extends Pick<SupervisorParts, "storage"> {
+interface JobTurnParts extends Pick<SupervisorParts, "storage">, MemberCallParts {
   readonly sessions: Omit<SupervisorParts, "storage">;
 }
 
 /** A turn that a comparison or a review runs for a member. */
 export interface JobTurn {
   readonly call: SessionCall;
+  /** Origin of `call`. Its access is checked again before each answer to a request of the agent. */
+  readonly requester: Requester;
   /** ID of the comparison or review, followed by `.NUMBER` at least once. It is the prefix of the `clientTurnId`. */
   readonly id: string;
   /** Called only if the turn has not been accepted yet. @param isRepeated whether a restart has ended an earlier start */
@@ -68,7 +71,8 @@ export async function runJobTurn(parts: JobTurnParts, turn: JobTurn): Promise<Jo
   }
 }
 
-async function runOnce({ storage, sessions }: JobTurnParts, turn: JobTurn, start: number, maxCost: number): Promise<TurnEnd | null> {
+async function runOnce(parts: JobTurnParts, turn: JobTurn, start: number, maxCost: number): Promise<TurnEnd | null> {
+  const { storage, sessions } = parts;
   const { call, permissions, isStopped, signal: interrupted } = turn;
   const { session } = call;
   const clientTurnId = `${turn.id}.${start}`;
@@ -78,6 +82,8 @@ async function runOnce({ storage, sessions }: JobTurnParts, turn: JobTurn, start
   const warn = (error: unknown) => call.logger.warn({ sessionId: session.record.id, error }, "following the turn of a job failed");
   const onChange = () =>
     void turn.onWaiting?.([...session.state.requests.values()].some((request) => answerByPolicy(request, policy) === null)).catch(warn);
-  return (await runSupervised({ ...sessions, storage }, call, { clientTurnId, prompt, policy, maxCost, isStopped, interrupted, onChange }))
-    .end;
+  const onUnanswered = () => void (session.state.requests.size > 0 && turn.onWaiting?.(true).catch(warn));
+  const currentCall = () => memberCall(parts, session, turn.requester, turn.id);
+  const supervised = { clientTurnId, prompt, policy, currentCall, maxCost, isStopped, interrupted, onChange, onUnanswered };
+  return (await runSupervised({ ...sessions, storage }, call, supervised)).end;
 }

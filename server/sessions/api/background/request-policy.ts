@@ -1,8 +1,10 @@
 import type { TurnRequest } from "../../../../generated/gateway/types.ts";
 import type { RequestAnswer } from "../../../agents/runtime/turn-outcome.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import type { SessionRuntime } from "../../runtime/session-runtime.ts";
 import type { SessionCall } from "../../session-call.ts";
 import type { OpenRequest } from "../../state/session-state.ts";
+import { nullIfDenied } from "./member-call.ts";
 
 export type RequestPolicy = Required<Pick<TurnRequest, "permissions" | "questions">>;
 
@@ -18,16 +20,33 @@ export function answerByPolicy(request: OpenRequest, { permissions, questions }:
   return option === undefined ? DISMISSED : { dismissed: false, optionId: option.optionId };
 }
 
-/** Answers the open requests of a turn in the name of the caller, as far as the policy does. */
-export function answerRequests(call: SessionCall, turnId: string, policy: RequestPolicy): void {
-  const { session, membership } = call;
-  for (const request of session.state.requests.values()) {
+/** Returns a call in the name of the member for whom a turn runs. @throws GatewayError if they or their API key have lost access */
+export type CurrentCall = () => Promise<SessionCall>;
+
+/**
+ * Answers the open requests of a turn in the name of its member, as far as the policy does. Returns false if the member has lost access:
+ * the requests then stay open for somebody else.
+ */
+export async function answerRequests(
+  session: SessionRuntime,
+  turnId: string,
+  policy: RequestPolicy,
+  currentCall: CurrentCall,
+): Promise<boolean> {
+  // A request that arrives during the check of access needs its own check.
+  const answers = [...session.state.requests.values()].flatMap((request) => {
     const answer = request.turnId === turnId ? answerByPolicy(request, policy) : null;
-    if (answer === null) continue;
-    session.turn.answer(request.requestId, { ...answer, byPolicy: true }, membership.userId).catch((error: unknown) => {
+    return answer === null ? [] : [{ requestId: request.requestId, answer }];
+  });
+  if (answers.length === 0) return true;
+  const call = await currentCall().catch(nullIfDenied);
+  if (call === null) return false;
+  for (const { requestId, answer } of answers) {
+    session.turn.answer(requestId, { ...answer, byPolicy: true }, call.membership.userId).catch((error: unknown) => {
       // It was answered already, or waits for somebody who may approve.
       const isExpected = error instanceof GatewayError && ["QUESTION_NOT_FOUND", "FORBIDDEN"].includes(error.code);
       if (!isExpected) call.logger.warn({ sessionId: session.record.id, error }, "answering a request by policy failed");
     });
   }
+  return true;
 }

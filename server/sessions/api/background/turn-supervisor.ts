@@ -12,7 +12,7 @@ import type { SessionRuntime } from "../../runtime/session-runtime.ts";
 import { isOpenTurn, stopTurn } from "../../runtime/stop-turns.ts";
 import type { SessionCall } from "../../session-call.ts";
 import type { TurnsService } from "../turns-service.ts";
-import { answerRequests, type RequestPolicy } from "./request-policy.ts";
+import { answerRequests, type CurrentCall, type RequestPolicy } from "./request-policy.ts";
 
 const OF_INTEREST = /^\{"type":"(?:turn_complete|turn_stopped|turn_error|usage\.updated)"/;
 const CHANGE = /^\{"type":"(?:permission_requested|question_requested|approval_resolved|question_answered|queue\.updated)"/;
@@ -50,6 +50,10 @@ interface SupervisedTurn extends Pick<Supervision, "interrupted" | "onSpent">, P
   readonly isStopped?: () => Promise<boolean>;
   /** Undefined if people answer all requests. */
   readonly policy: RequestPolicy | undefined;
+  /** Called before each answer by the policy. */
+  readonly currentCall: CurrentCall;
+  /** Called if requests that the policy would answer stay open, because the check of access has failed. */
+  readonly onUnanswered?: () => void;
   /** Millionths of a credit beyond which the turn is stopped. */
   readonly maxCost: number;
 }
@@ -173,6 +177,10 @@ export async function runSupervised(
   const { clientTurnId, policy, interrupted, onAccepted } = turn;
   const [overspent, stopped] = [new AbortController(), new AbortController()];
   const supervisor = new TurnSupervisor(parts, call.session);
+  const warn = (error: unknown) => call.logger.warn({ sessionId: call.session.record.id, error }, "checking access for a policy failed");
+  const answer = async (turnId: string) => {
+    if (policy && !(await answerRequests(call.session, turnId, policy, turn.currentCall).catch(warn))) turn.onUnanswered?.();
+  };
   try {
     const earlier = await findTurn(parts.storage, call.session, clientTurnId);
     interrupted.throwIfAborted();
@@ -188,7 +196,7 @@ export async function runSupervised(
         if (toMicros(credits) > turn.maxCost) overspent.abort();
       },
       onChange() {
-        if (policy !== undefined) answerRequests(call, turnId, policy);
+        void answer(turnId);
         turn.onChange?.();
       },
     });
