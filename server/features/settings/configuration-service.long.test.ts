@@ -179,27 +179,6 @@ test("what is not there, not allowed or not the caller's is rejected as such", a
   expect(await refusal(service.delete(own, owner))).toMatchObject({ code: "INVALID_MESSAGE" });
 });
 
-test("an entry is gone at its time, from memory too, wherever it was written", async () => {
-  let clock = Date.now();
-  const { service } = await testConfiguration(store.addresses, () => clock);
-  const { service: other } = await testConfiguration(store.addresses);
-  const caller = newCaller();
-  const expiresAt = Date.now() + 3_600_000;
-  await service.set({ ...THEME, value: 1, expiresAt }, caller);
-  expect(await service.get(THEME, caller)).toMatchObject({ value: 1 });
-  clock = expiresAt - 1;
-  expect(await service.get(THEME, caller)).toMatchObject({ value: 1 });
-  clock = expiresAt;
-  expect(await refusal(service.get(THEME, caller))).toMatchObject({ code: "NOT_FOUND" });
-  clock = expiresAt - 1;
-  await other.set({ ...THEME, value: 2, expiresAt: expiresAt + 10 }, caller);
-  await until("it is known", async () => (await service.get(THEME, caller)).version === 2);
-  clock = expiresAt + 10;
-  expect(await refusal(service.get(THEME, caller))).toMatchObject({ code: "NOT_FOUND" });
-  await service.set({ ...THEME, value: 3, expiresAt: 1 }, caller);
-  await until("it is gone", async () => (await refusal(service.get(THEME, caller))).code === "NOT_FOUND");
-});
-
 test("keys and values are taken up to their limits by the store, too, and rejected one above", async () => {
   const { service } = await started();
   const caller = newCaller();

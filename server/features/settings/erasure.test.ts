@@ -1,10 +1,11 @@
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { ConcordanceClient, ConcordanceError } from "#concordance-client";
+import { until } from "../../test/fixtures/concordance-process.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { eraseUser } from "./devices/erase-user.ts";
 import { useSharedStore } from "./testing/shared-store.ts";
-import { testCaller, testConfiguration } from "./testing/test-configuration.ts";
+import { refusal, testCaller, testConfiguration } from "./testing/test-configuration.ts";
 
 const THEME = { scope: "user", key: "theme" } as const;
 
@@ -37,4 +38,25 @@ test("an erasure and a purge work on a store that does not list namespaces", asy
   expect(await counts()).toEqual([0, 1, 1]);
   await configs.purge(store.tenantId, join(await temporaryFolder(), "backup"));
   expect(await counts()).toEqual([0, 0, 1]);
+});
+
+test("an entry is gone at its time, from memory too, wherever it was written", async () => {
+  let clock = Date.now();
+  const { service } = await testConfiguration(store.addresses, () => clock);
+  const { service: other } = await testConfiguration(store.addresses);
+  const caller = newCaller();
+  const expiresAt = Date.now() + 3_600_000;
+  await service.set({ ...THEME, value: 1, expiresAt }, caller);
+  expect(await service.get(THEME, caller)).toMatchObject({ value: 1 });
+  clock = expiresAt - 1;
+  expect(await service.get(THEME, caller)).toMatchObject({ value: 1 });
+  clock = expiresAt;
+  expect(await refusal(service.get(THEME, caller))).toMatchObject({ code: "NOT_FOUND" });
+  clock = expiresAt - 1;
+  await other.set({ ...THEME, value: 2, expiresAt: expiresAt + 10 }, caller);
+  await until("it is known", async () => (await service.get(THEME, caller)).version === 2);
+  clock = expiresAt + 10;
+  expect(await refusal(service.get(THEME, caller))).toMatchObject({ code: "NOT_FOUND" });
+  await service.set({ ...THEME, value: 3, expiresAt: 1 }, caller);
+  await until("it is gone", async () => (await refusal(service.get(THEME, caller))).code === "NOT_FOUND");
 });

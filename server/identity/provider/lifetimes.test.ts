@@ -1,14 +1,18 @@
 import { cp } from "node:fs/promises";
 import { join } from "node:path";
+import { getMigrations } from "better-auth/db/migration";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { stub } from "../../core/request/testing/access-checks.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { createRecovery, prepareReset } from "./account-recovery.ts";
+import { createAuth } from "./auth.ts";
 import { IdentityDatabase } from "./database.ts";
 import { checkSignIn, enterTenant, findSignIn } from "./endpoints.ts";
 import { RefreshTokens } from "./refresh-tokens.ts";
+import { SignInEvents } from "./sign-in-events.ts";
 import { endAgedSessions } from "./sso/directories.ts";
 import { isWithinAge } from "./sso/sso-claims.ts";
+import { SsoRegistry } from "./sso/sso-registry.ts";
 import { SqliteStore } from "./store/sqlite-store.ts";
 
 const NOW = Date.UTC(2030, 0, 1);
@@ -91,4 +95,69 @@ test("a sign-in can allow an application for 15 minutes", async () => {
   const session = { user: {}, session: { createdAt: new Date(NOW) } };
   const check = () => checkSignIn(stub({ path: "/applications/allow", context: { session } }), stub({}));
   expect([await after(15 * MINUTE, check), await after(15 * MINUTE + 1, check)]).toEqual([undefined, "STEP_UP_REQUIRED"]);
+});
+
+/** Starts the library without accounts, at `NOW`. Returns a function that posts to it at a time after `NOW`, as one browser. */
+async function openAuth() {
+  vi.useFakeTimers({ toFake: ["Date"], now: NOW });
+  const store = new SqliteStore(":memory:");
+  onTestFinished(() => store.close());
+  const answers: Record<string, unknown> = { "invited-address": null, "sign-in-rules": { isAllowed: true, maxAgeMs: null } };
+  const gateway = stub({ ask: async (question: string) => (question in answers ? answers[question] : true), send: () => undefined });
+  const publicUrl = "http://localhost";
+  const auth = createAuth({
+    settings: stub({ publicUrl, smtpUrl: null, isOpen: false, providerNetworks: [] }),
+    secrets: [{ version: 1, value: "k3Vq8ZpL1xW7nR4tY9bC2mH6sD0fJ5gAuE" }],
+    database: new IdentityDatabase(store),
+    refreshTokens: new RefreshTokens(store),
+    companies: new SsoRegistry(store, gateway, []),
+    events: new SignInEvents(store, gateway, (error) => expect.unreachable(String(error))),
+    gateway,
+    onProblem: () => undefined,
+  });
+  await (await getMigrations(auth.options)).runMigrations();
+  await store.finish();
+  const cookies: string[] = [];
+  return async (ms: number, path: string, body?: object) => {
+    vi.setSystemTime(NOW + ms);
+    const headers = { "content-type": "application/json", origin: publicUrl, cookie: cookies.map((line) => line.split(";")[0]).join("; ") };
+    const request = new Request(`${publicUrl}/auth/${path}`, { headers, ...(body && { method: "POST", body: JSON.stringify(body) }) });
+    const response = await auth.handler(request);
+    cookies.push(...response.headers.getSetCookie());
+    return { body: (await response.json()) as Record<string, string>, cookies: response.headers.getSetCookie() };
+  };
+}
+
+const DEVICE = { client_id: "diminuendo-cli", grant_type: "urn:ietf:params:oauth:grant-type:device_code" };
+const INVITATION = { token: `acme.${"a".repeat(43)}` };
+
+test("a device code works for 30 minutes", async () => {
+  const send = await openAuth();
+  const errorAfter = async (ms: number) => {
+    const { device_code } = (await send(0, "device/code", DEVICE)).body;
+    return (await send(ms, "device/token", { ...DEVICE, device_code })).body["error"];
+  };
+  expect([await errorAfter(30 * MINUTE), await errorAfter(30 * MINUTE + 1)]).toEqual(["authorization_pending", "expired_token"]);
+});
+
+test("a browser keeps the cookie of an invitation for exactly an hour", async () => {
+  const send = await openAuth();
+  expect((await send(0, "invitation", INVITATION)).cookies).toEqual([expect.stringMatching(/^diminuendo\.invitation=.*; Max-Age=3600;/)]);
+});
+
+test("the sign-in of a command line ends after 30 days, and use extends only that of the browser", async () => {
+  const send = await openAuth();
+  await send(0, "invitation", INVITATION);
+  await send(0, "sign-up/email", { name: "Ada", email: "ada@example.com", password: "plum-anchor-violin-47" });
+  const { device_code, user_code } = (await send(0, "device/code", DEVICE)).body;
+  await send(0, `device?user_code=${user_code}`);
+  await send(0, "device/approve", { userCode: user_code });
+  let refreshToken = (await send(0, "device/token", { ...DEVICE, device_code })).body["refresh_token"];
+  for (const ms of [29 * DAY, 30 * DAY]) {
+    expect((await send(ms, "access-token", { tenantId: "acme" })).body).toHaveProperty("accessToken");
+    refreshToken = (await send(ms, "access-token", { tenantId: "acme", refreshToken })).body["refreshToken"];
+    expect(refreshToken).toBeDefined();
+  }
+  expect((await send(30 * DAY + 1, "access-token", { tenantId: "acme", refreshToken })).body).toMatchObject({ code: "NOT_SIGNED_IN" });
+  expect((await send(31 * DAY, "access-token", { tenantId: "acme" })).body).toHaveProperty("accessToken");
 });

@@ -31,7 +31,7 @@ export const ORIGIN_FIELDS = {
   authTime: { type: "date", required: false, input: false },
 } as const;
 
-/** Lifetime of a session that is not used, in seconds. */
+/** Lifetime of a session, in seconds. Use extends that of a browser or an application, but not that of a command line. */
 export const SESSION_S = 30 * 86_400;
 /** Age that a sign-in at the provider may have if a person confirms who they are, in seconds. Some providers mishandle 0. */
 const CONFIRMING_S = 60;
