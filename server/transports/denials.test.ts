@@ -1,5 +1,8 @@
 import { expect, test } from "vitest";
+import { memberWithout, outcomeOf, pass, stub } from "../core/request/testing/access-checks.ts";
 import { AccessTenant } from "../test/fixtures/access-tenant.ts";
+import { AcpAdmission } from "./acp/acp-admission.ts";
+import { AcpSession } from "./acp/acp-session.ts";
 import { RawClient } from "./acp/testing/raw-client.ts";
 import { HttpClient } from "./acp/transport/testing/http-client.ts";
 
@@ -42,4 +45,30 @@ test("a connection to /acp over HTTP is unknown to other users, tenants and cred
     statuses.push((await client.send({ id: 1, method: "session/list", params: {} })).status);
   }
   expect(statuses).toEqual([404, 404, 404, 202]);
+});
+
+test("an editor does not follow a session that has become private since its request", async () => {
+  const openAs = (userId: string) => {
+    const session = { record: { id: "session", createdBy: "ada", visibility: "tenant" }, snapshot: pass };
+    const broadcaster = { leaveLog: () => undefined };
+    const opened = new AcpSession(
+      stub({ session, broadcaster, member: { userId }, client: { offers: () => false, belongsTo: () => true } }),
+    );
+    session.record.visibility = "private";
+    return outcomeOf(() => opened.open(stub({})));
+  };
+  expect([await openAs("bob"), await openAs("ada")]).toEqual([expect.stringMatching(/^SESSION_NOT_FOUND/), "passed"]);
+});
+
+test("an editor that authenticates again without session:read leaves its tenant and its sessions", () => {
+  const ignore = () => undefined;
+  const steps: string[] = [];
+  const broadcaster = { joinTenant: () => steps.push("joined"), leaveTenant: () => steps.push("left") };
+  const access = { hold: ignore, release: ignore };
+  const admission = new AcpAdmission(stub({ broadcaster, access, configuration: { leave: ignore }, now: Date.now }));
+  const connection = stub({ membership: null, leaveAll: () => steps.push("left sessions") });
+  admission.add(connection, stub({ membership: memberWithout() }));
+  expect(steps).toEqual(["joined"]);
+  admission.admit(connection, stub({ membership: memberWithout("session:read") }));
+  expect(steps).toEqual(["joined", "left", "left sessions"]);
 });

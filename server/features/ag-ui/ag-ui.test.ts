@@ -194,3 +194,48 @@ test("a viewer follows a session but cannot run it, and another tenant does not 
   expect(await post({}, "acme~vic")).toMatchObject({ code: "FORBIDDEN" });
   expect(await post({}, "other~eve")).toMatchObject({ code: "SESSION_NOT_FOUND" });
 });
+
+test("the page of another member follows a call, and is not asked to run it", async () => {
+  const agents = new ScriptedAgents();
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
+  const ada = new TestPage(httpAgent(() => gateway, "/api/v1/ag-ui?agentType=scripted&visibility=tenant"));
+  const running = ada.say("Open");
+  const turn = await agents.next();
+  turn.output.emit({ type: "tool_call", toolCallId: "c", toolName: "openOrder", input: {} });
+  const answer = turn.output.ask({ question: "Result?", toolCallId: "c" });
+  await running;
+  const bob = new TestPage(httpAgent(() => gateway, `/api/v1/sessions/${ada.sessionId}/ag-ui`, "acme~bob"));
+  bob.agent.setMessages(ada.agent.messages);
+  bob.addResult("of Bob");
+  const following = bob.run();
+  await expect.poll(() => bob.sessionId).toBeDefined();
+  ada.addResult("of Ada");
+  const resumed = ada.run();
+  expect(await answer).toMatchObject({ answers: { result: "of Ada" } });
+  turn.complete();
+  await Promise.all([resumed, following]);
+  expect(bob.events.at(-1)).toMatchObject({ result: { stopReason: "end_turn" } });
+});
+
+test("a late result of a front-end tool starts a turn only for the member whose turn has called it", async () => {
+  const { agents, gateway, client, sessionId } = await setUp();
+  const pageOf = (token: string) => new TestPage(httpAgent(() => gateway, `/api/v1/sessions/${sessionId}/ag-ui`, token));
+  const [ada, bob] = [pageOf(ADA), pageOf("acme~bob")];
+  const running = ada.say("Open");
+  const turn = await agents.next();
+  turn.output.emit({ type: "tool_call", toolCallId: "c", toolName: "openOrder", input: {} });
+  void turn.output.ask({ question: "Result?", toolCallId: "c" });
+  await running;
+  turn.complete();
+  await client.next("turn_complete");
+  bob.agent.setMessages(ada.agent.messages);
+  bob.addResult("of Bob");
+  const started = agents.next();
+  expect(await Promise.race([started, bob.run().then(() => "no turn")])).toBe("no turn");
+  ada.addResult("of Ada");
+  const resumed = ada.run();
+  const next = await started;
+  expect(next.input.text).toContain("returned the result of your last tool call");
+  next.complete();
+  await resumed;
+});

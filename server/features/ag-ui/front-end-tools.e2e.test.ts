@@ -1,7 +1,5 @@
 import { expect, test } from "vitest";
 import { callStep, modelSession } from "../../agents/model/testing/model-session.ts";
-import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
-import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { httpAgent, TestPage } from "./testing/test-page.ts";
 
 const OPEN = { name: "openOrder", description: "Shows an order", parameters: { type: "object", properties: { id: { type: "string" } } } };
@@ -46,26 +44,4 @@ test("a model receives the results of a page's tools: at once, with the next pro
   expect((await page.run(showing("G"))).slice(-2)).toEqual(["tool: late", "assistant: Done."]);
   expect(received()).toContain("tool:\\nlate");
   expect(page.shown().filter((line) => line.startsWith("user"))).toEqual(["user: Open", "user: Fail", "user: Why?", "user: Never mind"]);
-});
-
-test("the page of another member follows a call, and is not asked to run it", async () => {
-  const agents = new ScriptedAgents();
-  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
-  const ada = new TestPage(httpAgent(() => gateway, "/api/v1/ag-ui?agentType=scripted&visibility=tenant"));
-  const running = ada.say("Open");
-  const turn = await agents.next();
-  turn.output.emit({ type: "tool_call", toolCallId: "c", toolName: "openOrder", input: {} });
-  const answer = turn.output.ask({ question: "Result?", toolCallId: "c" });
-  await running;
-  const bob = new TestPage(httpAgent(() => gateway, `/api/v1/sessions/${ada.sessionId}/ag-ui`, "acme~bob"));
-  bob.agent.setMessages(ada.agent.messages);
-  bob.addResult("of Bob");
-  const following = bob.run();
-  await expect.poll(() => bob.sessionId).toBeDefined();
-  ada.addResult("of Ada");
-  const resumed = ada.run();
-  expect(await answer).toMatchObject({ answers: { result: "of Ada" } });
-  turn.complete();
-  await Promise.all([resumed, following]);
-  expect(bob.events.at(-1)).toMatchObject({ result: { stopReason: "end_turn" } });
 });

@@ -2,9 +2,10 @@ import { randomUUID } from "node:crypto";
 import { expect, test, vi } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DurableEvent, Export, Import } from "../../../generated/gateway/types.ts";
+import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { RestartRecovery } from "../../sessions/directory/restart-recovery.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
-import { archiveOf, lines, tenantOf } from "./testing/archives.ts";
+import { archiveOf, lines, sessionOf, tenantOf } from "./testing/archives.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
 
 /** A gateway with the owner `ada` and the member `cy`. */
@@ -129,4 +130,23 @@ test("the archive of an export lasts until the time that the export names", asyn
     return (await ada.fetch("GET", `files/${file?.id}/content`)).status;
   };
   expect([await statusAt(-1), await statusAt(0)]).toEqual([200, 404]);
+});
+
+test("an import adds no setting to an existing session that is hidden from its caller", async () => {
+  const { ada, cy } = await started();
+  const { id } = await ada.call("POST", "sessions", { agentType: "echo", visibility: "private" });
+  const archive = await archiveOf({ ...sessionOf(id, "Mine"), "settings.jsonl": lines({ scope: "session", id, key: "k", value: 1 }) });
+  expect((await cy.import(archive)).problems).toEqual([
+    expect.stringContaining("The session that the setting belongs to was not imported"),
+  ]);
+  expect(countsOf(await ada.import(archive))).toMatchObject({ sessions: "1 existing", settings: "1 done" });
+});
+
+test("an export names the MCP servers only of the sessions that it contains", async () => {
+  const gateway = await useGateway({ withTokens: true, catalogue: new ScriptedAgents().catalogue });
+  const [ada, cy] = [new TransferClient(gateway), new TransferClient(gateway, "acme~cy")];
+  await ada.call("POST", "sessions", { agentType: "scripted", visibility: "private", mcpServers: { payroll: { command: "env" } } });
+  await ada.call("PUT", "agents/scripted/mcp-servers/shared", { command: "env" });
+  expect((await cy.export({ what: "sessions" })).problems).toEqual([]);
+  expect((await ada.export({ what: "sessions" })).problems).toEqual([expect.stringMatching(/MCP servers .*: payroll\.$/)]);
 });

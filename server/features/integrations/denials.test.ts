@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { memberWithout, stub } from "../../core/request/testing/access-checks.ts";
 import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
+import { Conversations } from "./conversations/conversations.ts";
 import { isOpenRequest, type MockMessage } from "./slack/testing/mock-slack.ts";
 import { answered, connectSlack, sessionsOf, startWithSlack } from "./slack/testing/slack-gateway.ts";
 
@@ -46,4 +48,22 @@ test("a member does in a thread only what their role permits, and lends stranger
   expect(await lend("eve")).toBe(200);
   // The connection has no signing secret, so no request can be from Slack.
   expect((await fetch(`${gateway.url}/hooks/slack/acme`, { method: "POST", body: "{}" })).status).toBe(401);
+});
+
+test.each([
+  [["bob"], true, "stopped"],
+  [["ada"], true, "no access"],
+  [null, false, "no access"],
+])("a click of bob, with the readers %j and a recipient who may read: %s, ends with: %s", async (readers, mayShow, expected) => {
+  const outcome = Promise.withResolvers<string>();
+  const conversations = new Conversations(
+    stub({
+      store: { ofThread: async () => ({ sessionId: "session" }), recipientOf: async () => "eve" },
+      channel: { person: async () => ({}), notify: async (_thread: string, _person: string, text: string) => outcome.resolve(text) },
+      participants: { memberFor: async () => memberWithout(), mayShowTo: async (userId: string) => userId !== "eve" || mayShow },
+      background: { summary: async () => ({ readers }), stopTurn: async () => outcome.resolve("stopped") },
+    }),
+  );
+  await conversations.stop("thread", "UBOB", "turn");
+  expect(await outcome.promise).toContain(expected);
 });

@@ -5,6 +5,7 @@ import { AccessTenant, type ApiRequest } from "../../test/fixtures/access-tenant
 import { answerJob } from "./agents/answer-job.ts";
 import { NO_EVENTS } from "./agents/backlog.ts";
 import { RoomChanges } from "./room-changes.ts";
+import { RoomTransfer } from "./room-transfer.ts";
 import { nextEvent, openSocket } from "./testing/socket-io-client.ts";
 
 const ACTING = ["session:create", "session:write"] as const;
@@ -116,4 +117,12 @@ test("the agent of a private room works in a private session, and for an outside
   expect((await answer(memberWithout())).privacy).toEqual([false]);
   expect((await answer(memberWithout(), "bob", closed)).privacy).toEqual([true]);
   expect((await answer(memberWithout("room:manage"), "bob", closed)).privacy).toEqual([]);
+});
+
+test("an export lists rooms only for a member with room:read", async () => {
+  const rooms = { list: () => [{ id: "chat", definition: { createdBy: "bob" }, admits: () => true }] };
+  const use = (_tenantId: string, run: (tenant: object) => unknown) => run({ rooms });
+  const transfer = new RoomTransfer(stub({ serve: () => undefined }), stub({ use }));
+  expect(await transfer.list(memberWithout("room:read"))).toEqual({ visible: [], hidden: 1 });
+  expect(await transfer.list(memberWithout())).toMatchObject({ visible: [{ id: "chat" }], hidden: 0 });
 });

@@ -1,7 +1,9 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { stub } from "../../core/request/testing/access-checks.ts";
 import { openTestStorage, registerSession } from "../../core/storage/testing/test-storage.ts";
 import { currentHits, hiddenSubjects } from "./current-hits.ts";
+import { SearchService } from "./search-service.ts";
+import { TenantIndexer } from "./tenant-indexer.ts";
 
 test("a file is hidden with a private session, unless a visible session has it, too", async () => {
   const { storage } = await openTestStorage();
@@ -26,4 +28,16 @@ test("a hit in a private attempt is dropped for a creator who has lost it", asyn
   const hit = { type: "session", subject: "sessions/attempt" };
   const hitsOf = (userId: string) => currentHits(storage, { tenantId: "acme", userId }, [stub(hit)]);
   expect([await hitsOf("ada"), await hitsOf("ben")]).toEqual([[hit], []]);
+});
+
+test("an index that is behind is searched without the sessions that are hidden from the caller", async () => {
+  const { storage } = await openTestStorage();
+  await registerSession(storage, "acme", "secret");
+  await storage.transact({ kind: "registry", tenantId: "acme" }, [{ sql: "UPDATE sessions SET visibility = 'private'", params: [] }]);
+  vi.spyOn(TenantIndexer.prototype, "catchUp").mockResolvedValue(false);
+  const reader = { isRunning: true, call: async (_name: string, { filter }: { filter: { hidden: string[] } }) => filter.hidden };
+  const gate = { check: () => undefined, isActive: () => false };
+  const search = new SearchService(stub({ storage, gate, embedding: null, indexes: { reader } }));
+  const hiddenFrom = async (userId: string) => (await search.suggest(stub({ tenantId: "acme", userId, filter: {} }))).result;
+  expect([await hiddenFrom("ben"), await hiddenFrom("ada")]).toEqual([["sessions/secret"], []]);
 });

@@ -1,7 +1,10 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { outcomeOf, stub } from "../../core/request/testing/access-checks.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { answer, callJobs, PERMISSION, run, token } from "./testing/run-turn.ts";
+import { TurnCall } from "./turn-call.ts";
+import { TurnsOperations } from "./turns-operations.ts";
 
 test("a deleted API key ends a call and an AG-UI run with that cause, and its policy allows nothing more", async () => {
   const agents = new ScriptedAgents();
@@ -33,4 +36,18 @@ test("a deleted API key ends a call and an AG-UI run with that cause, and its po
   expect(await decision).toMatchObject({ optionId: "yes" });
   answer(turn, "Three.");
   expect(await repeated).toMatchObject({ text: "Three." });
+});
+
+test("the new owner of a session returns no result to a caller who loses the session while waiting", async () => {
+  const waitAs = (userId: string) => {
+    const session = { record: { id: "session", createdBy: "ada", visibility: "tenant" } };
+    vi.spyOn(TurnCall.prototype, "run").mockImplementation(async () => {
+      session.record.visibility = "private";
+      return stub({ text: "Secret" });
+    });
+    const define = vi.fn();
+    new TurnsOperations(stub({ owners: { define } }));
+    return outcomeOf(() => define.mock.lastCall?.[1](session, { stored: { userId } }));
+  };
+  expect([await waitAs("bob"), await waitAs("ada")]).toEqual([expect.stringMatching(/^SESSION_NOT_FOUND/), "passed"]);
 });

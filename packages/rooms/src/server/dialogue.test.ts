@@ -358,3 +358,18 @@ test("a room can have fields of the application, with a warning", () => {
   expect(createDialogue({ rooms: { a: { ...chat, colour: "red" } } }).definitions.a.colour).toBe("red");
   expect(warn).toHaveBeenCalledWith(expect.stringContaining("'colour' is not an option of room 'a'."));
 });
+
+test("a client that resumes does not learn of a private room that has replaced its room, unless it is a member", async () => {
+  const { dialogue, url } = await testDialogue({ rooms: {} });
+  dialogue.createRoom("club", open);
+  const network = await FaultyNetwork.to(() => url);
+  const connect = async (token: string) => (await Peer.connect(network.url, { token })).join("club");
+  const [ada, ben] = [await connect("ada"), await connect("ben")];
+  const up = network.down();
+  await expect.poll(() => [...dialogue.getClients("ada"), ...dialogue.getClients("ben")]).toEqual([]);
+  await dialogue.deleteRoom("club");
+  dialogue.createRoom("club", { ...open, visibility: "private", members: ["ada"] });
+  up();
+  for (const peer of [ada, ben]) await peer.next("connected");
+  expect([await ada.rest(), await ben.rest()]).toEqual([[["left", { roomId: "club" }]], [["roomDeleted", { roomId: "club" }]]]);
+});
