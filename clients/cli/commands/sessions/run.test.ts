@@ -31,6 +31,16 @@ test("a turn is stopped once nobody reads its output", async () => {
   expect(await once(command.child, "exit")).toEqual([141, null]);
 });
 
+test.each([
+  [{ type: "turn_complete", stopReason: "end_turn" }, 0],
+  [{ type: "turn_complete", stopReason: "max_tokens" }, 5],
+  [{ type: "turn_stopped" }, 5],
+])("a script learns from the exit code whether the agent has finished: %j", async (end, code) => {
+  const { command, connection, turn } = await accepted();
+  connection.send(started(1, turn), { ...stopped(2), finalText: "", ...end });
+  expect(await command.result).toMatchObject({ code });
+});
+
 test("an empty line separates the texts around a tool call", async () => {
   const { command, connection, turn } = await accepted();
   const said = (seq: number, text: string) => ({ ...delta(seq), text });
