@@ -189,6 +189,45 @@ test("when the state is replaced by a later one, the changes in between are sent
   expect(listener.keys).toEqual(["1", "2", "3", "4"]);
 });
 
+test("a subscriber that is catching up when the state is replaced skips nothing", async () => {
+  const { hub, set } = world();
+  const listener = new Listener();
+  set("1");
+  hub.subscribe(listener, "tenant:a", 0);
+  set("2");
+  hub.onStateReplaced();
+  await turn();
+  set("3");
+  expect(listener.keys).toEqual(["1", "2", "3"]);
+});
+
+test("a subscriber that is catching up receives no revision from which it would resume too late", () => {
+  const { hub, set } = world(LIMITS.changeLogChanges);
+  const listener = new Listener();
+  set("unsent", "quiet");
+  hub.subscribe(listener, "quiet", 0);
+  for (let at = 0; at < LIMITS.changeLogChanges / 2; at += 1) set(String(at % 100), "busy");
+  expect(listener.told).toEqual([]);
+});
+
+test("a subscription that ends before it has caught up sends nothing, and a closed connection cannot subscribe", async () => {
+  const { hub, set } = world();
+  const listener = new Listener();
+  set("1");
+  hub.subscribe(listener, "tenant:a", 0);
+  hub.removeSubscriber(listener);
+  hub.subscribe(listener, "tenant:a", 0);
+  await turn();
+  expect([listener.keys, hub.subscriptions]).toEqual([[], 0]);
+});
+
+test("a long poll ends when the state is replaced", async () => {
+  const { hub } = world();
+  const poll = hub.nextChange("tenant:a", 60_000, new AbortController().signal).then(() => "ended");
+  hub.onStateReplaced();
+  expect(await Promise.race([poll, turn()])).toBe("ended");
+});
+
 test("a long poll ends with the next change in its namespace, after its timeout, or with its request", async () => {
   const { hub, set } = world();
   const gone = new AbortController();

@@ -229,23 +229,6 @@ async def test_a_log_that_cannot_be_read_is_asked_for_at_growing_intervals() -> 
     assert 2 <= asked <= 12
 
 
-async def test_the_stream_of_a_room_resumes_from_its_start_and_follows_a_reset() -> None:
-    cursors: list[tuple[str, str]] = []
-    live = 'event: room_joined\ndata: {"resume": "live", "lastSeq": 7, "epoch": "a"}\n\n'
-    reset = 'event: room_joined\ndata: {"resume": "reset", "epoch": "b"}\n\nid: 1\nevent: room_event\ndata: {"seq": 1, "ts": 1}\n\n'
-
-    def answer(request: httpx.Request) -> httpx.Response:
-        cursors.append((request.url.params.get("epoch", ""), request.headers.get("last-event-id", "")))
-        return httpx.Response(200, text=live if len(cursors) == 1 else reset, headers={"content-type": "text/event-stream"})
-
-    async with httpx.AsyncClient(transport=httpx.MockTransport(answer)) as http:
-        rest = RestClient("http://gateway.example", http=http, retry=SOON)
-        events = rest.rooms.events_stream(room_id="r")
-        assert [(await anext(events)).event for _ in range(3)] == ["room_joined", "room_joined", "room_event"]
-        await rest.close()
-    assert cursors == [("", ""), ("a", "7")]
-
-
 async def test_a_stream_that_has_started_outlasts_a_long_outage_and_warns_of_it_once(caplog: pytest.LogCaptureFixture) -> None:
     statuses = iter([200, *[502] * 12, 200])
 

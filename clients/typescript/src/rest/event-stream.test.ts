@@ -138,6 +138,35 @@ test("a stream ends with the session, and fails when it is rejected or its log c
   expect(gateway.unread).toHaveLength(0);
 });
 
+test("the activity of all sessions continues after one is deleted", async () => {
+  const { gateway, rest } = await given();
+  const stream = rest.followActivity();
+  const heard = Promise.all([stream.next(), stream.next()]);
+  const request = await gateway.next();
+  request.begin("text/event-stream");
+  request.write(sse({ type: "session_deleted" }) + sse({ type: "activity_synced" }));
+  expect(await heard).toMatchObject([{ value: { type: "session_deleted" } }, { value: { type: "activity_synced" } }]);
+  await stream.return();
+});
+
+test("the journal resumes from an ID without an entry, and repeats nothing", async () => {
+  const { gateway, rest } = await given();
+  const entry = (sequence: number) => `id: ${sequence}:x\ndata: ${JSON.stringify({ type: "session.created", sequence, id: "x" })}\n\n`;
+  const stream = rest.followJournal();
+  const heard = Promise.all([stream.next(), stream.next()]);
+  const positions: unknown[] = [];
+  for (const body of ["id: 4:x\n\n", entry(5), entry(5) + entry(7)]) {
+    const request = await gateway.next();
+    positions.push(request.headers["last-event-id"]);
+    request.begin("text/event-stream");
+    request.write(body);
+    request.end();
+  }
+  expect(await heard).toMatchObject([{ value: { sequence: 5 } }, { value: { sequence: 7 } }]);
+  expect(positions).toEqual([undefined, "4:x", "5:x"]);
+  await stream.return();
+});
+
 test("a gateway that cannot take it now is asked again; whoever leaves the loop or aborts releases the connection", async () => {
   const { gateway, rest } = await given();
   const stop = new AbortController();

@@ -49,6 +49,24 @@ test("parallel steps, a decision and a session that continues: each prompt has t
   expect(ended.steps?.[1]?.sessionId).not.toBe(ended.steps?.[0]?.sessionId);
 });
 
+test("questions and errors that quote a private session are hidden from those who cannot see it", async () => {
+  const steps = [agent("plan"), approval("decide", { question: "{{steps.plan.result}}?" }), agent("work")];
+  const { automated, agents, runId } = await begin(steps);
+  const path = `${RUNS}/${runId}`;
+  const asBob = (method: string, to: string, body?: object) => automated.call<RecordedRun>(method, to, body, "acme~bob");
+  say(await agents.next(), "payroll");
+  const waiting = await automated.until("waiting", runId);
+  expect((await asBob("GET", path)).body.steps?.[1]?.question).toBe("payroll?");
+  await automated.call("PATCH", `/api/v1/sessions/${waiting.steps?.[0]?.sessionId}`, { visibility: "private" });
+  const decided = await asBob("POST", `${path}/steps/decide/decide`, { approved: true });
+  await automated.fail("payslip");
+  expect(JSON.stringify(await automated.until("failed", runId))).toMatch(/payroll.*payslip/);
+  for (const { status, body } of [decided, await asBob("GET", path)]) {
+    expect(status).toBe(200);
+    expect(JSON.stringify(body)).not.toMatch(/payroll|payslip/);
+  }
+});
+
 test("a rejected step cancels the run, and what follows it is skipped", async () => {
   const { automated, runId } = await begin([approval("decide"), agent("work")]);
   await automated.until("waiting", runId);
