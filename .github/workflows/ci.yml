@@ -41,5 +41,5 @@ jobs:
           echo 0 > /proc/sys/kernel/apparmor_restrict_unprivileged_userns
       - run: .ci/run ${{ matrix.shard }}
         env:
-          # A pull request is checked out as a merge, whose first parent is its base.
-          BASE: HEAD^
+          # A pull request is checked out as a merge, whose first parent is its base. A first or forced push has no usable `before`.
+          BASE: ${{ github.event_name == 'push' && !github.event.created && !github.event.forced && github.event.before || 'HEAD^' }}
