@@ -22,6 +22,7 @@ import "./gateway/settings.tsp";
 import "./gateway/turn-events.tsp";
 import "./gateway/file-events.tsp";
 import "./gateway/git.tsp";
+import "./gateway/consent.tsp";
 import "./gateway/process-events.tsp";
 import "./gateway/terminals.tsp";
 import "./gateway/agent-retry-events.tsp";

@@ -1856,6 +1856,10 @@ type SessionSource struct {
 	PullRequest *int64 `json:"pullRequest,omitzero"`
 	// Page of that pull request. Absent if the gateway does not know it.
 	PullRequestURL *string `json:"pullRequestUrl,omitzero"`
+	// Commit of that pull request when the session began, if it comes from a fork: no branch of the repository was at that commit.
+	ForkCommit *string `json:"forkCommit,omitzero"`
+	// True if the gateway has inferred `ref` from the commits of the pull request, because it could not ask the server.
+	IsBaseInferred *bool `json:"isBaseInferred,omitzero"`
 	// Branch of `remote` that the session began from, which `pushBack` writes. Absent for the default branch, and for a fork's pull request.
 	Head *string `json:"head,omitzero"`
 	// The session's own branch, under whose name its work is pushed, proposed and delivered. It follows the branch that is checked out in the
@@ -3435,17 +3439,51 @@ type AgentNotice struct {
 	// Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
 	// connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
 	// without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
-	// the gateway's machine.
+	// the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
 	Code *string `json:"code,omitzero"`
 	// The destination of a rejected connection, as `host:port`.
 	Host *string `json:"host,omitzero"`
 	// True if members could permit `host` when it was rejected. The host grants of the session say whether the caller can do so now.
 	IsGrantable *bool `json:"isGrantable,omitzero"`
+	// With `LEFT_OUT`: the parts that somebody can accept. Absent if there are none.
+	Consent *TrustRequest `json:"consent,omitzero"`
 }
 
 func (v *AgentNotice) GetType() string { return v.Type }
 
 func (v *AgentNotice) GetSeq() int64 { return v.Seq }
+
+// TrustRequest: The parts of a repository that stay unused until somebody accepts them. To accept, update the repository with `acceptance`.
+type TrustRequest struct {
+	// ID of a registered repository, assigned by the gateway.
+	RepositoryID string `json:"repositoryId"`
+	// The first 50 files, with settings before scripts.
+	Files []ProgramFile `json:"files" zero:"[]"`
+	// Number of further files.
+	MoreFiles int64 `json:"moreFiles"`
+	// Saved commands of the repository that would run the code of a fork's pull request without a sandbox.
+	Commands []string `json:"commands" zero:"[]"`
+	// Fields for the `PATCH` of the repository. Running agents use the accepted files from their next turn.
+	Acceptance TrustRequestAcceptance `json:"acceptance"`
+}
+
+// ProgramFile: A file of a repository by which an agent or git would start programs, skip questions or use another model.
+type ProgramFile struct {
+	// Path within the repository.
+	Path string `json:"path"`
+	// Its settings or its lines, as plain text. For a pull request, those that it adds begin with `+`, and those that it removes with `-`.
+	Lines []string `json:"lines" zero:"[]"`
+	// True if the file has more or longer lines than `lines` shows.
+	IsShortened *bool `json:"isShortened,omitzero"`
+}
+
+// TrustRequestAcceptance: Fields for the `PATCH` of the repository. Running agents use the accepted files from their next turn.
+type TrustRequestAcceptance struct {
+	// Present if the request is about the repository's own branches.
+	IsTrusted *bool `json:"isTrusted,omitzero"`
+	// Present if the request is about a pull request.
+	AcceptedVersions []string `json:"acceptedVersions,omitzero"`
+}
 
 // ContextRestored: Reports whether a newly started agent knows the session's earlier conversation. Sent in the agent's first turn, before
 // its output. Not sent if there is no earlier conversation.
@@ -5088,7 +5126,7 @@ type ProcessNotice struct {
 	// Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
 	// connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
 	// without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
-	// the gateway's machine.
+	// the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
 	Code *string `json:"code,omitzero"`
 	// The destination of a rejected connection, as `host:port`.
 	Host *string `json:"host,omitzero"`
@@ -5141,6 +5179,11 @@ type Repository struct {
 	Credential *string `json:"credential,omitzero"`
 	// Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login.
 	OwnLogin *string `json:"ownLogin,omitzero"`
+	// False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
+	// agent uses them in which the gateway's user has trusted the folder. Absent means true.
+	IsTrusted *bool `json:"isTrusted,omitzero"`
+	// Versions of pull requests that people have accepted, newest first.
+	AcceptedVersions []string `json:"acceptedVersions,omitzero"`
 	// Command that runs in each new clone before its first turn, such as `npm ci`.
 	SetupCommand *string `json:"setupCommand,omitzero"`
 	// Ignored files of a folder that each new clone gets, such as `.env`.
@@ -5199,6 +5242,8 @@ type NewRepository struct {
 	// Credential of the tenant with the token for the server, or with `USER:PASSWORD`. The caller also needs `credential:manage`. Without it,
 	// `github` uses the tenant's integration if that is for the same server.
 	Credential *string `json:"credential,omitzero"`
+	// Whether agents and git may use the repository's own hooks, MCP servers and similar settings. True by default.
+	IsTrusted *bool `json:"isTrusted,omitzero"`
 	// Command that runs in each new clone before its first turn, such as `npm ci`.
 	SetupCommand *string `json:"setupCommand,omitzero"`
 	// Ignored files of a folder that each new clone gets, such as `.env`.
@@ -5250,6 +5295,10 @@ type RepositoryPatch struct {
 	WorkerLabels []string `json:"workerLabels,omitzero"`
 	// The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too.
 	ReviewedSetup *string `json:"reviewedSetup,omitzero"`
+	// Gives or withdraws the consent for the repository's own branches. False also withdraws that for all versions of pull requests.
+	IsTrusted *bool `json:"isTrusted,omitzero"`
+	// Versions from a `TrustRequest` that a person has accepted. They are added, and the repository keeps the newest 100.
+	AcceptedVersions []string `json:"acceptedVersions,omitzero"`
 }
 
 // RepositoriesBranchesParams: Parameters of `GET /api/v1/repositories/{repositoryId}/branches`.
@@ -5319,6 +5368,8 @@ type RepositorySetupsProposeParams struct {
 	// Branch or tag to read, or at least 12 digits of a commit that the gateway has fetched, such as that of a pull request. By default the
 	// working files of a folder, or the default branch of a URL.
 	Ref *string `query:"ref"`
+	// Limits `consent` to the files that this agent reads, unless it already trusts the folder. By default all agents of the tenant count.
+	AgentType *string `query:"agentType"`
 }
 
 // SetupProposal: Proposed settings of a repository. Nothing of them takes effect until a client saves it in the repository.
@@ -5339,6 +5390,8 @@ type SetupProposal struct {
 	// Whether to ask a person: `file` differs from the saved settings and from the last review, or there is a suggestion for a repository
 	// without settings that nobody has reviewed.
 	NeedsReview bool `json:"needsReview"`
+	// Present if the repository is not trusted, and has files that start programs. Accepting them accepts none of `settings`.
+	Consent *TrustRequest `json:"consent,omitzero"`
 }
 
 // RepositorySetup: Settings by which the clones of a repository are prepared, started and tested.

@@ -89,8 +89,6 @@ const schema_01f72e10fb4c = {"type":"object","properties":{"type":{"type":"strin
 
 const schema_0345012993e9 = {"type":"string","enum":["own","new"]};
 
-const schema_072fc0ae219f = {"type":"object","properties":{"type":{"type":"string","const":"agent.notice"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"severity":{"type":"string","enum":["info","warning","error"]},"title":{"type":"string"},"description":{"type":"string"},"code":{"type":"string"},"host":{"type":"string"},"isGrantable":{"type":"boolean"}},"required":["type","sessionId","seq","ts","turnId","severity","title"]};
-
 const schema_07c92cbaafdd = {"type":"string","enum":["session:create","session:read","session:write","session:delete","session:delete_own","session:archive","session:steer","session:manage","host:grant","member:read","member:write","member:delete","billing:read","billing:read_own","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
 
 const schema_08f6aa4f1d9d = {"type":"string","enum":["active","paused"]};
@@ -111,6 +109,8 @@ const schema_2f1852c2d20f = {"type":"object","properties":{"permissions":{"type"
 
 const schema_2ff1e6ea3ccc = {"type":"string","enum":["file","executable","link"]};
 
+const schema_3354b6ace124 = {"type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"isTrusted":{"type":"boolean"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"autoReview":{"$ref":"spec://protocol/#/$defs/AutoReview"},"createdBy":{"$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","kind","location","createdBy","createdAt"]};
+
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
 const schema_374a78063643 = {"type":"object","required":["type"],"properties":{"type":{"enum":["schedule","interval","event","webhook"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/ScheduleTrigger"},{"$ref":"spec://protocol/#/$defs/IntervalTrigger"},{"$ref":"spec://protocol/#/$defs/EventTrigger"},{"$ref":"spec://protocol/#/$defs/WebhookTrigger"}]};
@@ -118,8 +118,6 @@ const schema_374a78063643 = {"type":"object","required":["type"],"properties":{"
 const schema_3b104feb6af1 = {"type":"object","required":["type"],"properties":{"type":{"enum":["agent","approval"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/AgentStep"},{"$ref":"spec://protocol/#/$defs/ApprovalStep"}]};
 
 const schema_40217a52c100 = {"type":"object","properties":{"content":{"type":"string"},"priority":{"type":"string","enum":["high","medium","low"]},"status":{"type":"string","enum":["pending","in_progress","completed"]}},"required":["content","priority","status"]};
-
-const schema_49752fb08fdb = {"type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"autoReview":{"$ref":"spec://protocol/#/$defs/AutoReview"},"createdBy":{"$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","kind","location","createdBy","createdAt"]};
 
 const schema_50882e1c0414 = {"type":"object","properties":{"type":{"type":"string","const":"context.restored"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"how":{"type":"string","enum":["loaded","retold","lost"]},"messages":{"$ref":"spec://protocol/#/$defs/Count"},"leftOut":{"$ref":"spec://protocol/#/$defs/Count"},"reason":{"$ref":"spec://protocol/#/$defs/ErrorMessage"},"isIntended":{"type":"boolean"}},"required":["type","sessionId","seq","ts","turnId","how","messages"]};
 
@@ -153,8 +151,6 @@ const schema_a5503637e5f9 = {"type":"string","enum":["MON","TUE","WED","THU","FR
 
 const schema_a5873c7a46a0 = {"type":"string","enum":["draft","conflict","behind","checks","review","permission","checking","queued","other"]};
 
-const schema_aabe2088cf4c = {"type":"object","properties":{"repositoryId":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"$ref":"spec://protocol/#/$defs/RepositoryKind"},"name":{"type":"string"},"ref":{"$ref":"spec://protocol/#/$defs/GitReference"},"remote":{"type":"string","maxLength":250,"pattern":"^\\w[\\w.-]*$"},"pullRequest":{"$ref":"spec://protocol/#/$defs/PullRequestNumber"},"pullRequestUrl":{"type":"string"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"branch":{"$ref":"spec://protocol/#/$defs/GitReference"},"isRenamed":{"type":"boolean"},"includeUncommitted":{"type":"boolean"},"state":{"type":"string","enum":["cloning","ready","failed"]},"progress":{"type":"integer","minimum":0,"maximum":100},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["repositoryId","kind","name","ref","branch","includeUncommitted","state"]};
-
 const schema_ae2666ce0fee = {"type":"string","enum":["comment","review","pullRequest"]};
 
 const schema_b9c66a000f75 = {"type":"string","enum":["reviewing","waiting","testing","ready","fixing","confirming","stopped","failed"]};
@@ -165,7 +161,11 @@ const schema_c3ff6d176dcf = {"type":"object","properties":{"type":{"type":"strin
 
 const schema_cc41be6417b8 = {"type":"string","enum":["inactive","activating","ready","running","waiting","deactivating","error"]};
 
+const schema_d0a38248786d = {"type":"object","properties":{"repositoryId":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"$ref":"spec://protocol/#/$defs/RepositoryKind"},"name":{"type":"string"},"ref":{"$ref":"spec://protocol/#/$defs/GitReference"},"remote":{"type":"string","maxLength":250,"pattern":"^\\w[\\w.-]*$"},"pullRequest":{"$ref":"spec://protocol/#/$defs/PullRequestNumber"},"pullRequestUrl":{"type":"string"},"forkCommit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"isBaseInferred":{"type":"boolean"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"branch":{"$ref":"spec://protocol/#/$defs/GitReference"},"isRenamed":{"type":"boolean"},"includeUncommitted":{"type":"boolean"},"state":{"type":"string","enum":["cloning","ready","failed"]},"progress":{"type":"integer","minimum":0,"maximum":100},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["repositoryId","kind","name","ref","branch","includeUncommitted","state"]};
+
 const schema_d967711f99f2 = {"type":"object","properties":{"type":{"type":"string","const":"agent.retrying"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"reason":{"type":"string","enum":["overloaded","rate_limited"]},"retryAt":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","turnId","reason","retryAt"]};
+
+const schema_db14534433ba = {"type":"object","properties":{"type":{"type":"string","const":"agent.notice"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"severity":{"type":"string","enum":["info","warning","error"]},"title":{"type":"string"},"description":{"type":"string"},"code":{"type":"string"},"host":{"type":"string"},"isGrantable":{"type":"boolean"},"consent":{"$ref":"spec://protocol/#/$defs/TrustRequest"}},"required":["type","sessionId","seq","ts","turnId","severity","title"]};
 
 const schema_ed59b2168112 = {"type":"object","properties":{"type":{"type":"string","const":"sandbox.limit_exceeded"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"resource":{"type":"string","enum":["processes","memory","disk"]},"limit":{"$ref":"spec://protocol/#/$defs/Count"},"killed":{"type":"string","enum":["program","sandbox","nothing"]},"program":{"type":"string"},"setting":{"type":"string"},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","resource","limit","killed","setting","message"]};
 
@@ -180,6 +180,50 @@ const schema_f66e0278098d = {"type":"object","properties":{"type":{"type":"strin
 const schema_f6ee9c5be26c = {"type":"string","enum":["read","edit","delete","move","search","execute","think","fetch","switch_mode","other"]};
 
 const schema_fe340a616086 = {"type":"string","enum":["tenant","private"]};
+
+function validate_type_AcceptedVersions(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 100){
+validate_type_AcceptedVersions.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_c55edb89f249.test(data0)){
+validate_type_AcceptedVersions.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{64}$\""}];
+return false;
+}
+}
+else {
+validate_type_AcceptedVersions.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/ContentHash/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate_type_AcceptedVersions.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate_type_AcceptedVersions.errors = vErrors;
+return errors === 0;
+}
 
 function validate_type_ActiveHours(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -454,7 +498,7 @@ validate_type_AgentNotice.errors = [{instancePath:instancePath+"/severity",schem
 return false;
 }
 if(!(((data5 === "info") || (data5 === "warning")) || (data5 === "error"))){
-validate_type_AgentNotice.errors = [{instancePath:instancePath+"/severity",schemaPath:"#/properties/severity/enum",keyword:"enum",params:{allowedValues: schema_072fc0ae219f.properties.severity.enum},message:"must be equal to one of the allowed values"}];
+validate_type_AgentNotice.errors = [{instancePath:instancePath+"/severity",schemaPath:"#/properties/severity/enum",keyword:"enum",params:{allowedValues: schema_db14534433ba.properties.severity.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -521,6 +565,19 @@ var valid0 = _errs25 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.consent !== undefined){
+const _errs27 = errors;
+if(!(validate_type_TrustRequest(data.consent, {instancePath:instancePath+"/consent",parentData:data,parentDataProperty:"consent",rootData}))){
+vErrors = vErrors === null ? validate_type_TrustRequest.errors : vErrors.concat(validate_type_TrustRequest.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs27 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -2683,7 +2740,7 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",sc
 return false;
 }
 if(!(((((data1 === "folder") || (data1 === "git")) || (data1 === "github")) || (data1 === "gitlab")) || (data1 === "gitea"))){
-validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_49752fb08fdb.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_3354b6ace124.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -2747,18 +2804,30 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.setupCommand !== undefined){
-let data4 = data.setupCommand;
+if(data.isTrusted !== undefined){
 const _errs11 = errors;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data4 === "string"){
-if(data4.length > 4000 && func_0044e423799d(data4) > 4000){
+if(typeof data.isTrusted !== "boolean"){
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/isTrusted",schemaPath:"#/properties/isTrusted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.setupCommand !== undefined){
+let data5 = data.setupCommand;
+const _errs13 = errors;
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data5 === "string"){
+if(data5.length > 4000 && func_0044e423799d(data5) > 4000){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
 return false;
 }
 else {
-if(data4.length < 1){
+if(data5.length < 1){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -2769,36 +2838,36 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/setupCom
 return false;
 }
 }
-var valid0 = _errs11 === errors;
+var valid0 = _errs13 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.copyFiles !== undefined){
-const _errs14 = errors;
+const _errs16 = errors;
 if(!(validate_type_CopyFiles(data.copyFiles, {instancePath:instancePath+"/copyFiles",parentData:data,parentDataProperty:"copyFiles",rootData}))){
 vErrors = vErrors === null ? validate_type_CopyFiles.errors : vErrors.concat(validate_type_CopyFiles.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs14 === errors;
+var valid0 = _errs16 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.runCommand !== undefined){
-let data6 = data.runCommand;
-const _errs15 = errors;
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data6 === "string"){
-if(data6.length > 4000 && func_0044e423799d(data6) > 4000){
+let data7 = data.runCommand;
+const _errs17 = errors;
+const _errs18 = errors;
+if(errors === _errs18){
+if(typeof data7 === "string"){
+if(data7.length > 4000 && func_0044e423799d(data7) > 4000){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
 return false;
 }
 else {
-if(data6.length < 1){
+if(data7.length < 1){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -2809,24 +2878,24 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/runComma
 return false;
 }
 }
-var valid0 = _errs15 === errors;
+var valid0 = _errs17 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.branchPattern !== undefined){
-let data7 = data.branchPattern;
-const _errs18 = errors;
-const _errs19 = errors;
-if(errors === _errs19){
-if(typeof data7 === "string"){
-if(data7.length > 100 && func_0044e423799d(data7) > 100){
+let data8 = data.branchPattern;
+const _errs20 = errors;
+const _errs21 = errors;
+if(errors === _errs21){
+if(typeof data8 === "string"){
+if(data8.length > 100 && func_0044e423799d(data8) > 100){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data7.length < 1){
+if(data8.length < 1){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -2837,24 +2906,24 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/branchPa
 return false;
 }
 }
-var valid0 = _errs18 === errors;
+var valid0 = _errs20 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.testCommand !== undefined){
-let data8 = data.testCommand;
-const _errs21 = errors;
-const _errs22 = errors;
-if(errors === _errs22){
-if(typeof data8 === "string"){
-if(data8.length > 4000 && func_0044e423799d(data8) > 4000){
+let data9 = data.testCommand;
+const _errs23 = errors;
+const _errs24 = errors;
+if(errors === _errs24){
+if(typeof data9 === "string"){
+if(data9.length > 4000 && func_0044e423799d(data9) > 4000){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
 return false;
 }
 else {
-if(data8.length < 1){
+if(data9.length < 1){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -2865,88 +2934,88 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testComm
 return false;
 }
 }
-var valid0 = _errs21 === errors;
+var valid0 = _errs23 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.testPaths !== undefined){
-const _errs24 = errors;
+const _errs26 = errors;
 if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
 vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs24 === errors;
+var valid0 = _errs26 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.testTimeLimitMs !== undefined){
-let data10 = data.testTimeLimitMs;
-const _errs25 = errors;
-const _errs26 = errors;
-if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
+let data11 = data.testTimeLimitMs;
+const _errs27 = errors;
+const _errs28 = errors;
+if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs26){
-if((typeof data10 == "number") && (isFinite(data10))){
-if(data10 > 3600000 || isNaN(data10)){
+if(errors === _errs28){
+if((typeof data11 == "number") && (isFinite(data11))){
+if(data11 > 3600000 || isNaN(data11)){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"}];
 return false;
 }
 else {
-if(data10 < 1000 || isNaN(data10)){
+if(data11 < 1000 || isNaN(data11)){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
 return false;
 }
 }
 }
 }
-var valid0 = _errs25 === errors;
+var valid0 = _errs27 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.workerLabels !== undefined){
-const _errs28 = errors;
+const _errs30 = errors;
 if(!(validate_type_WorkerLabels(data.workerLabels, {instancePath:instancePath+"/workerLabels",parentData:data,parentDataProperty:"workerLabels",rootData}))){
 vErrors = vErrors === null ? validate_type_WorkerLabels.errors : vErrors.concat(validate_type_WorkerLabels.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs28 === errors;
+var valid0 = _errs30 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.autoReview !== undefined){
-const _errs29 = errors;
+const _errs31 = errors;
 if(!(validate_type_AutoReview(data.autoReview, {instancePath:instancePath+"/autoReview",parentData:data,parentDataProperty:"autoReview",rootData}))){
 vErrors = vErrors === null ? validate_type_AutoReview.errors : vErrors.concat(validate_type_AutoReview.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs29 === errors;
+var valid0 = _errs31 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdBy !== undefined){
-let data13 = data.createdBy;
-const _errs30 = errors;
-const _errs31 = errors;
-if(errors === _errs31){
-if(typeof data13 === "string"){
-if(data13.length > 255 && func_0044e423799d(data13) > 255){
+let data14 = data.createdBy;
+const _errs32 = errors;
+const _errs33 = errors;
+if(errors === _errs33){
+if(typeof data14 === "string"){
+if(data14.length > 255 && func_0044e423799d(data14) > 255){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data13.length < 1){
+if(data14.length < 1){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -2957,19 +3026,19 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdB
 return false;
 }
 }
-var valid0 = _errs30 === errors;
+var valid0 = _errs32 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdAt !== undefined){
-let data14 = data.createdAt;
-const _errs33 = errors;
-const _errs34 = errors;
-if(errors === _errs34){
-if(typeof data14 === "string"){
-if(!pattern_f1b6aacfe57f.test(data14)){
+let data15 = data.createdAt;
+const _errs35 = errors;
+const _errs36 = errors;
+if(errors === _errs36){
+if(typeof data15 === "string"){
+if(!pattern_f1b6aacfe57f.test(data15)){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -2979,10 +3048,11 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdA
 return false;
 }
 }
-var valid0 = _errs33 === errors;
+var valid0 = _errs35 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -16857,23 +16927,57 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.head !== undefined){
-let data7 = data.head;
+if(data.forkCommit !== undefined){
+let data7 = data.forkCommit;
 const _errs31 = errors;
 const _errs32 = errors;
 if(errors === _errs32){
 if(typeof data7 === "string"){
-if(data7.length > 250 && func_0044e423799d(data7) > 250){
+if(!pattern_1401a3e7c43e.test(data7)){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/forkCommit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
+return false;
+}
+}
+else {
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/forkCommit",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs31 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.isBaseInferred !== undefined){
+const _errs34 = errors;
+if(typeof data.isBaseInferred !== "boolean"){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/isBaseInferred",schemaPath:"#/properties/isBaseInferred/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs34 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.head !== undefined){
+let data9 = data.head;
+const _errs36 = errors;
+const _errs37 = errors;
+if(errors === _errs37){
+if(typeof data9 === "string"){
+if(data9.length > 250 && func_0044e423799d(data9) > 250){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data7.length < 1){
+if(data9.length < 1){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data7)){
+if(!pattern_4ba7c4dde302.test(data9)){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -16885,29 +16989,29 @@ validate_type_SessionSource.errors = [{instancePath:instancePath+"/head",schemaP
 return false;
 }
 }
-var valid0 = _errs31 === errors;
+var valid0 = _errs36 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.branch !== undefined){
-let data8 = data.branch;
-const _errs34 = errors;
-const _errs35 = errors;
-if(errors === _errs35){
-if(typeof data8 === "string"){
-if(data8.length > 250 && func_0044e423799d(data8) > 250){
+let data10 = data.branch;
+const _errs39 = errors;
+const _errs40 = errors;
+if(errors === _errs40){
+if(typeof data10 === "string"){
+if(data10.length > 250 && func_0044e423799d(data10) > 250){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/branch",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data8.length < 1){
+if(data10.length < 1){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/branch",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data8)){
+if(!pattern_4ba7c4dde302.test(data10)){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/branch",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -16919,87 +17023,87 @@ validate_type_SessionSource.errors = [{instancePath:instancePath+"/branch",schem
 return false;
 }
 }
-var valid0 = _errs34 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.isRenamed !== undefined){
-const _errs37 = errors;
-if(typeof data.isRenamed !== "boolean"){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/isRenamed",schemaPath:"#/properties/isRenamed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-var valid0 = _errs37 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.includeUncommitted !== undefined){
-const _errs39 = errors;
-if(typeof data.includeUncommitted !== "boolean"){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/includeUncommitted",schemaPath:"#/properties/includeUncommitted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
 var valid0 = _errs39 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data.isRenamed !== undefined){
+const _errs42 = errors;
+if(typeof data.isRenamed !== "boolean"){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/isRenamed",schemaPath:"#/properties/isRenamed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs42 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.includeUncommitted !== undefined){
+const _errs44 = errors;
+if(typeof data.includeUncommitted !== "boolean"){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/includeUncommitted",schemaPath:"#/properties/includeUncommitted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs44 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.state !== undefined){
-let data11 = data.state;
-const _errs41 = errors;
-if(typeof data11 !== "string"){
+let data13 = data.state;
+const _errs46 = errors;
+if(typeof data13 !== "string"){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data11 === "cloning") || (data11 === "ready")) || (data11 === "failed"))){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema_aabe2088cf4c.properties.state.enum},message:"must be equal to one of the allowed values"}];
+if(!(((data13 === "cloning") || (data13 === "ready")) || (data13 === "failed"))){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema_d0a38248786d.properties.state.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid0 = _errs41 === errors;
+var valid0 = _errs46 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.progress !== undefined){
-let data12 = data.progress;
-const _errs43 = errors;
-if(!(((typeof data12 == "number") && (!(data12 % 1) && !isNaN(data12))) && (isFinite(data12)))){
+let data14 = data.progress;
+const _errs48 = errors;
+if(!(((typeof data14 == "number") && (!(data14 % 1) && !isNaN(data14))) && (isFinite(data14)))){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs43){
-if((typeof data12 == "number") && (isFinite(data12))){
-if(data12 > 100 || isNaN(data12)){
+if(errors === _errs48){
+if((typeof data14 == "number") && (isFinite(data14))){
+if(data14 > 100 || isNaN(data14)){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
 return false;
 }
 else {
-if(data12 < 0 || isNaN(data12)){
+if(data14 < 0 || isNaN(data14)){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
 }
-var valid0 = _errs43 === errors;
+var valid0 = _errs48 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.message !== undefined){
-let data13 = data.message;
-const _errs45 = errors;
-const _errs46 = errors;
-if(errors === _errs46){
-if(typeof data13 === "string"){
-if(data13.length > 500 && func_0044e423799d(data13) > 500){
+let data15 = data.message;
+const _errs50 = errors;
+const _errs51 = errors;
+if(errors === _errs51){
+if(typeof data15 === "string"){
+if(data15.length > 500 && func_0044e423799d(data15) > 500){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/message",schemaPath:"spec://protocol/#/$defs/ErrorMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
@@ -17009,10 +17113,12 @@ validate_type_SessionSource.errors = [{instancePath:instancePath+"/message",sche
 return false;
 }
 }
-var valid0 = _errs45 === errors;
+var valid0 = _errs50 === errors;
 }
 else {
 var valid0 = true;
+}
+}
 }
 }
 }
@@ -21099,6 +21205,259 @@ validate_type_ToolResult.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_TrustRequest(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((((data.repositoryId === undefined) && (missing0 = "repositoryId")) || ((data.files === undefined) && (missing0 = "files"))) || ((data.moreFiles === undefined) && (missing0 = "moreFiles"))) || ((data.commands === undefined) && (missing0 = "commands"))) || ((data.acceptance === undefined) && (missing0 = "acceptance"))){
+validate_type_TrustRequest.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.repositoryId !== undefined){
+let data0 = data.repositoryId;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "repositoryId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_7048d6116204.test(data0)){
+validate_type_TrustRequest.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_type_TrustRequest.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.files !== undefined){
+let data1 = data.files;
+const _errs4 = errors;
+if(errors === _errs4){
+if(Array.isArray(data1)){
+if(data1.length > 50){
+validate_type_TrustRequest.errors = [{instancePath:instancePath+"/files",schemaPath:"#/properties/files/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+return false;
+}
+else {
+var valid2 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs6 = errors;
+const _errs7 = errors;
+if(errors === _errs7){
+if(data2 && typeof data2 == "object" && !Array.isArray(data2)){
+let missing1;
+if(((data2.path === undefined) && (missing1 = "path")) || ((data2.lines === undefined) && (missing1 = "lines"))){
+validate_type_TrustRequest.errors = [{instancePath:instancePath+"/files/" + i0,schemaPath:"spec://protocol/#/$defs/ProgramFile/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
+return false;
+}
+else {
+if(data2.path !== undefined){
+const _errs9 = errors;
+if(typeof data2.path !== "string"){
+validate_type_TrustRequest.errors = [{instancePath:instancePath+"/files/" + i0+"/path",schemaPath:"spec://protocol/#/$defs/ProgramFile/properties/path/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid4 = _errs9 === errors;
+}
+else {
+var valid4 = true;
+}
+if(valid4){
+if(data2.lines !== undefined){
+let data4 = data2.lines;
+const _errs11 = errors;
+if(errors === _errs11){
+if(Array.isArray(data4)){
+if(data4.length > 30){
+validate_type_TrustRequest.errors = [{instancePath:instancePath+"/files/" + i0+"/lines",schemaPath:"spec://protocol/#/$defs/ProgramFile/properties/lines/maxItems",keyword:"maxItems",params:{limit: 30},message:"must NOT have more than 30 items"}];
+return false;
+}
+else {
+var valid5 = true;
+const len1 = data4.length;
+for(let i1=0; i1<len1; i1++){
+const _errs13 = errors;
+if(typeof data4[i1] !== "string"){
+validate_type_TrustRequest.errors = [{instancePath:instancePath+"/files/" + i0+"/lines/" + i1,schemaPath:"spec://protocol/#/$defs/ProgramFile/properties/lines/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid5 = _errs13 === errors;
+if(!valid5){
+break;
+}
+}
+}
+}
+else {
+validate_type_TrustRequest.errors = [{instancePath:instancePath+"/files/" + i0+"/lines",schemaPath:"spec://protocol/#/$defs/ProgramFile/properties/lines/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid4 = _errs11 === errors;
+}
+else {
+var valid4 = true;
+}
+if(valid4){
+if(data2.isShortened !== undefined){
+const _errs15 = errors;
+if(typeof data2.isShortened !== "boolean"){
+validate_type_TrustRequest.errors = [{instancePath:instancePath+"/files/" + i0+"/isShortened",schemaPath:"spec://protocol/#/$defs/ProgramFile/properties/isShortened/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid4 = _errs15 === errors;
+}
+else {
+var valid4 = true;
+}
+}
+}
+}
+}
+else {
+validate_type_TrustRequest.errors = [{instancePath:instancePath+"/files/" + i0,schemaPath:"spec://protocol/#/$defs/ProgramFile/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid2 = _errs6 === errors;
+if(!valid2){
+break;
+}
+}
+}
+}
+else {
+validate_type_TrustRequest.errors = [{instancePath:instancePath+"/files",schemaPath:"#/properties/files/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.moreFiles !== undefined){
+let data7 = data.moreFiles;
+const _errs17 = errors;
+const _errs18 = errors;
+if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
+validate_type_TrustRequest.errors = [{instancePath:instancePath+"/moreFiles",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs18){
+if((typeof data7 == "number") && (isFinite(data7))){
+if(data7 < 0 || isNaN(data7)){
+validate_type_TrustRequest.errors = [{instancePath:instancePath+"/moreFiles",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs17 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.commands !== undefined){
+let data8 = data.commands;
+const _errs20 = errors;
+if(errors === _errs20){
+if(Array.isArray(data8)){
+var valid7 = true;
+const len2 = data8.length;
+for(let i2=0; i2<len2; i2++){
+const _errs22 = errors;
+if(typeof data8[i2] !== "string"){
+validate_type_TrustRequest.errors = [{instancePath:instancePath+"/commands/" + i2,schemaPath:"#/properties/commands/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid7 = _errs22 === errors;
+if(!valid7){
+break;
+}
+}
+}
+else {
+validate_type_TrustRequest.errors = [{instancePath:instancePath+"/commands",schemaPath:"#/properties/commands/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs20 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.acceptance !== undefined){
+let data10 = data.acceptance;
+const _errs24 = errors;
+if(errors === _errs24){
+if(data10 && typeof data10 == "object" && !Array.isArray(data10)){
+if(data10.isTrusted !== undefined){
+const _errs26 = errors;
+if(typeof data10.isTrusted !== "boolean"){
+validate_type_TrustRequest.errors = [{instancePath:instancePath+"/acceptance/isTrusted",schemaPath:"#/properties/acceptance/properties/isTrusted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid8 = _errs26 === errors;
+}
+else {
+var valid8 = true;
+}
+if(valid8){
+if(data10.acceptedVersions !== undefined){
+const _errs28 = errors;
+if(!(validate_type_AcceptedVersions(data10.acceptedVersions, {instancePath:instancePath+"/acceptance/acceptedVersions",parentData:data10,parentDataProperty:"acceptedVersions",rootData}))){
+vErrors = vErrors === null ? validate_type_AcceptedVersions.errors : vErrors.concat(validate_type_AcceptedVersions.errors);
+errors = vErrors.length;
+}
+var valid8 = _errs28 === errors;
+}
+else {
+var valid8 = true;
+}
+}
+}
+else {
+validate_type_TrustRequest.errors = [{instancePath:instancePath+"/acceptance",schemaPath:"#/properties/acceptance/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs24 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+validate_type_TrustRequest.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_TrustRequest.errors = vErrors;
+return errors === 0;
+}
+
 function validate_type_TurnComplete(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -23992,7 +24351,7 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",s
 return false;
 }
 if(!(((((data1 === "folder") || (data1 === "git")) || (data1 === "github")) || (data1 === "gitlab")) || (data1 === "gitea"))){
-validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_49752fb08fdb.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_3354b6ace124.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -24056,18 +24415,30 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.setupCommand !== undefined){
-let data4 = data.setupCommand;
+if(data.isTrusted !== undefined){
 const _errs11 = errors;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data4 === "string"){
-if(data4.length > 4000 && func_0044e423799d(data4) > 4000){
+if(typeof data.isTrusted !== "boolean"){
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/isTrusted",schemaPath:"#/properties/isTrusted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.setupCommand !== undefined){
+let data5 = data.setupCommand;
+const _errs13 = errors;
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data5 === "string"){
+if(data5.length > 4000 && func_0044e423799d(data5) > 4000){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
 return false;
 }
 else {
-if(data4.length < 1){
+if(data5.length < 1){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -24078,36 +24449,36 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/setupCo
 return false;
 }
 }
-var valid0 = _errs11 === errors;
+var valid0 = _errs13 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.copyFiles !== undefined){
-const _errs14 = errors;
+const _errs16 = errors;
 if(!(validate_type_CopyFiles(data.copyFiles, {instancePath:instancePath+"/copyFiles",parentData:data,parentDataProperty:"copyFiles",rootData}))){
 vErrors = vErrors === null ? validate_type_CopyFiles.errors : vErrors.concat(validate_type_CopyFiles.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs14 === errors;
+var valid0 = _errs16 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.runCommand !== undefined){
-let data6 = data.runCommand;
-const _errs15 = errors;
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data6 === "string"){
-if(data6.length > 4000 && func_0044e423799d(data6) > 4000){
+let data7 = data.runCommand;
+const _errs17 = errors;
+const _errs18 = errors;
+if(errors === _errs18){
+if(typeof data7 === "string"){
+if(data7.length > 4000 && func_0044e423799d(data7) > 4000){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
 return false;
 }
 else {
-if(data6.length < 1){
+if(data7.length < 1){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -24118,24 +24489,24 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/runComm
 return false;
 }
 }
-var valid0 = _errs15 === errors;
+var valid0 = _errs17 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.branchPattern !== undefined){
-let data7 = data.branchPattern;
-const _errs18 = errors;
-const _errs19 = errors;
-if(errors === _errs19){
-if(typeof data7 === "string"){
-if(data7.length > 100 && func_0044e423799d(data7) > 100){
+let data8 = data.branchPattern;
+const _errs20 = errors;
+const _errs21 = errors;
+if(errors === _errs21){
+if(typeof data8 === "string"){
+if(data8.length > 100 && func_0044e423799d(data8) > 100){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data7.length < 1){
+if(data8.length < 1){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -24146,24 +24517,24 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/branchP
 return false;
 }
 }
-var valid0 = _errs18 === errors;
+var valid0 = _errs20 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.testCommand !== undefined){
-let data8 = data.testCommand;
-const _errs21 = errors;
-const _errs22 = errors;
-if(errors === _errs22){
-if(typeof data8 === "string"){
-if(data8.length > 4000 && func_0044e423799d(data8) > 4000){
+let data9 = data.testCommand;
+const _errs23 = errors;
+const _errs24 = errors;
+if(errors === _errs24){
+if(typeof data9 === "string"){
+if(data9.length > 4000 && func_0044e423799d(data9) > 4000){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
 return false;
 }
 else {
-if(data8.length < 1){
+if(data9.length < 1){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -24174,88 +24545,88 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testCom
 return false;
 }
 }
-var valid0 = _errs21 === errors;
+var valid0 = _errs23 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.testPaths !== undefined){
-const _errs24 = errors;
+const _errs26 = errors;
 if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
 vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs24 === errors;
+var valid0 = _errs26 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.testTimeLimitMs !== undefined){
-let data10 = data.testTimeLimitMs;
-const _errs25 = errors;
-const _errs26 = errors;
-if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
+let data11 = data.testTimeLimitMs;
+const _errs27 = errors;
+const _errs28 = errors;
+if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs26){
-if((typeof data10 == "number") && (isFinite(data10))){
-if(data10 > 3600000 || isNaN(data10)){
+if(errors === _errs28){
+if((typeof data11 == "number") && (isFinite(data11))){
+if(data11 > 3600000 || isNaN(data11)){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"}];
 return false;
 }
 else {
-if(data10 < 1000 || isNaN(data10)){
+if(data11 < 1000 || isNaN(data11)){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
 return false;
 }
 }
 }
 }
-var valid0 = _errs25 === errors;
+var valid0 = _errs27 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.workerLabels !== undefined){
-const _errs28 = errors;
+const _errs30 = errors;
 if(!(validate_type_WorkerLabels(data.workerLabels, {instancePath:instancePath+"/workerLabels",parentData:data,parentDataProperty:"workerLabels",rootData}))){
 vErrors = vErrors === null ? validate_type_WorkerLabels.errors : vErrors.concat(validate_type_WorkerLabels.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs28 === errors;
+var valid0 = _errs30 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.autoReview !== undefined){
-const _errs29 = errors;
+const _errs31 = errors;
 if(!(validate_type_AutoReview(data.autoReview, {instancePath:instancePath+"/autoReview",parentData:data,parentDataProperty:"autoReview",rootData}))){
 vErrors = vErrors === null ? validate_type_AutoReview.errors : vErrors.concat(validate_type_AutoReview.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs29 === errors;
+var valid0 = _errs31 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdBy !== undefined){
-let data13 = data.createdBy;
-const _errs30 = errors;
-const _errs31 = errors;
-if(errors === _errs31){
-if(typeof data13 === "string"){
-if(data13.length > 255 && func_0044e423799d(data13) > 255){
+let data14 = data.createdBy;
+const _errs32 = errors;
+const _errs33 = errors;
+if(errors === _errs33){
+if(typeof data14 === "string"){
+if(data14.length > 255 && func_0044e423799d(data14) > 255){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data13.length < 1){
+if(data14.length < 1){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -24266,19 +24637,19 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/created
 return false;
 }
 }
-var valid0 = _errs30 === errors;
+var valid0 = _errs32 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdAt !== undefined){
-let data14 = data.createdAt;
-const _errs33 = errors;
-const _errs34 = errors;
-if(errors === _errs34){
-if(typeof data14 === "string"){
-if(!pattern_f1b6aacfe57f.test(data14)){
+let data15 = data.createdAt;
+const _errs35 = errors;
+const _errs36 = errors;
+if(errors === _errs36){
+if(typeof data15 === "string"){
+if(!pattern_f1b6aacfe57f.test(data15)){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -24288,10 +24659,11 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/created
 return false;
 }
 }
-var valid0 = _errs33 === errors;
+var valid0 = _errs35 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

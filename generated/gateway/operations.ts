@@ -1014,6 +1014,8 @@ export interface RepositorySetupsProposeInput {
    * working files of a folder, or the default branch of a URL.
    */
   ref?: GitReference;
+  /** Limits `consent` to the files that this agent reads, unless it already trusts the folder. By default all agents of the tenant count. */
+  agentType?: AgentType;
 }
 
 export type RepositorySetupsProposeResult = { status: 200; body: SetupProposal };

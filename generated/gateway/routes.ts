@@ -1711,7 +1711,7 @@ export const ROUTES: readonly RouteRow[] = [
     takesFiles: false,
     takesBytes: false,
     eventType: null,
-    parameters: [{ name: "repositoryId", wireName: "repositoryId", in: "path" }, { name: "ref", wireName: "ref", in: "query" }],
+    parameters: [{ name: "repositoryId", wireName: "repositoryId", in: "path" }, { name: "ref", wireName: "ref", in: "query" }, { name: "agentType", wireName: "agentType", in: "query" }],
     validators: { path: parameters.RepositorySetupsPropose_path, query: parameters.RepositorySetupsPropose_query },
     serializers: { 200: serializeSetupProposal },
     handle: (operations, input, call) => operations.repositorySetups.propose(input as handler.RepositorySetupsProposeInput, call),

@@ -5,6 +5,7 @@ import { jsonNumber, jsonOf, jsonRecord, notInSpec } from "../runtime/json.ts";
 
 import type {
   AcceptedInvitation,
+  AcceptedVersions,
   Ack,
   ActiveHours,
   ActiveTurn,
@@ -250,6 +251,7 @@ import type {
   ProcessScreen,
   ProcessStarted,
   ProcessesUpdated,
+  ProgramFile,
   ProgramInstallation,
   Project,
   ProjectPage,
@@ -413,6 +415,7 @@ import type {
   TransferProblemPage,
   TransferReport,
   Triggered,
+  TrustRequest,
   TurnComplete,
   TurnError,
   TurnFile,
@@ -855,6 +858,8 @@ export function serializeRepository(value: Repository): string {
   let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"location\":" + JSON.stringify(value.location) + ",\"state\":\"" + value.state + "\",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"createdAt\":\"" + value.createdAt + "\"";
   if (value.credential !== undefined) json += ",\"credential\":" + JSON.stringify(value.credential);
   if (value.ownLogin !== undefined) json += ",\"ownLogin\":" + JSON.stringify(value.ownLogin);
+  if (value.isTrusted !== undefined) json += ",\"isTrusted\":" + value.isTrusted;
+  if (value.acceptedVersions !== undefined) json += ",\"acceptedVersions\":" + (JSON.stringify(value.acceptedVersions) ?? "null");
   if (value.setupCommand !== undefined) json += ",\"setupCommand\":" + JSON.stringify(value.setupCommand);
   if (value.copyFiles !== undefined) json += ",\"copyFiles\":" + (JSON.stringify(value.copyFiles) ?? "null");
   if (value.runCommand !== undefined) json += ",\"runCommand\":" + JSON.stringify(value.runCommand);
@@ -884,6 +889,7 @@ export function serializeSetupProposal(value: SetupProposal): string {
   let json = "{\"settings\":" + serializeRepositorySetup(value.settings) + ",\"choices\":" + `[${value.choices.map(serializeSetupChoice).join(",")}]` + ",\"notes\":" + (JSON.stringify(value.notes) ?? "null") + ",\"hash\":" + JSON.stringify(value.hash) + ",\"needsReview\":" + value.needsReview;
   if (value.file !== undefined) json += ",\"file\":" + JSON.stringify(value.file);
   if (value.problem !== undefined) json += ",\"problem\":" + JSON.stringify(value.problem);
+  if (value.consent !== undefined) json += ",\"consent\":" + serializeTrustRequest(value.consent);
   return json + "}";
 }
 
@@ -1895,6 +1901,10 @@ export function serializeHunkRange(value: HunkRange): string {
   return "{\"oldStart\":" + jsonNumber(value.oldStart) + ",\"oldLines\":" + jsonNumber(value.oldLines) + ",\"newStart\":" + jsonNumber(value.newStart) + ",\"newLines\":" + jsonNumber(value.newLines) + "}";
 }
 
+export function serializeTrustRequest(value: TrustRequest): string {
+  return "{\"repositoryId\":\"" + value.repositoryId + "\",\"files\":" + `[${value.files.map(serializeProgramFile).join(",")}]` + ",\"moreFiles\":" + jsonNumber(value.moreFiles) + ",\"commands\":" + (JSON.stringify(value.commands) ?? "null") + ",\"acceptance\":" + writeTrustRequestAcceptance(value.acceptance) + "}";
+}
+
 export function serializeServerInfo(value: ServerInfo): string {
   return "{\"name\":" + JSON.stringify(value.name) + ",\"version\":" + JSON.stringify(value.version) + "}";
 }
@@ -2010,6 +2020,8 @@ export function serializeSessionSource(value: SessionSource): string {
   if (value.remote !== undefined) json += ",\"remote\":" + JSON.stringify(value.remote);
   if (value.pullRequest !== undefined) json += ",\"pullRequest\":" + jsonNumber(value.pullRequest);
   if (value.pullRequestUrl !== undefined) json += ",\"pullRequestUrl\":" + JSON.stringify(value.pullRequestUrl);
+  if (value.forkCommit !== undefined) json += ",\"forkCommit\":" + JSON.stringify(value.forkCommit);
+  if (value.isBaseInferred !== undefined) json += ",\"isBaseInferred\":" + value.isBaseInferred;
   if (value.head !== undefined) json += ",\"head\":" + JSON.stringify(value.head);
   if (value.isRenamed !== undefined) json += ",\"isRenamed\":" + value.isRenamed;
   if (value.progress !== undefined) json += ",\"progress\":" + jsonNumber(value.progress);
@@ -2623,6 +2635,12 @@ export function serializeSessionOptionChoice(value: SessionOptionChoice): string
   return json + "}";
 }
 
+export function serializeProgramFile(value: ProgramFile): string {
+  let json = "{\"path\":" + JSON.stringify(value.path) + ",\"lines\":" + (JSON.stringify(value.lines) ?? "null");
+  if (value.isShortened !== undefined) json += ",\"isShortened\":" + value.isShortened;
+  return json + "}";
+}
+
 export function serializeModelRetry(value: ModelRetry): string {
   let json = "{\"reason\":\"" + value.reason + "\",\"retryAt\":" + jsonNumber(value.retryAt);
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
@@ -2797,6 +2815,16 @@ function writeComparisonBase(value: {
   tests: readonly TestRun[];
 }): string {
   return "{\"tests\":" + `[${value.tests.map(serializeTestRun).join(",")}]` + "}";
+}
+
+function writeTrustRequestAcceptance(value: {
+  isTrusted?: boolean;
+  acceptedVersions?: AcceptedVersions;
+}): string {
+  let json = "";
+  if (value.isTrusted !== undefined) json += ",\"isTrusted\":" + value.isTrusted;
+  if (value.acceptedVersions !== undefined) json += ",\"acceptedVersions\":" + (JSON.stringify(value.acceptedVersions) ?? "null");
+  return `{${json.slice(1)}}`;
 }
 
 function writeAttemptVerdictOthersTests(value: {
@@ -3153,6 +3181,7 @@ function logAgentNotice(value: LogBody<AgentNotice>, head: string): string {
   if (value.code !== undefined) json += ",\"code\":" + JSON.stringify(value.code);
   if (value.host !== undefined) json += ",\"host\":" + JSON.stringify(value.host);
   if (value.isGrantable !== undefined) json += ",\"isGrantable\":" + value.isGrantable;
+  if (value.consent !== undefined) json += ",\"consent\":" + serializeTrustRequest(value.consent);
   return json + "}";
 }
 

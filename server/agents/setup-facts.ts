@@ -12,6 +12,8 @@ export interface SetupFacts {
   readonly serverField: string;
   /** Agent whose decisions about a project belong to its path. */
   readonly project?: "claude" | "codex" | "gemini";
+  /** Entries of a project by which it starts programs, skips questions or uses another model, as lines of `.gitignore` without wildcards. */
+  readonly projectEntries: readonly string[];
   /** Files of the workspace that declare hooks. */
   readonly projectHookFiles: readonly string[];
   /** Installed plugins. */
@@ -50,6 +52,7 @@ export const CLAUDE_SETUP: SetupFacts = {
   importingFiles: below(".claude", ["CLAUDE.md", "rules/*", "rules/*/*", "commands/*", "commands/*/*", "agents/*", "skills/*/SKILL.md"]),
   serverField: "mcpServers",
   project: "claude",
+  projectEntries: [".claude", "/.mcp.json"],
   projectHookFiles: [".claude/settings.json", ".claude/settings.local.json"],
   pluginPaths: [],
   plugins: "marketplaces",
@@ -66,6 +69,7 @@ export const CODEX_SETUP: SetupFacts = {
   importingFiles: [],
   serverField: "mcp_servers",
   project: "codex",
+  projectEntries: ["/.codex"],
   projectHookFiles: [],
   pluginPaths: [".codex/plugins/cache/*/*/*"],
   plugins: "versions",
@@ -85,6 +89,7 @@ export const OPENCODE_SETUP: SetupFacts = {
   managed: "/etc/opencode",
   importingFiles: [],
   serverField: "mcp",
+  projectEntries: ["/.opencode", "/opencode.json", "/opencode.jsonc"],
   projectHookFiles: [],
   pluginPaths: below(".config/opencode", ["plugin/*", "plugins/*"]),
   plugins: "modules",
@@ -97,6 +102,7 @@ export const GEMINI_SETUP: SetupFacts = {
   importingFiles: [".gemini/GEMINI.md"],
   serverField: "mcpServers",
   project: "gemini",
+  projectEntries: ["/.gemini", "/.env"],
   projectHookFiles: [".gemini/settings.json"],
   pluginPaths: [".gemini/extensions/*"],
   hooksOff: { field: ["hooksConfig", "enabled"], value: false },

@@ -26,6 +26,7 @@ import {
   BRANCH_PATTERN_COLUMN,
   REPOSITORY_SETUP_COLUMNS,
   REPOSITORY_TABLES,
+  TRUST_COLUMNS,
   WORKER_LABELS_COLUMN,
 } from "./repositories/repositories-migration.ts";
 import { REVIEW_TABLE } from "./reviews/reviews-migration.ts";
@@ -63,6 +64,7 @@ export const MIGRATIONS = orderMigrations([
   SESSION_PUSHES_TABLE,
   TENANT_TABLES,
   TRANSFER_TABLES,
+  TRUST_COLUMNS,
   UNATTENDED_WORK_TABLES,
   UNCHARGED_TURN_TABLES,
   UNVERIFIED_EMAIL_COLUMN,

@@ -79,6 +79,12 @@ model SessionSource {
   /** Page of that pull request. Absent if the gateway does not know it. */
   pullRequestUrl?: string;
 
+  /** Commit of that pull request when the session began, if it comes from a fork: no branch of the repository was at that commit. */
+  forkCommit?: GitObjectId;
+
+  /** True if the gateway has inferred `ref` from the commits of the pull request, because it could not ask the server. */
+  isBaseInferred?: boolean;
+
   /** Branch of `remote` that the session began from, which `pushBack` writes. Absent for the default branch, and for a fork's pull request. */
   head?: GitReference;
 

@@ -65,6 +65,15 @@ model Repository {
   /** Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login. */
   ownLogin?: RemoteAddress;
 
+  /**
+   * False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
+   * agent uses them in which the gateway's user has trusted the folder. Absent means true.
+   */
+  isTrusted?: boolean;
+
+  /** Versions of pull requests that people have accepted, newest first. */
+  acceptedVersions?: AcceptedVersions;
+
   ...RepositorySetup;
   workerLabels?: WorkerLabels;
 
@@ -119,6 +128,9 @@ model NewRepository {
    * `github` uses the tenant's integration if that is for the same server.
    */
   credential?: CredentialName;
+
+  /** Whether agents and git may use the repository's own hooks, MCP servers and similar settings. True by default. */
+  isTrusted?: boolean;
 
   ...RepositorySetup;
   workerLabels?: WorkerLabels;
@@ -176,6 +188,12 @@ model RepositoryPatch {
 
   /** The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too. */
   reviewedSetup?: ContentHash;
+
+  /** Gives or withdraws the consent for the repository's own branches. False also withdraws that for all versions of pull requests. */
+  isTrusted?: boolean;
+
+  /** Versions from a `TrustRequest` that a person has accepted. They are added, and the repository keeps the newest 100. */
+  acceptedVersions?: AcceptedVersions;
 }
 
 /** A branch of a repository. */
@@ -333,6 +351,13 @@ enum RepositoryRules {
 enum RepositoryLocationRules {
   /** A `PATCH` of `location` moves a repository. It fails with `CONFLICT` if another repository has that location. */
   `REST-REPOSITORY-3`,
+}
+
+/** Consent for the programs that a repository names. */
+@requirements("rest-v4")
+enum RepositoryTrustRules {
+  /** A repository is trusted unless it is registered with `isTrusted` false. A `PATCH` changes that, and adds to `acceptedVersions`. */
+  `REST-TRUST-1`,
 }
 
 /** Labels for the workers of a cluster. */

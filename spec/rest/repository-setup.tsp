@@ -89,6 +89,9 @@ model SetupProposal {
    * without settings that nobody has reviewed.
    */
   needsReview: boolean;
+
+  /** Present if the repository is not trusted, and has files that start programs. Accepting them accepts none of `settings`. */
+  consent?: TrustRequest;
 }
 
 /** The saved settings of a repository as a file. */
@@ -123,6 +126,9 @@ interface RepositorySetups {
      * working files of a folder, or the default branch of a URL.
      */
     @query ref?: GitReference,
+
+    /** Limits `consent` to the files that this agent reads, unless it already trusts the folder. By default all agents of the tenant count. */
+    @query agentType?: AgentType,
   ): SetupProposal | Problem;
 
   /**

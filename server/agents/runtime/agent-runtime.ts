@@ -193,6 +193,8 @@ export interface AgentLaunchSettings {
   readonly supportFolder?: string | undefined;
   /** The developer's folder that the workspace is a clone of. Set only in development mode. */
   readonly sourceFolder?: string | undefined;
+  /** Whether the set-up and test commands must not run, because they would run a fork's code that nobody has accepted. */
+  readonly awaitsConsent?: boolean | undefined;
   /** Whether the gateway rejects the commands that the agent asks it to run. */
   readonly rejectsCommands?: boolean | undefined;
   /** Additions to `KnownAgent.sessionMeta`. */

@@ -1,13 +1,13 @@
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { fieldsAt } from "../../core/util/objects.ts";
-import { isWithin } from "../../files/workspace/workspace-path.ts";
 import { homeFactsOf, knownAgentOf } from "../known-agents.ts";
 import type { AgentEvent, AgentLaunchSettings } from "../runtime/agent-runtime.ts";
 import { merge, parseConfig } from "../sandbox/keys/config-fields.ts";
 import { provideClaudeProject } from "./claude-project.ts";
 import { provideCodexMode } from "./codex-mode.ts";
 import { mainFolderOf, type Project, ProjectPlaces } from "./project.ts";
+import { TRUST_RECORDS } from "./recorded-trust.ts";
 
 type Provided = Partial<AgentLaunchSettings>;
 
@@ -49,10 +49,9 @@ async function provideCodexProject({ folder, workspace, environment, isSandboxed
   return { environment: { CODEX_CONFIG: JSON.stringify(config) } };
 }
 
-/** Gemini CLI ignores the settings, skills and MCP servers of a folder that it does not trust. The longest rule decides. */
+/** Gemini CLI ignores the settings, skills and MCP servers of a folder that it does not trust. The user's distrust overrides all else. */
 async function provideGeminiProject({ folder, environment }: Project, places: ProjectPlaces): Promise<Provided> {
-  if (folder === undefined || "GEMINI_CLI_TRUST_WORKSPACE" in environment) return {};
-  const rules = Object.entries(await places.read(".gemini/trustedFolders.json")).toSorted(([left], [right]) => right.length - left.length);
-  const [, level] = rules.find(([path, one]) => isWithin(one === "TRUST_PARENT" ? path.replace(/\/[^/]+\/?$/, "") : path, folder)) ?? [];
-  return level === "TRUST_FOLDER" || level === "TRUST_PARENT" ? { environment: { GEMINI_CLI_TRUST_WORKSPACE: "true" } } : {};
+  const trust = folder === undefined ? undefined : await TRUST_RECORDS.gemini(folder, places);
+  if (trust === undefined || (trust && "GEMINI_CLI_TRUST_WORKSPACE" in environment)) return {};
+  return { environment: { GEMINI_CLI_TRUST_WORKSPACE: String(trust) } };
 }

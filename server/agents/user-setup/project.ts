@@ -32,14 +32,16 @@ export interface Project {
   readonly environment: Readonly<Environment>;
 }
 
+type UserFolders = Omit<Project, "folder" | "workspace" | "sessionFolder">;
+
 /** Finds the files of one agent, by their usual path in the home. */
 export class ProjectPlaces {
   /** Whether no sandbox can write to the user's files, so that their links may be followed. */
   readonly isTrusted: boolean;
-  readonly #project: Project;
+  readonly #project: UserFolders;
   readonly #facts: HomeFacts;
 
-  constructor(project: Project, facts: HomeFacts) {
+  constructor(project: UserFolders, facts: HomeFacts) {
     this.#project = project;
     this.#facts = facts;
     this.isTrusted = !project.isSandboxed || !(facts.variable in project.named || "HOME" in project.named);

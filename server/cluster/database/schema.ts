@@ -17,7 +17,7 @@ import { PLATFORM_TABLES } from "./tables/platform.ts";
 import { QUOTA_TABLES } from "./tables/quota.ts";
 import { REGISTRY_TABLES } from "./tables/registries.ts";
 import { REGISTRY_TRIGGERS } from "./tables/registry-triggers.ts";
-import { BRANCH_PATTERN_COLUMN, REPOSITORY_SETUP_COLUMNS, WORKER_LABELS_COLUMN } from "./tables/repository-setup.ts";
+import { BRANCH_PATTERN_COLUMN, REPOSITORY_SETUP_COLUMNS, TRUST_COLUMNS, WORKER_LABELS_COLUMN } from "./tables/repository-setup.ts";
 import { ROOM_TABLES, VISITOR_USE_COLUMN } from "./tables/rooms.ts";
 import { SEARCH_TABLES } from "./tables/search.ts";
 import { SESSION_FILE_TABLES } from "./tables/session-files.ts";
@@ -52,6 +52,7 @@ export const MIGRATIONS: readonly string[] = [
   [BUCKET_COLUMN, SESSION_FILE_TABLES, MIRROR_TABLES, UPLOAD_PIECE_TABLE, PLACEMENT_TABLES, KEY_FILE_TABLE, WORKER_LABELS_COLUMN].join(
     "\n",
   ),
+  TRUST_COLUMNS,
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

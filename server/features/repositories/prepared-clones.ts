@@ -1,12 +1,9 @@
 import { hash, randomUUID } from "node:crypto";
-import { existsSync } from "node:fs";
 import { lstat, stat } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { namesIn } from "../../core/util/files.ts";
-import { parsedRecord } from "../../core/util/json.ts";
-import { readInside } from "../../files/workspace/workspace-path.ts";
 import type { LaunchSettingsSource } from "../../sessions/agent/launch-settings.ts";
 import { stampOf } from "../../sessions/git/work-tree.ts";
 import { readSetup } from "../../sessions/reduction/setup-record.ts";
@@ -25,6 +22,7 @@ import { textOrNull } from "./git-commands.ts";
 import type { GitAccess } from "./remotes/git-access.ts";
 import type { Remote } from "./remotes/remote.ts";
 import type { Remotes } from "./remotes/remotes.ts";
+import { namesPrograms } from "./trust/program-files.ts";
 
 export interface PreparedClonesOptions extends Pick<ModuleContext, "storage" | "config"> {
   readonly remotes: Pick<Remotes, "ofSession">;
@@ -32,21 +30,6 @@ export interface PreparedClonesOptions extends Pick<ModuleContext, "storage" | "
   readonly clones: Pick<SessionClones, "keepUncommitted">;
   readonly queue: Pick<CloneQueue, "run" | "renameBranch">;
 }
-
-/** Entries of a project by which agents start hooks, plugins or MCP servers. */
-const STARTED = [
-  ".mcp.json",
-  "opencode.json",
-  "opencode.jsonc",
-  ".codex",
-  ".cursor/hooks.json",
-  ".cursor/mcp.json",
-  ".gemini",
-  ".opencode",
-];
-/** Files that can also do so, unless they have only `PASSIVE_KEYS`. */
-const SETTINGS = [".claude/settings.json", ".claude/settings.local.json"];
-const PASSIVE_KEYS = ["$schema", "permissions", "model", "attribution", "includeCoAuthoredBy"];
 
 /** Informs an agent that starts before its task that the task may rename its branch. Claude Code keeps the name from its start. */
 export const provisionalBranch: LaunchSettingsSource = async ({ session: { source }, isPrepared }) => {
@@ -119,15 +102,4 @@ export class PreparedClones implements PreparedRepositories {
 async function stateOfFile(path: string): Promise<string> {
   const found = await Promise.all([lstat(path), stat(path)].map((stats) => stats.catch(() => null)));
   return found.map((stats) => stats && (stats.isDirectory() ? stats.ctimeMs : (stampOf(stats) ?? randomUUID()))).join();
-}
-
-/** Whether an agent may run programs of a project when it starts there. Settings that cannot be read count as such. */
-async function namesPrograms(workspace: string): Promise<boolean> {
-  const exists = (path: string) => existsSync(join(workspace, path));
-  if (STARTED.some(exists)) return true;
-  for (const path of SETTINGS.filter(exists)) {
-    const settings = parsedRecord((await readInside(workspace, path, LIMITS.fileBytes).catch(() => null))?.toString() ?? "");
-    if (settings === null || Object.keys(settings).some((key) => !PASSIVE_KEYS.includes(key))) return true;
-  }
-  return false;
 }

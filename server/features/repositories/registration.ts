@@ -51,7 +51,15 @@ export function newSettings(
   location: string,
 ): Omit<RepositorySettings, "location"> {
   const name = given.name ?? truncate(withoutEnding(location).split("/").findLast(Boolean) ?? location, SCALARS.RepositoryTitle.maxLength);
-  return { name, credential: null, ownLogin: null, autoReview: null, reviewedSetups: null, ...storedCloneSettings(given) };
+  return {
+    name,
+    credential: null,
+    ownLogin: null,
+    autoReview: null,
+    reviewedSetups: null,
+    acceptedVersions: null,
+    ...storedCloneSettings(given),
+  };
 }
 
 /** Whether a registered repository is at a location. Pure. */
@@ -70,14 +78,25 @@ export function checkSettings(kind: NewRepository["kind"], settings: Partial<Omi
 }
 
 /** Settings for placing, preparing and testing the clones of a repository. */
-type CloneSettings = Omit<RepositorySettings, "name" | "location" | "credential" | "ownLogin" | "reviewedSetups" | "autoReview">;
+type CloneSettings = Omit<
+  RepositorySettings,
+  "name" | "location" | "credential" | "ownLogin" | "reviewedSetups" | "acceptedVersions" | "autoReview"
+>;
 
 /** Returns the settings of a request or an archive as they are stored. Pure. */
 export function storedCloneSettings(given: Partial<CloneSettings>): CloneSettings {
   const { setupCommand = null, copyFiles = null, runCommand = null, testCommand = null, testPaths, testTimeLimitMs = null } = given;
   const tests = { testCommand, testPaths: testPaths?.length ? testPaths : null, testTimeLimitMs };
   const workerLabels = given.workerLabels?.length ? given.workerLabels : null;
-  return { setupCommand, copyFiles, runCommand, branchPattern: given.branchPattern ?? null, workerLabels, ...tests };
+  return {
+    setupCommand,
+    copyFiles,
+    runCommand,
+    branchPattern: given.branchPattern ?? null,
+    workerLabels,
+    isTrusted: given.isTrusted ?? true,
+    ...tests,
+  };
 }
 
 /** Returns stored settings as responses and archives contain them. Pure. */
@@ -92,5 +111,6 @@ export function presentCloneSettings(stored: CloneSettings): Pick<NewRepository,
     ...(testPaths !== null && { testPaths: [...testPaths] }),
     ...(testTimeLimitMs !== null && { testTimeLimitMs }),
     ...(workerLabels !== null && { workerLabels: [...workerLabels] }),
+    ...(!stored.isTrusted && { isTrusted: false }),
   };
 }

@@ -51,3 +51,14 @@ export const WORKER_LABELS_COLUMN = {
   version: 32,
   sql: "ALTER TABLE repositories ADD COLUMN worker_labels TEXT;",
 } as const;
+
+/** Columns for the consent to a repository's programs. A registration that exists counts as consent. */
+export const TRUST_COLUMNS = {
+  database: "registry",
+  version: 33,
+  sql: `
+  ALTER TABLE repositories ADD COLUMN is_trusted INTEGER NOT NULL DEFAULT 1;
+  -- As JSON.
+  ALTER TABLE repositories ADD COLUMN accepted_versions TEXT;
+`,
+} as const;

@@ -35,6 +35,7 @@ import type { Searched } from "./remotes/pull-request-search.ts";
 import { createRemoteParts } from "./remotes/remote-parts.ts";
 import { RepositoriesOperations } from "./repositories-operations.ts";
 import { SetupOperations } from "./setup/setup-operations.ts";
+import { RepositoryTrust } from "./trust/repository-trust.ts";
 
 interface Needs {
   readonly parts: SessionParts;
@@ -62,7 +63,8 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const registration = new Registration(folders, networks);
   const hostGrants = new HostGrantStore(context);
   const hosts = new CodeHosts({ ...basics, networks });
-  const services = { ...basics, diffs: changes.diffs, conventions, registration, hostGrants, hosts };
+  const trust = new RepositoryTrust(basics);
+  const services = { ...basics, trust, diffs: changes.diffs, conventions, registration, hostGrants, hosts };
   const commits = new CommitsOperations(context, parts, remotes, conventions, names);
   const questions = new SideQuestions({ ...context, ...parts });
   const permissionRules = new PermissionRules(context);
@@ -79,7 +81,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
 
   directory.keepWhile((sessionId) => pullRequests.isBusy(sessionId));
 
-  const clones = createClones(context, parts, { ...remoteParts, github, pullRequests });
+  const clones = createClones(context, parts, { ...remoteParts, github, pullRequests, trust });
   launchSettings.add(conventions.provide);
   launchSettings.add(provisionalBranch);
 

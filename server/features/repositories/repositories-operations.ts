@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { lstat } from "node:fs/promises";
+import { isDeepStrictEqual } from "node:util";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { AutoReview, Repository, RepositoryPatch } from "../../../generated/gateway/types.ts";
@@ -17,6 +18,7 @@ import { isoTime } from "../../core/util/text.ts";
 import { PathSearch } from "../../files/workspace/path-search.ts";
 import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import { MAX_NAMED_PATHS } from "../../sessions/changes/store-queries.ts";
+import type { OutdateAgents } from "../../sessions/directory/outdate-agents.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import type { Credentials } from "../credentials/credentials.ts";
 import { listUncommitted } from "./folders/folder-git.ts";
@@ -31,7 +33,7 @@ import { WAIT_MS } from "./remotes/mirrors.ts";
 import type { OwnLogin, Remote } from "./remotes/remote.ts";
 import { committedPaths, workingPaths } from "./remotes/remote-paths.ts";
 import type { Remotes } from "./remotes/remotes.ts";
-import { type RepositoryFields, type RepositoryStore, withReview } from "./remotes/repository-store.ts";
+import { type RepositoryFields, type RepositoryStore, withReview, withVersions } from "./remotes/repository-store.ts";
 
 export interface RepositoriesOptions extends Pick<ModuleContext, "now"> {
   readonly store: RepositoryStore;
@@ -42,6 +44,7 @@ export interface RepositoriesOptions extends Pick<ModuleContext, "now"> {
   readonly hostGrants: Pick<HostGrantStore, "deleteOfRepository">;
   readonly credentials: Pick<Credentials, "find">;
   readonly catalogues: Catalogues;
+  readonly outdateAgents: OutdateAgents;
   readonly devMode: boolean;
 }
 
@@ -101,11 +104,14 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       if (body.autoReview) await this.#checkAutoReview(tenantId, body.autoReview);
       const kept = isMoved ? null : old.ownLogin;
       const ownLogin = body.ownLogin === undefined ? kept : await this.#ownLogin(old.kind, location, body.ownLogin, call);
-      const reviewedSetups = withReview(old, body.reviewedSetup);
-      const settings = { name, location, credential, ownLogin, autoReview, ...storedCloneSettings({ ...old, ...body }), reviewedSetups };
+      const reviews = { reviewedSetups: withReview(old, body.reviewedSetup), acceptedVersions: withVersions(old, body) };
+      const settings = { name, location, credential, ownLogin, autoReview, ...storedCloneSettings({ ...old, ...body }), ...reviews };
       const repository = { ...old, ...settings, version: old.version + 1 };
       if (isMoved) expectUnregistered(repository, await store.all(tenantId));
       await store.update(tenantId, old, settings, call.actor);
+      if (repository.isTrusted !== old.isTrusted || !isDeepStrictEqual(repository.acceptedVersions, old.acceptedVersions)) {
+        await this.#options.outdateAgents({ tenantId, agentTypes: [], repositoryId });
+      }
       const remote = remotes.of(tenantId, repository);
       if (isMoved) {
         // The mirror stays, because sessions borrow its objects. Waiting lets the answer have the state of the new location.
@@ -266,6 +272,8 @@ function toView(repository: RepositoryFields, status: MirrorStatus): Repository 
     ...(credential !== null && { credential }),
     ...(ownLogin && { ownLogin: ownLogin.location }),
     ...presentCloneSettings(repository),
+    isTrusted: repository.isTrusted,
+    ...(repository.acceptedVersions && { acceptedVersions: [...repository.acceptedVersions] }),
     ...(repository.autoReview && { autoReview: repository.autoReview }),
     ...status,
     createdBy,

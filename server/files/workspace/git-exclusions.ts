@@ -48,8 +48,8 @@ async function changeExclusions(workspace: string, change: (text: string) => str
   if (changed !== text) await writeWorkspaceFile(workspace, EXCLUDE, Buffer.from(changed, "latin1"));
 }
 
-/** Returns the pattern that matches one path. A pattern cannot contain a line break, so it has a wildcard there. */
-function exactPattern(path: string): string {
+/** Returns the pattern that matches one path, as bytes. A pattern cannot contain a line break, so it has a wildcard there. Pure. */
+export function exactPattern(path: string): string {
   const pattern = `/${path.replace(/[\\*?[\] ]/g, "\\$&").replace(/[\r\n]/g, "?")}`;
   return Buffer.from(pattern).toString("latin1");
 }

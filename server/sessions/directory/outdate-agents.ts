@@ -10,6 +10,8 @@ export interface OutdatedAgents {
   readonly agentTypes: readonly string[];
   /** With `tenantId`: also the sessions that have chosen one of these MCP servers of the tenant. */
   readonly mcpServers?: readonly string[];
+  /** Also the sessions on this registered repository. */
+  readonly repositoryId?: string;
   /** Only the sessions that this user has created. All by default. */
   readonly createdBy?: string;
 }
@@ -29,14 +31,15 @@ export function agentOutdater(
     return (await mcpStore.chosenBy(tenantId, sessionId)).some((name) => mcpServers.includes(name));
   };
   const outdate = onAllGateways<OutdatedAgents>(gateways, "agents.outdate", async (agents) => {
-    const { tenantId, createdBy } = agents;
+    const { tenantId, createdBy, repositoryId } = agents;
     for (const { record, agent } of await (tenantId === undefined ? directory.all() : directory.ofTenant(tenantId))) {
       if (createdBy !== undefined && record.createdBy !== createdBy) continue;
-      if (await isAffected(agents, record.id, record.agentType)) agent.outdate();
+      const isOnRepository = repositoryId !== undefined && record.source?.repositoryId === repositoryId;
+      if (isOnRepository || (await isAffected(agents, record.id, record.agentType))) agent.outdate();
     }
   });
   return async (agents) => {
-    if (agents.agentTypes.length === 0 && !agents.mcpServers?.length) return;
+    if (agents.agentTypes.length === 0 && !agents.mcpServers?.length && agents.repositoryId === undefined) return;
     await outdate(agents).catch((error: unknown) => logger.warn({ tenantId: agents.tenantId, error }, "restarting agents failed"));
   };
 }

@@ -899,6 +899,8 @@ export interface RepositorySetupsProposeParams {
    * working files of a folder, or the default branch of a URL.
    */
   readonly ref?: GitReference;
+  /** Limits `consent` to the files that this agent reads, unless it already trusts the folder. By default all agents of the tenant count. */
+  readonly agentType?: AgentType;
 }
 
 export interface RepositorySetupsStoreParams {
@@ -3771,7 +3773,7 @@ export class RepositorySetupsRest {
    * Requires `integration:manage`. `GET /api/v1/repositories/{repositoryId}/setup`.
    */
   propose(input: RepositorySetupsProposeParams, options?: RequestOptions): Promise<Answer<SetupProposal>> {
-    return this.#rest.request<SetupProposal>({"method":"GET","path":"/api/v1/repositories/{repositoryId}/setup","body":"json","query":["ref"]}, input, options);
+    return this.#rest.request<SetupProposal>({"method":"GET","path":"/api/v1/repositories/{repositoryId}/setup","body":"json","query":["ref","agentType"]}, input, options);
   }
 
   /**

@@ -7,6 +7,9 @@ export interface AcceptedInvitation {
   role: RoleName;
 }
 
+/** Versions of a pull request's settings or code. */
+export type AcceptedVersions = ContentHash[];
+
 /** Confirms that a message was accepted and its effect recorded. */
 export interface Ack {
   type: "ack";
@@ -555,13 +558,15 @@ export interface AgentNotice {
    * Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
    * connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
    * without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
-   * the gateway's machine.
+   * the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
    */
   code?: string;
   /** The destination of a rejected connection, as `host:port`. */
   host?: string;
   /** True if members could permit `host` when it was rejected. The host grants of the session say whether the caller can do so now. */
   isGrantable?: boolean;
+  /** With `LEFT_OUT`: the parts that somebody can accept. Absent if there are none. */
+  consent?: TrustRequest;
 }
 
 /** A page of the agent catalogue, sorted by agent type. */
@@ -5650,6 +5655,8 @@ export interface NewRepository {
    * `github` uses the tenant's integration if that is for the same server.
    */
   credential?: CredentialName;
+  /** Whether agents and git may use the repository's own hooks, MCP servers and similar settings. True by default. */
+  isTrusted?: boolean;
   /** Command that runs in each new clone before its first turn, such as `npm ci`. */
   setupCommand?: SetupCommand;
   /** Ignored files of a folder that each new clone gets, such as `.env`. */
@@ -6195,7 +6202,7 @@ export interface ProcessNotice {
    * Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
    * connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
    * without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
-   * the gateway's machine.
+   * the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
    */
   code?: string;
   /** The destination of a rejected connection, as `host:port`. */
@@ -6255,6 +6262,16 @@ export interface ProcessesUpdated {
   sessionId: SessionId;
   /** All processes of the session, oldest first. */
   processes: SessionProcess[];
+}
+
+/** A file of a repository by which an agent or git would start programs, skip questions or use another model. */
+export interface ProgramFile {
+  /** Path within the repository. */
+  path: string;
+  /** Its settings or its lines, as plain text. For a pull request, those that it adds begin with `+`, and those that it removes with `-`. */
+  lines: string[];
+  /** True if the file has more or longer lines than `lines` shows. */
+  isShortened?: boolean;
 }
 
 /** An installation of an agent program by the gateway. */
@@ -6743,6 +6760,13 @@ export interface Repository {
   credential?: CredentialName;
   /** Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login. */
   ownLogin?: RemoteAddress;
+  /**
+   * False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
+   * agent uses them in which the gateway's user has trusted the folder. Absent means true.
+   */
+  isTrusted?: boolean;
+  /** Versions of pull requests that people have accepted, newest first. */
+  acceptedVersions?: AcceptedVersions;
   /** Command that runs in each new clone before its first turn, such as `npm ci`. */
   setupCommand?: SetupCommand;
   /** Ignored files of a folder that each new clone gets, such as `.env`. */
@@ -6856,6 +6880,10 @@ export interface RepositoryPatch {
   workerLabels?: WorkerLabels;
   /** The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too. */
   reviewedSetup?: ContentHash;
+  /** Gives or withdraws the consent for the repository's own branches. False also withdraws that for all versions of pull requests. */
+  isTrusted?: boolean;
+  /** Versions from a `TrustRequest` that a person has accepted. They are added, and the repository keeps the newest 100. */
+  acceptedVersions?: AcceptedVersions;
 }
 
 /** A repository that a session begins with. */
@@ -8204,6 +8232,10 @@ export interface SessionSource {
   pullRequest?: PullRequestNumber;
   /** Page of that pull request. Absent if the gateway does not know it. */
   pullRequestUrl?: string;
+  /** Commit of that pull request when the session began, if it comes from a fork: no branch of the repository was at that commit. */
+  forkCommit?: GitObjectId;
+  /** True if the gateway has inferred `ref` from the commits of the pull request, because it could not ask the server. */
+  isBaseInferred?: boolean;
   /** Branch of `remote` that the session began from, which `pushBack` writes. Absent for the default branch, and for a fork's pull request. */
   head?: GitReference;
   /**
@@ -8407,6 +8439,8 @@ export interface SetupProposal {
    * without settings that nobody has reviewed.
    */
   needsReview: boolean;
+  /** Present if the repository is not trusted, and has files that start programs. Accepting them accepts none of `settings`. */
+  consent?: TrustRequest;
 }
 
 /** Data of entries about sign-ins. */
@@ -9446,6 +9480,24 @@ export interface Triggered {
   ts: UnixMillis;
   /** True if the `clientEventId` was used before. No new event was sent; `seq` names the earlier one. */
   duplicate: boolean;
+}
+
+/** The parts of a repository that stay unused until somebody accepts them. To accept, update the repository with `acceptance`. */
+export interface TrustRequest {
+  repositoryId: RepositoryId;
+  /** The first 50 files, with settings before scripts. */
+  files: ProgramFile[];
+  /** Number of further files. */
+  moreFiles: Count;
+  /** Saved commands of the repository that would run the code of a fork's pull request without a sandbox. */
+  commands: string[];
+  /** Fields for the `PATCH` of the repository. Running agents use the accepted files from their next turn. */
+  acceptance: {
+    /** Present if the request is about the repository's own branches. */
+    isTrusted?: boolean;
+    /** Present if the request is about a pull request. */
+    acceptedVersions?: AcceptedVersions;
+  };
 }
 
 /** The agent ended the turn. */

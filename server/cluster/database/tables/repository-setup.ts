@@ -14,3 +14,8 @@ export const BRANCH_PATTERN_COLUMN = inByteOrder(`
 export const WORKER_LABELS_COLUMN = inByteOrder(`
   ALTER TABLE registry_repositories ADD worker_labels text;
   ${tenantView("repositories")}`);
+
+/** Columns for the consent to a repository's programs. */
+export const TRUST_COLUMNS = inByteOrder(`
+  ALTER TABLE registry_repositories ADD is_trusted bigint NOT NULL DEFAULT 1, ADD accepted_versions text;
+  ${tenantView("repositories")}`);

@@ -36,6 +36,7 @@ export interface RunServices extends Pick<SessionParts, "launchSettings" | "cata
   readonly repositories: Pick<SessionRepositories, "end">;
 }
 
+const AWAITS_CONSENT = "The command was not run, because nobody has accepted the code of this pull request from a fork.";
 /** Keeps runners from watching files, writing snapshots and printing colours. */
 const TEST_ENVIRONMENT = { CI: "true", NO_COLOR: "1" };
 
@@ -146,6 +147,7 @@ export class RunWorkspace {
     const filesPlaced = async () => undefined;
     const starting = { tenantId, session, original, workspace, filesPlaced };
     const given = await launchSettings.collect({ ...starting, signal: command.signal, isTerminal: true });
+    if (given.awaitsConsent) return { exitCode: null, message: AWAITS_CONSENT };
     const environment = { ...given.environment, npm_config_update_notifier: "false", ...(command.name === "test" && TEST_ENVIRONMENT) };
     // An agent may have written its key to a file.
     const secrets = [

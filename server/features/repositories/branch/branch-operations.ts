@@ -17,6 +17,7 @@ import { workspaceOf } from "../../../sessions/session-record.ts";
 import { authorOf } from "../deliveries/commits-operations.ts";
 import type { GitConventions } from "../deliveries/git-conventions.ts";
 import { lackingCommits } from "../pull-requests/push/rebased-commits.ts";
+import type { RepositoryTrust } from "../trust/repository-trust.ts";
 import { BranchTips, type BranchTipsOptions, type Side, type Tips } from "./branch-tips.ts";
 import { BranchUpdate } from "./branch-update.ts";
 import { findUnfinished } from "./unfinished.ts";
@@ -25,6 +26,7 @@ import { actionError, UpdateWorkspace, type UpdateWorkspaceOptions } from "./upd
 export interface BranchOperationsOptions extends BranchTipsOptions, UpdateWorkspaceOptions {
   readonly diffs: Pick<Diffs, "ofUncommitted">;
   readonly conventions: Pick<GitConventions, "of">;
+  readonly trust: Pick<RepositoryTrust, "isRestricted">;
 }
 
 type Counts = Pick<BranchComparison, "ahead" | "behind" | "conflicts">;
@@ -120,6 +122,8 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     const outdated = isOutdated ? ["The update has used what was last fetched.", tips.failure] : [];
     const receipt = { ...result, ...omitUndefined({ warning: warningOf([warning, ...outdated]) }) };
     if (event === undefined) return receipt;
+    // The commits can bring settings that a running agent would load.
+    if (await this.#options.trust.isRestricted(membership.tenantId, session.record)) session.agent.outdate();
     const hasConflicts = receipt.outcome === "conflicts";
     session.append([{ type: "branch.updated", commit: receipt.head, ...event, hasConflicts, userId: membership.userId }]);
     session.log.keepAnswer(call.keptAnswer({ status: 200, body: receipt }));

@@ -3,6 +3,7 @@ import { isResponsible } from "../../../core/util/gateways.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import { tenantsUsingRepository } from "../../../sessions/session-store.ts";
 import { readOnlyGit } from "../remotes/proxy/push-guard.ts";
+import type { RepositoryTrust } from "../trust/repository-trust.ts";
 import { CloneQueue } from "./clone-queue.ts";
 import { SessionClones, type SessionClonesOptions } from "./session-clones.ts";
 import { SetupCommands } from "./setup-commands.ts";
@@ -12,7 +13,7 @@ import { WorkspaceFiller, type WorkspaceFillerOptions } from "./workspace-filler
 export function createClones(
   { storage, gateways, config, logger }: ModuleContext,
   { directory, owners, launchSettings, catalogues, git }: SessionParts,
-  given: Pick<SessionClonesOptions, "remotes" | "mirrors" | "gitAccess" | "github"> &
+  given: { readonly trust: RepositoryTrust } & Pick<SessionClonesOptions, "remotes" | "mirrors" | "gitAccess" | "github"> &
     Pick<WorkspaceFillerOptions, "store" | "pullRequests">,
 ) {
   const [{ layout }, { devMode }] = [storage, config];
@@ -40,6 +41,7 @@ export function createClones(
     resumeAll().catch((error: unknown) => logger.warn({ error }, "continuing with repositories failed"));
   });
   launchSettings.add((starting) => clones.provide(starting));
+  launchSettings.add(given.trust.provide);
   if (devMode) launchSettings.add(clones.provideFolder);
   launchSettings.add(readOnlyGit);
   launchSettings.addLast(clones.complete);

@@ -81,7 +81,7 @@ export class SetupCommands {
     const isReplaceable = (record.command === undefined || record.report) && !starting.isTerminal && !starting.isPrepared;
     const remote = isReplaceable ? await remotes.ofSession(tenantId, session).catch(() => null) : null;
     const command = remote?.setupCommand || record.command;
-    if (command === undefined) return "";
+    if (command === undefined || launchSettings.awaitsConsent) return "";
     const files = new SetupFiles(layout, session.id);
     const isRepeated = (record.report ?? record.processId) !== undefined && (command !== record.command || (await files.isDue()));
     if (!isRepeated && (record.report !== undefined || starting.isTerminal)) return record.report ?? "";

@@ -20,7 +20,7 @@ export interface StartPointOptions {
 }
 
 /** The place in a mirror at which a session begins. */
-export interface StartPoint extends Pick<SessionSource, "ref" | "head" | "pullRequestUrl"> {
+export interface StartPoint extends Pick<SessionSource, "ref" | "head" | "pullRequestUrl" | "forkCommit" | "isBaseInferred"> {
   /** Set unless it is `ref` of the repository itself. */
   readonly commit?: string;
   /** Sentences about what may be outdated. */
@@ -70,7 +70,8 @@ export async function fetchStartPoint(
   const [head, other] = branches.filter((branch) => branch.commit === commit).map(({ name }) => name);
   const isWritable = server !== undefined && head !== undefined && other === undefined && ![main ?? head, base].includes(head);
   const page = pageOf(await options.pullRequests.addressOf(remote, server), pullRequest, commits[0] === null);
-  return { ref: base, commit, notes, ...page, ...(isWritable && isGitReference(head) && { head }) };
+  const origin = { ...(head === undefined && { forkCommit: commit }), ...(named === null && { isBaseInferred: true }) };
+  return { ref: base, commit, notes, ...page, ...origin, ...(isWritable && isGitReference(head) && { head }) };
 }
 
 /** Returns the page of a pull request. GitHub and Gitea name it differently, but both lead to it from the issue with its number. Pure. */

@@ -47,7 +47,7 @@ export interface WorkspaceFillerOptions extends Pick<ModuleContext, "storage">, 
   readonly devMode: boolean;
 }
 
-export interface FilledWorkspace extends Pick<StartPoint, "ref" | "head" | "pullRequestUrl"> {
+export interface FilledWorkspace extends Omit<StartPoint, "commit" | "notes"> {
   /** Sentences about what the clone lacks. */
   readonly notes: readonly string[];
   /** Undefined if the workspace may have uncommitted files. */

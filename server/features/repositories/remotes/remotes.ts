@@ -68,10 +68,23 @@ export class Remotes {
   }
 
   /** Returns the remote of a repository, without checking its folder. */
-  of(tenantId: string, { id, name, kind, location, credential, ownLogin, setupCommand, copyFiles }: RepositoryFields): Remote {
+  of(tenantId: string, { id, name, kind, location, credential, ownLogin, setupCommand, copyFiles, isTrusted }: RepositoryFields): Remote {
     const mirror = this.#options.layout.mirror(tenantId, id);
     const own = kind === "folder" && this.#options.devMode && { isOwn: true };
-    return { tenantId, id, name, kind, location, ...own, mirror, credential, ownLogin, setupCommand, copyFiles: copyFiles ?? [] };
+    return {
+      tenantId,
+      id,
+      name,
+      kind,
+      location,
+      ...own,
+      isTrusted,
+      mirror,
+      credential,
+      ownLogin,
+      setupCommand,
+      copyFiles: copyFiles ?? [],
+    };
   }
 
   /** Returns a remote if its folder can be used. @throws GatewayError INVALID_STATE, FORBIDDEN */

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import type { AutoReview } from "../../../../generated/gateway/types.ts";
-import { type Columns, fromRows, json, toSql } from "../../../core/storage/columns.ts";
+import type { AutoReview, RepositoryPatch } from "../../../../generated/gateway/types.ts";
+import { type Columns, flag, fromRows, json, toSql } from "../../../core/storage/columns.ts";
 import { type Actor, type EntryDraft, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
@@ -26,6 +26,9 @@ export interface RepositorySettings {
   readonly workerLabels: readonly string[] | null;
   /** Hashes of the set-up files that people have accepted or dismissed, newest first; null before the first review. */
   readonly reviewedSetups: readonly string[] | null;
+  readonly isTrusted: boolean;
+  /** Newest first. */
+  readonly acceptedVersions: readonly string[] | null;
 }
 
 export interface RepositoryFields extends RepositorySettings, Pick<Remote, "kind"> {
@@ -56,6 +59,8 @@ const SETTINGS: Columns<RepositorySettings> = {
   autoReview: json("auto_review"),
   workerLabels: json("worker_labels"),
   reviewedSetups: json("reviewed_setups"),
+  isTrusted: flag("is_trusted"),
+  acceptedVersions: json("accepted_versions"),
 };
 
 const FIELDS: Columns<RepositoryFields> = {
@@ -75,6 +80,15 @@ const MAX_REVIEWS = 20;
 /** Returns the reviews of a repository with a further one, if it is given. Pure. */
 export function withReview({ reviewedSetups }: RepositorySettings, hash: string | undefined): RepositorySettings["reviewedSetups"] {
   return hash === undefined ? reviewedSetups : [...new Set([hash, ...(reviewedSetups ?? [])])].slice(0, MAX_REVIEWS);
+}
+
+/** Number of accepted versions of pull requests that are remembered. */
+const MAX_VERSIONS = 100;
+
+/** Returns the accepted versions of a repository after a patch. Pure. */
+export function withVersions(old: RepositorySettings, { isTrusted, acceptedVersions = [] }: RepositoryPatch): string[] | null {
+  const versions = new Set([...acceptedVersions, ...((isTrusted !== false && old.acceptedVersions) || [])]);
+  return versions.size === 0 ? null : [...versions].slice(0, MAX_VERSIONS);
 }
 
 /** Reads and writes the registered repositories of a tenant. */
@@ -162,6 +176,8 @@ function auditedState(repository: RepositoryFields) {
     testTimeLimitMs,
     reviewedSetup,
     ...ownLogin,
+    ...(!repository.isTrusted && { isTrusted: false }),
+    ...(repository.acceptedVersions && { acceptedVersions: repository.acceptedVersions }),
     ...(repository.autoReview && { autoReview: repository.autoReview }),
     ...(repository.workerLabels && { workerLabels: repository.workerLabels }),
     ...(repository.branchPattern !== null && { branchPattern: repository.branchPattern }),

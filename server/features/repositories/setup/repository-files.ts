@@ -28,6 +28,13 @@ export function workingFolderOf({ kind, location }: Remote): string | null {
   return kind === "folder" && existsSync(join(location, ".git")) ? location : null;
 }
 
+/** Returns the files of a ref, by default the working files, or else the default branch. @throws GitError; GatewayError NOT_FOUND */
+export async function filesOf(remote: Remote, ref: string | undefined): Promise<Files> {
+  const folder = workingFolderOf(remote);
+  if (folder === null || ref !== undefined) return committedFiles(remote, ref);
+  return { paths: await workingPaths(remote), read: (paths) => readFiles(folder, paths) };
+}
+
 /**
  * Reads the files that a proposal needs. Of ignored files, except for `SETUP_FILES`, only the names are read.
  *
@@ -36,10 +43,7 @@ export function workingFolderOf({ kind, location }: Remote): string | null {
  */
 export async function examine(remote: Remote, ref?: string): Promise<Findings> {
   const folder = workingFolderOf(remote);
-  const files: Files =
-    folder !== null && ref === undefined
-      ? { paths: await workingPaths(remote), read: (paths) => readFiles(folder, paths) }
-      : await committedFiles(remote, ref);
+  const files = await filesOf(remote, ref);
   const depthOf = (path: string) => path.split("/").length;
   const found = await filtered(files.paths, isProjectFile);
   const paths = found
@@ -97,7 +101,8 @@ async function committedFiles(remote: Remote, ref: string | undefined): Promise<
   return { paths: await listRecords(git, ["ls-tree", "-r", "-z", "--name-only", commit]), read };
 }
 
-async function filtered(paths: readonly string[], isWanted: (path: string) => boolean): Promise<string[]> {
+/** Filters many paths without blocking the event loop. */
+export async function filtered(paths: readonly string[], isWanted: (path: string) => boolean): Promise<string[]> {
   const wanted: string[] = [];
   for (const path of paths) {
     await yieldIfBusy();

@@ -9,6 +9,7 @@ import { reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import { type RepositoryStore, withReview } from "../remotes/repository-store.ts";
+import type { RepositoryTrust } from "../trust/repository-trust.ts";
 import { examine, workingFolderOf } from "./repository-files.ts";
 import { hashOf, isUnreviewed, OWN_FILE, setupOf } from "./setup-file.ts";
 import { proposeSetup } from "./setup-proposal.ts";
@@ -16,6 +17,7 @@ import { proposeSetup } from "./setup-proposal.ts";
 export interface SetupOperationsOptions extends Pick<ModuleContext, "config"> {
   readonly store: Pick<RepositoryStore, "read" | "update">;
   readonly remotes: Pick<Remotes, "of" | "checked">;
+  readonly trust: Pick<RepositoryTrust, "requestFor">;
   readonly mirrors: Pick<Mirrors, "refreshBriefly" | "expectPresent" | "catchUp">;
 }
 
@@ -30,9 +32,10 @@ export class SetupOperations implements rest.RepositorySetupsOperations<Call> {
     this.#options = options;
   }
 
-  async propose({ repositoryId, ref }: rest.RepositorySetupsProposeInput, { membership: { tenantId } }: Call) {
-    const { repository, findings } = await this.#examine(tenantId, repositoryId, ref);
-    return { status: 200, body: proposeSetup(findings, repository) } as const;
+  async propose({ repositoryId, ref, agentType }: rest.RepositorySetupsProposeInput, { membership: { tenantId } }: Call) {
+    const { repository, remote, findings } = await this.#examine(tenantId, repositoryId, ref);
+    const consent = await reportingGitErrors(() => this.#options.trust.requestFor(remote, ref, agentType));
+    return { status: 200, body: { ...proposeSetup(findings, repository), ...(consent && { consent }) } } as const;
   }
 
   store({ repositoryId }: rest.RepositorySetupsStoreInput, { membership: { tenantId }, actor }: Call) {

@@ -17,7 +17,7 @@ public final class RepositorySetupsService {
    * <p><code>GET /api/v1/repositories/{repositoryId}/setup</code>. Requires {@code integration:manage}.
    */
   public SetupProposal propose(String repositoryId, RepositorySetupsProposeParams params, CallOption... options) {
-    return caller.fetch(SetupProposal.class, new Call("GET", "/api/v1/repositories/{repositoryId}/setup", Call.Mode.PLAIN, options, 200).path("repositoryId", repositoryId).query("ref", params.ref()));
+    return caller.fetch(SetupProposal.class, new Call("GET", "/api/v1/repositories/{repositoryId}/setup", Call.Mode.PLAIN, options, 200).path("repositoryId", repositoryId).query("ref", params.ref()).query("agentType", params.agentType()));
   }
 
   /**

@@ -33,6 +33,7 @@ from ..._requester import (
 from ...sync.requester import SyncRequester
 from .types import (
     AcceptedInvitation,
+    AcceptedVersions,
     ActivityPage,
     ActivityStreamEvent,
     AddressRange,
@@ -3109,6 +3110,7 @@ class SyncRepositoriesOperations:
         idempotency_key: Optional[str] = None,
         name: Optional[RepositoryTitle] = None,
         credential: Optional[CredentialName] = None,
+        is_trusted: Optional[bool] = None,
         setup_command: Optional[SetupCommand] = None,
         copy_files: Optional[CopyFiles] = None,
         run_command: Optional[SetupCommand] = None,
@@ -3134,6 +3136,7 @@ class SyncRepositoriesOperations:
         - name: Display name. By default the last part of `location`.
         - credential: Credential of the tenant with the token for the server, or with `USER:PASSWORD`. The caller also needs `credential:manage`. Without it,
           `github` uses the tenant's integration if that is for the same server.
+        - is_trusted: Whether agents and git may use the repository's own hooks, MCP servers and similar settings. True by default.
         - setup_command: Command that runs in each new clone before its first turn, such as `npm ci`.
         - copy_files: Ignored files of a folder that each new clone gets, such as `.env`.
         - run_command: Command that starts the application for a preview, such as `npm run dev`.
@@ -3162,6 +3165,7 @@ class SyncRepositoriesOperations:
                 {
                     "name": name,
                     "credential": credential,
+                    "isTrusted": is_trusted,
                     "setupCommand": setup_command,
                     "copyFiles": copy_files,
                     "runCommand": run_command,
@@ -3215,6 +3219,8 @@ class SyncRepositoriesOperations:
         auto_review: Union[Optional[AutoReview], Unset] = UNSET,
         worker_labels: Optional[WorkerLabels] = None,
         reviewed_setup: Optional[ContentHash] = None,
+        is_trusted: Optional[bool] = None,
+        accepted_versions: Optional[AcceptedVersions] = None,
     ) -> Versioned[Repository]:
         """Updates a repository. Omitted fields stay unchanged. Fails with `CONFLICT` if another repository has the new location, and with
         `INVALID_MESSAGE` for another `kind`.
@@ -3242,6 +3248,8 @@ class SyncRepositoriesOperations:
         - auto_review: New settings for automatic reviews, with all fields.
         - worker_labels: New labels, which apply when a session next gets a worker. An empty list removes them.
         - reviewed_setup: The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too.
+        - is_trusted: Gives or withdraws the consent for the repository's own branches. False also withdraws that for all versions of pull requests.
+        - accepted_versions: Versions from a `TrustRequest` that a person has accepted. They are added, and the repository keeps the newest 100.
         """
         request = Request(
             "PATCH",
@@ -3265,6 +3273,8 @@ class SyncRepositoriesOperations:
                     "testPaths": test_paths,
                     "workerLabels": worker_labels,
                     "reviewedSetup": reviewed_setup,
+                    "isTrusted": is_trusted,
+                    "acceptedVersions": accepted_versions,
                 },
                 {
                     "credential": credential,
@@ -3482,6 +3492,7 @@ class SyncRepositorySetupsOperations:
         *,
         repository_id: RepositoryId,
         ref: Optional[GitReference] = None,
+        agent_type: Optional[AgentType] = None,
     ) -> SetupProposal:
         """Proposes the set-up of a repository from its files. Nothing runs, and nothing is saved. To accept it, update the repository with the
         settings that the person has seen. Fails with `NOT_FOUND` if the branch or tag does not exist, and for a URL with `INVALID_STATE` until
@@ -3493,6 +3504,7 @@ class SyncRepositorySetupsOperations:
 
         - ref: Branch or tag to read, or at least 12 digits of a commit that the gateway has fetched, such as that of a pull request. By default the
           working files of a folder, or the default branch of a URL.
+        - agent_type: Limits `consent` to the files that this agent reads, unless it already trusts the folder. By default all agents of the tenant count.
         """
         request = Request(
             "GET",
@@ -3504,6 +3516,7 @@ class SyncRepositorySetupsOperations:
                 {},
                 {
                     "ref": ref,
+                    "agentType": agent_type,
                 },
             ),
         )

@@ -29,6 +29,12 @@ class AcceptedInvitation(TypedDict):
     """Role of the member."""
 
 
+ContentHash: TypeAlias = str
+"""SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits."""
+
+AcceptedVersions: TypeAlias = list[ContentHash]
+"""Versions of a pull request's settings or code."""
+
 Ref: TypeAlias = str
 """Correlation ID chosen by the client."""
 
@@ -359,6 +365,9 @@ RepositoryKind: TypeAlias = Union[
 PullRequestNumber: TypeAlias = int
 """Number of a pull request within its repository."""
 
+GitObjectId: TypeAlias = str
+"""Full hash of a commit or tree."""
+
 
 class SessionSource(TypedDict):
     """The registered repository that a session began with."""
@@ -375,6 +384,10 @@ class SessionSource(TypedDict):
     """Number of the pull request that the session began from."""
     pullRequestUrl: NotRequired[str]
     """Page of that pull request. Absent if the gateway does not know it."""
+    forkCommit: NotRequired[GitObjectId]
+    """Commit of that pull request when the session began, if it comes from a fork: no branch of the repository was at that commit."""
+    isBaseInferred: NotRequired[bool]
+    """True if the gateway has inferred `ref` from the commits of the pull request, because it could not ask the server."""
     head: NotRequired[GitReference]
     """Branch of `remote` that the session began from, which `pushBack` writes. Absent for the default branch, and for a fork's pull request."""
     branch: GitReference
@@ -404,10 +417,6 @@ class ChangeTotals(TypedDict):
     """Number of added lines."""
     deletions: Count
     """Number of deleted lines."""
-
-
-GitObjectId: TypeAlias = str
-"""Full hash of a commit or tree."""
 
 
 class PullRequestCheck(TypedDict):
@@ -1680,9 +1689,6 @@ class UsageUpdated(TypedDict):
 Iteration: TypeAlias = int
 """Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file."""
 
-ContentHash: TypeAlias = str
-"""SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits."""
-
 FileMode: TypeAlias = Literal[
     "file",
     "executable",
@@ -1876,6 +1882,31 @@ class SubagentText(TypedDict):
     """Text to append to the sub-agent's message or reasoning."""
 
 
+class ProgramFile(TypedDict):
+    """A file of a repository by which an agent or git would start programs, skip questions or use another model."""
+
+    path: str
+    """Path within the repository."""
+    lines: list[str]
+    """Its settings or its lines, as plain text. For a pull request, those that it adds begin with `+`, and those that it removes with `-`."""
+    isShortened: NotRequired[bool]
+    """True if the file has more or longer lines than `lines` shows."""
+
+
+class TrustRequest(TypedDict):
+    """The parts of a repository that stay unused until somebody accepts them. To accept, update the repository with `acceptance`."""
+
+    repositoryId: RepositoryId
+    files: list[ProgramFile]
+    """The first 50 files, with settings before scripts."""
+    moreFiles: Count
+    """Number of further files."""
+    commands: list[str]
+    """Saved commands of the repository that would run the code of a fork's pull request without a sandbox."""
+    acceptance: dict[str, Any]
+    """Fields for the `PATCH` of the repository. Running agents use the accepted files from their next turn."""
+
+
 class AgentNotice(TypedDict):
     """The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.
     A notice from outside of a turn is sent in the next turn.
@@ -1897,12 +1928,14 @@ class AgentNotice(TypedDict):
     """Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
     connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
     without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
-    the gateway's machine.
+    the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
     """
     host: NotRequired[str]
     """The destination of a rejected connection, as `host:port`."""
     isGrantable: NotRequired[bool]
     """True if members could permit `host` when it was rejected. The host grants of the session say whether the caller can do so now."""
+    consent: NotRequired[TrustRequest]
+    """With `LEFT_OUT`: the parts that somebody can accept. Absent if there are none."""
 
 
 class ContextRestored(TypedDict):
@@ -7509,6 +7542,8 @@ class NewRepository(TypedDict):
     """Credential of the tenant with the token for the server, or with `USER:PASSWORD`. The caller also needs `credential:manage`. Without it,
     `github` uses the tenant's integration if that is for the same server.
     """
+    isTrusted: NotRequired[bool]
+    """Whether agents and git may use the repository's own hooks, MCP servers and similar settings. True by default."""
     setupCommand: NotRequired[SetupCommand]
     """Command that runs in each new clone before its first turn, such as `npm ci`."""
     copyFiles: NotRequired[CopyFiles]
@@ -8159,7 +8194,7 @@ class ProcessNotice(TypedDict):
     """Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
     connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
     without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
-    the gateway's machine.
+    the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
     """
     host: NotRequired[str]
     """The destination of a rejected connection, as `host:port`."""
@@ -8483,6 +8518,12 @@ class Repository(TypedDict):
     """Credential of the tenant with the token for the server."""
     ownLogin: NotRequired[RemoteAddress]
     """Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login."""
+    isTrusted: NotRequired[bool]
+    """False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
+    agent uses them in which the gateway's user has trusted the folder. Absent means true.
+    """
+    acceptedVersions: NotRequired[AcceptedVersions]
+    """Versions of pull requests that people have accepted, newest first."""
     setupCommand: NotRequired[SetupCommand]
     """Command that runs in each new clone before its first turn, such as `npm ci`."""
     copyFiles: NotRequired[CopyFiles]
@@ -8580,6 +8621,10 @@ class RepositoryPatch(TypedDict):
     """New labels, which apply when a session next gets a worker. An empty list removes them."""
     reviewedSetup: NotRequired[ContentHash]
     """The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too."""
+    isTrusted: NotRequired[bool]
+    """Gives or withdraws the consent for the repository's own branches. False also withdraws that for all versions of pull requests."""
+    acceptedVersions: NotRequired[AcceptedVersions]
+    """Versions from a `TrustRequest` that a person has accepted. They are added, and the repository keeps the newest 100."""
 
 
 class RepositorySetup(TypedDict):
@@ -9556,6 +9601,8 @@ class SetupProposal(TypedDict):
     """Whether to ask a person: `file` differs from the saved settings and from the last review, or there is a suggestion for a repository
     without settings that nobody has reviewed.
     """
+    consent: NotRequired[TrustRequest]
+    """Present if the repository is not trusted, and has files that start programs. Accepting them accepts none of `settings`."""
 
 
 SignInProviderName: TypeAlias = str

@@ -17,9 +17,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param code Kind of a notice that the gateway itself adds, for clients that act on it. {@code HOST_NOT_PERMITTED}: the session's sandbox has rejected a
  * connection, and {@code description} says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
  * without {@code host} for all further ones. {@code NOT_IN_SANDBOX}: a program may have failed because the sandbox lacks a variable or a service of
- * the gateway's machine. Optional.
+ * the gateway's machine. {@code LEFT_OUT}: the agent works without files or commands of its repository, for lack of consent. Optional.
  * @param host The destination of a rejected connection, as {@code host:port}. Optional.
  * @param isGrantable True if members could permit {@code host} when it was rejected. The host grants of the session say whether the caller can do so now. Optional.
+ * @param consent With {@code LEFT_OUT}: the parts that somebody can accept. Absent if there are none. Optional.
  */
 public record AgentNotice(
     String sessionId,
@@ -31,7 +32,8 @@ public record AgentNotice(
     String description,
     String code,
     String host,
-    Boolean isGrantable) implements DurableEvent, SessionStreamEvent {
+    Boolean isGrantable,
+    TrustRequest consent) implements DurableEvent, SessionStreamEvent {
   /** Always {@code agent.notice}. */
   @JsonProperty("type") public String type() { return "agent.notice"; }
 }

@@ -12,6 +12,7 @@ import java.util.Objects;
  * @param name Display name. By default the last part of {@code location}. Optional.
  * @param credential Credential of the tenant with the token for the server, or with {@code USER:PASSWORD}. The caller also needs {@code credential:manage}. Without it,
  * {@code github} uses the tenant's integration if that is for the same server. Optional.
+ * @param isTrusted Whether agents and git may use the repository's own hooks, MCP servers and similar settings. True by default. Optional.
  * @param setupCommand Command that runs in each new clone before its first turn, such as {@code npm ci}. Optional.
  * @param copyFiles Ignored files of a folder that each new clone gets, such as {@code .env}. Optional.
  * @param runCommand Command that starts the application for a preview, such as {@code npm run dev}. Optional.
@@ -26,6 +27,7 @@ public record NewRepository(
     String location,
     String name,
     String credential,
+    Boolean isTrusted,
     String setupCommand,
     List<String> copyFiles,
     String runCommand,
@@ -41,6 +43,7 @@ public record NewRepository(
     private String location;
     private String name;
     private String credential;
+    private Boolean isTrusted;
     private String setupCommand;
     private List<String> copyFiles;
     private String runCommand;
@@ -63,6 +66,8 @@ public record NewRepository(
      * {@code github} uses the tenant's integration if that is for the same server. Optional.
      */
     public Builder credential(String value) { this.credential = value; return this; }
+    /** Whether agents and git may use the repository's own hooks, MCP servers and similar settings. True by default. Optional. */
+    public Builder isTrusted(boolean value) { this.isTrusted = value; return this; }
     /** Command that runs in each new clone before its first turn, such as {@code npm ci}. Optional. */
     public Builder setupCommand(String value) { this.setupCommand = value; return this; }
     /** Ignored files of a folder that each new clone gets, such as {@code .env}. Optional. */
@@ -80,6 +85,6 @@ public record NewRepository(
     /** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional. */
     public Builder workerLabels(List<String> value) { this.workerLabels = value; return this; }
 
-    public NewRepository build() { return new NewRepository(Objects.requireNonNull(kind, "kind is required"), Objects.requireNonNull(location, "location is required"), name, credential, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, workerLabels); }
+    public NewRepository build() { return new NewRepository(Objects.requireNonNull(kind, "kind is required"), Objects.requireNonNull(location, "location is required"), name, credential, isTrusted, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, workerLabels); }
   }
 }

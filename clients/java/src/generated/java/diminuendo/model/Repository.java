@@ -19,6 +19,9 @@ import java.util.List;
  * @param location Real path of the folder, or URL of the repository.
  * @param credential Credential of the tenant with the token for the server. Optional.
  * @param ownLogin Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login. Optional.
+ * @param isTrusted False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
+ * agent uses them in which the gateway's user has trusted the folder. Absent means true. Optional.
+ * @param acceptedVersions Versions of pull requests that people have accepted, newest first. Optional.
  * @param setupCommand Command that runs in each new clone before its first turn, such as {@code npm ci}. Optional.
  * @param copyFiles Ignored files of a folder that each new clone gets, such as {@code .env}. Optional.
  * @param runCommand Command that starts the application for a preview, such as {@code npm run dev}. Optional.
@@ -44,6 +47,8 @@ public record Repository(
     String location,
     String credential,
     String ownLogin,
+    Boolean isTrusted,
+    List<String> acceptedVersions,
     String setupCommand,
     List<String> copyFiles,
     String runCommand,

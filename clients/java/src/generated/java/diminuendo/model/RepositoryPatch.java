@@ -24,6 +24,8 @@ import java.util.List;
  * @param autoReview New settings for automatic reviews, with all fields. Optional.
  * @param workerLabels New labels, which apply when a session next gets a worker. An empty list removes them. Optional.
  * @param reviewedSetup The {@code hash} of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too. Optional.
+ * @param isTrusted Gives or withdraws the consent for the repository's own branches. False also withdraws that for all versions of pull requests. Optional.
+ * @param acceptedVersions Versions from a {@code TrustRequest} that a person has accepted. They are added, and the repository keeps the newest 100. Optional.
  */
 public record RepositoryPatch(
     String name,
@@ -39,7 +41,9 @@ public record RepositoryPatch(
     OrNull<Long> testTimeLimitMs,
     OrNull<AutoReview> autoReview,
     List<String> workerLabels,
-    String reviewedSetup) {
+    String reviewedSetup,
+    Boolean isTrusted,
+    List<String> acceptedVersions) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
@@ -57,6 +61,8 @@ public record RepositoryPatch(
     private OrNull<AutoReview> autoReview;
     private List<String> workerLabels;
     private String reviewedSetup;
+    private Boolean isTrusted;
+    private List<String> acceptedVersions;
 
     private Builder() {}
 
@@ -111,7 +117,11 @@ public record RepositoryPatch(
     public Builder workerLabels(List<String> value) { this.workerLabels = value; return this; }
     /** The {@code hash} of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too. Optional. */
     public Builder reviewedSetup(String value) { this.reviewedSetup = value; return this; }
+    /** Gives or withdraws the consent for the repository's own branches. False also withdraws that for all versions of pull requests. Optional. */
+    public Builder isTrusted(boolean value) { this.isTrusted = value; return this; }
+    /** Versions from a {@code TrustRequest} that a person has accepted. They are added, and the repository keeps the newest 100. Optional. */
+    public Builder acceptedVersions(List<String> value) { this.acceptedVersions = value; return this; }
 
-    public RepositoryPatch build() { return new RepositoryPatch(name, location, credential, ownLogin, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, autoReview, workerLabels, reviewedSetup); }
+    public RepositoryPatch build() { return new RepositoryPatch(name, location, credential, ownLogin, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, autoReview, workerLabels, reviewedSetup, isTrusted, acceptedVersions); }
   }
 }

@@ -17,6 +17,8 @@ package diminuendo.model;
  * @param remote Remote of the folder that has {@code ref} and {@code pullRequest}. Absent if the session began from the folder itself, or from a server. Optional.
  * @param pullRequest Number of the pull request that the session began from. Optional.
  * @param pullRequestUrl Page of that pull request. Absent if the gateway does not know it. Optional.
+ * @param forkCommit Commit of that pull request when the session began, if it comes from a fork: no branch of the repository was at that commit. Optional.
+ * @param isBaseInferred True if the gateway has inferred {@code ref} from the commits of the pull request, because it could not ask the server. Optional.
  * @param head Branch of {@code remote} that the session began from, which {@code pushBack} writes. Absent for the default branch, and for a fork's pull request. Optional.
  * @param branch The session's own branch, under whose name its work is pushed, proposed and delivered. It follows the branch that is checked out in the
  * clone, unless that is the base or a copy of somebody else's branch.
@@ -36,6 +38,8 @@ public record SessionSource(
     String remote,
     Long pullRequest,
     String pullRequestUrl,
+    String forkCommit,
+    Boolean isBaseInferred,
     String head,
     String branch,
     Boolean isRenamed,

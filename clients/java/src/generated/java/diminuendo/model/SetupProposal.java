@@ -15,6 +15,7 @@ import java.util.List;
  * @param hash Identifies the settings in {@code file}. Send it as {@code reviewedSetup} when a person has accepted or dismissed the proposal.
  * @param needsReview Whether to ask a person: {@code file} differs from the saved settings and from the last review, or there is a suggestion for a repository
  * without settings that nobody has reviewed.
+ * @param consent Present if the repository is not trusted, and has files that start programs. Accepting them accepts none of {@code settings}. Optional.
  */
 public record SetupProposal(
     RepositorySetup settings,
@@ -23,4 +24,5 @@ public record SetupProposal(
     String problem,
     List<String> notes,
     String hash,
-    boolean needsReview) {}
+    boolean needsReview,
+    TrustRequest consent) {}

@@ -1,0 +1,124 @@
+import { posix } from "node:path";
+import type { AgentConfig, TrustRequest } from "../../../../generated/gateway/types.ts";
+import { encodingOf } from "../../../../packages/text-files/decode-text.ts";
+import { homeFactsOf, KNOWN_HOMES, knownAgentOf } from "../../../agents/known-agents.ts";
+import { parseConfig } from "../../../agents/sandbox/keys/config-fields.ts";
+import { redactSecrets } from "../../../core/security/redact-secrets.ts";
+import { foldCase } from "../../../files/workspace/spellings.ts";
+import { readFiles } from "../setup/repository-files.ts";
+
+/* Recognizes the files of a repository by which agents start programs, skip questions or use another model. In doubt, a file does. */
+
+/** The reasons why a file needs consent, by its path. */
+export type Programs = ReadonlyMap<string, readonly string[]>;
+
+/** Entries of Cursor, which is no known agent. */
+const OTHER_ENTRIES = ["/.cursor/hooks.json", "/.cursor/mcp.json"];
+/** See `SetupFacts.projectEntries`. */
+export const ALL_ENTRIES: readonly string[] = [...KNOWN_HOMES.flatMap(({ setup }) => setup.projectEntries), ...OTHER_ENTRIES];
+
+const SETTINGS_FILE = /(^|\/)(settings(\.local)?\.json|\.?mcp\.json|hooks\.json|opencode\.jsonc?|config\.toml|\.env)$/i;
+const PASSIVE_SETTING = /^(\$schema|model|model_reasoning_effort|attribution|includeCoAuthoredBy|permissions\.(deny|ask))[.:]/;
+const PASSIVE_FRONTMATTER = /^(name|description|argument-hint|model|tools|color|paths|globs|license|version|author|metadata|tags):/;
+/** A command that runs when a skill or a slash command is used. */
+const INLINE_COMMAND = /!`|```\s*!/;
+/** A setting that names the server of a model, a proxy or a key. */
+const REDIRECTION = /^[^:]*(base_?url|proxy|endpoint|provider|apiKeyHelper|ca_certs|tls_reject)|API_KEY|AUTH_TOKEN/i;
+/** Files from which a command takes further programs. */
+const LAUNCHERS: readonly (readonly [command: RegExp, files: RegExp])[] = [
+  [/\b(npm|npx|pnpm|yarn|bunx?)\b/, /^(package\.json|\.npmrc|\.yarnrc\.yml|\.pnpmfile\.cjs|bunfig\.toml|node_modules(\/.*)?)$/i],
+  [/\b(uvx?|poetry)\b/, /^(pyproject|uv)\.toml$/i],
+  [/\b(make|just)\b/, /^((GNU)?makefile|justfile)$/i],
+];
+/** Limits of a `TrustRequest`. */
+const SHOWN = { files: 50, lines: 30, lineLength: 300 };
+
+/** Returns the entries of a project that the program of an agent reads. Pure. */
+export function entriesOf(entry: AgentConfig | undefined): readonly string[] {
+  if (entry?.runtime !== "acp") return [];
+  return knownAgentOf(entry) === undefined ? ALL_ENTRIES : homeFactsOf(entry).flatMap(({ setup }) => setup.projectEntries);
+}
+
+/** Whether a path is one of some entries, or below one. Case is ignored, as some file systems do. Pure. */
+export function isAmong(entries: readonly string[], path: string): boolean {
+  const folded = `/${foldCase(path.normalize("NFKC"))}/`;
+  return entries.some((entry) =>
+    entry.startsWith("/") ? folded.startsWith(`${foldCase(entry)}/`) : folded.includes(`/${foldCase(entry)}/`),
+  );
+}
+
+/**
+ * Returns the settings or lines of a file that need consent; null if there are none.
+ *
+ * @param content null for a file that was not read
+ */
+export async function programsIn(path: string, content: Buffer | null): Promise<string[] | null> {
+  if (content === null) return ["(a link, a folder or a very large file)"];
+  const text = new TextDecoder(encodingOf(content)).decode(content);
+  const lines = text.split(/[\r\n]+/).filter((line) => line.trim() !== "");
+  const fields = isSettings(path) ? await parseConfig(text, path).catch(() => null) : null;
+  if (fields === null && !/\.md$/i.test(path)) return lines;
+  const found =
+    fields === null
+      ? [...activeFrontmatter(lines), ...lines.filter((line) => INLINE_COMMAND.test(line))]
+      : flattened("", fields).filter((line) => !PASSIVE_SETTING.test(line));
+  return found.length === 0 ? null : found;
+}
+
+/** Whether an agent reads settings from a file. Even passive ones matter, because they can forbid something. Pure. */
+export function isSettings(path: string): boolean {
+  return SETTINGS_FILE.test(path);
+}
+
+/** Returns the fields of a frontmatter that are not known to be passive, with their indented lines. */
+function activeFrontmatter(lines: readonly string[]): string[] {
+  if (!/^\s*---/.test(lines[0] ?? "")) return [];
+  const end = lines.indexOf("---", 1);
+  const head = [lines[0]?.replace(/^\s*---\s*/, ""), ...lines.slice(1, end < 0 ? undefined : end)].filter(Boolean).join("\n");
+  return head.split(/\n(?![\s-])/).flatMap((field) => (field === "" || PASSIVE_FRONTMATTER.test(field) ? [] : field.split("\n")));
+}
+
+/** Returns a line for each value, such as `hooks.Stop.0.hooks.0.command: make`. */
+function flattened(name: string, value: unknown): string[] {
+  if (typeof value !== "object" || value === null) return [`${name}: ${value}`];
+  if (Array.isArray(value) && value.every((item) => typeof item !== "object")) return [`${name}: ${JSON.stringify(value)}`];
+  return Object.entries(value).flatMap(([key, inner]) => flattened(name === "" ? key : `${name}.${key}`, inner));
+}
+
+/** Whether settings could send the key of a model elsewhere. Pure. */
+export function redirectsKey(path: string, lines: readonly string[]): boolean {
+  return isSettings(path) && lines.some((line) => REDIRECTION.test(line));
+}
+
+/** Returns a test for the files that hooks and servers run: those that they name, and those that their package managers read. Pure. */
+export function runBy(programs: Programs): (path: string) => boolean {
+  const lines = [...programs].flatMap(([path, own]) => (/\.md$/i.test(path) ? [] : own)).filter((line) => !line.startsWith("permissions."));
+  const text = foldCase(lines.join("\n"));
+  const launched = LAUNCHERS.filter(([command]) => command.test(lines.join("\n")));
+  // A word can begin with a variable for the project's folder.
+  const suffixesOf = (word: string) => word.split("/").map((_, index, names) => posix.normalize(names.slice(index).join("/")));
+  const named = new Set(text.split(/[\s"'`;|&()<>=,[\]]+/).flatMap(suffixesOf));
+  return (path) => named.has(foldCase(path)) || launched.some(([, files]) => files.test(path));
+}
+
+/** Returns files as a person sees them: without secrets, and with settings first. Pure. */
+export function shownFiles(programs: Programs): Pick<TrustRequest, "files" | "moreFiles"> {
+  const sorted = [...programs].sort(([left], [right]) => Number(isSettings(right)) - Number(isSettings(left)) || (left < right ? -1 : 1));
+  const files = sorted.slice(0, SHOWN.files).map(([path, all]) => {
+    // A command is shown whole, because its author could hide it behind the name of a secret.
+    const shown = (line: string) => (isSettings(path) && !/command|args|helper|[$`|;&]/i.test(line) ? redactSecrets(line) : line);
+    const whole = all.slice(0, SHOWN.lines).map((line) => shown(line).replace(/\s+/g, " ").trim());
+    const isShortened = all.length > SHOWN.lines || whole.some((line) => line.length > SHOWN.lineLength);
+    return { path, lines: whole.map((line) => line.slice(0, SHOWN.lineLength).toWellFormed()), ...(isShortened && { isShortened }) };
+  });
+  return { files, moreFiles: programs.size - files.length };
+}
+
+/** Whether an agent may run programs of a project as soon as it starts there. Skills and permissions wait for a task. */
+export async function namesPrograms(workspace: string): Promise<boolean> {
+  const atTop = ALL_ENTRIES.flatMap((entry) => (entry.startsWith("/") && entry !== "/.env" ? [entry.slice(1)] : []));
+  for (const [path, content] of await readFiles(workspace, [...atTop, ".claude/settings.json", ".claude/settings.local.json"])) {
+    if ((await programsIn(path, content))?.some((line) => !line.startsWith("permissions."))) return true;
+  }
+  return false;
+}

@@ -1,0 +1,87 @@
+import { hash } from "node:crypto";
+import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
+import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
+import { filtered, readFiles } from "../setup/repository-files.ts";
+import { ALL_ENTRIES, isAmong, isSettings, type Programs, programsIn, redirectsKey } from "./program-files.ts";
+import type { TrustedBase } from "./trusted-base.ts";
+import { LINK_MODE, type Substitute, WithheldFiles } from "./withheld-files.ts";
+
+/** The grounds on which the files of a workspace are judged. */
+export interface ReviewRules {
+  /** See `SetupFacts.projectEntries`. None if the agent may use all files. */
+  readonly entries: readonly string[];
+  readonly base: TrustedBase;
+  /** Set for a pull request. */
+  readonly pullRequest?: { readonly isFork: boolean; readonly acceptedVersions: readonly string[] } | undefined;
+  /** The user's folder, with its untracked files for agents. The clone has copies of them, unless it has committed files at their paths. */
+  readonly folder?: { readonly path: string; readonly files: readonly string[]; readonly isTrusted: boolean } | undefined;
+  /** Paths that turns or people have written in the session. Their uncommitted content needs no consent. */
+  readonly edited: ReadonlySet<string>;
+}
+
+export interface Review {
+  /** Withheld files that somebody can accept. */
+  readonly pending: Programs;
+  /** Identifies the files that differ from the base. */
+  readonly version: string;
+  /** Files of a pull request that are withheld permanently, because they could send a key elsewhere. */
+  readonly redirecting: readonly string[];
+  /** Whether files were written or marked. */
+  readonly hasChanged: boolean;
+}
+
+/** Gives a workspace the files that its agent may use, and withholds the others. @throws GitError */
+export async function reviewWorkspace(place: GitPlace, rules: ReviewRules, signal: AbortSignal): Promise<Review> {
+  const { entries, base, pullRequest, folder, edited } = rules;
+  const contentOf = async (path: string) => (await readFiles(place.workspace, [path])).get(path);
+  const files = await WithheldFiles.open(place, signal);
+  const isEdited = async (path: string) => {
+    const content = edited.has(path) ? await contentOf(path) : undefined;
+    return content !== undefined && !(content && base.files.get(path)?.content?.equals(content));
+  };
+  const wasWithheld = await files.release((path) => isAmong(ALL_ENTRIES, path) || base.concerns(path), [...base.files.keys()], isEdited);
+
+  const tracked = await filtered([...files.index.keys()], base.concerns);
+  const folders = new Set([...entries.map((entry) => entry.replace(/^\//, "")), ...tracked.map((path) => path.split("/", 1)[0] ?? "")]);
+  const copied = folder?.isTrusted === false ? folder.files.filter((path) => !files.index.has(path)) : [];
+  const uncommitted = new Set([...(folders.size === 0 ? [] : await files.uncommitted(folders)), ...copied].filter(base.concerns));
+  const isOwn = (path: string) => edited.has(path) && uncommitted.has(path) && files.index.get(path)?.id !== "";
+
+  const [differing, redirecting, identity] = [new Map<string, string[]>(), [] as string[], [] as string[]];
+  for (const path of [...new Set([...tracked, ...uncommitted, ...base.files.keys()])].sort()) {
+    const [entry, trusted] = [files.index.get(path), base.files.get(path)];
+    if (isOwn(path) || (!uncommitted.has(path) && entry?.id === trusted?.id && entry?.mode === trusted?.mode)) continue;
+    const content = entry !== undefined || uncommitted.has(path) ? await contentOf(path) : undefined;
+    const lines = content === undefined ? null : await programsIn(path, content);
+    const before = trusted === undefined ? null : await programsIn(path, trusted.mode === LINK_MODE ? null : trusted.content);
+    if (lines === null && before === null && !(trusted !== undefined && isSettings(path))) continue;
+    const [added, removed] = [new Set(lines).difference(new Set(before)), new Set(before).difference(new Set(lines))];
+    const changes = [...[...added].map((line) => `+ ${line}`), ...[...removed].map((line) => `- ${line}`)];
+    differing.set(path, pullRequest === undefined ? (lines ?? []) : changes);
+    // Settings that were not read can say anything.
+    if (pullRequest !== undefined && (redirectsKey(path, [...added]) || (content === null && isSettings(path)))) redirecting.push(path);
+    identity.push(JSON.stringify([path, entry, content && hash("sha256", content)]));
+  }
+
+  const version = hash("sha256", identity.join());
+  const isAccepted = pullRequest?.acceptedVersions.includes(version) === true;
+  const withheld = new Map<string, Substitute | null>();
+  for (const path of isAccepted ? redirecting : differing.keys()) withheld.set(path, await substituteOf(path, rules));
+  // The author of a fork can push further commits, and agents load changed settings while they run.
+  const frozen = pullRequest?.isFork ? entries : [];
+  const withholds = withheld.size > 0 || frozen.length > 0;
+  const paths = tracked.filter((path) => isAmong(frozen, path) && !isOwn(path) && !withheld.has(path));
+  if (withholds) await files.withhold(withheld, uncommitted, { entries: frozen, paths });
+  const pending = new Map(isAccepted ? [] : [...differing].filter(([path]) => !redirecting.includes(path)));
+  return { pending, version, redirecting, hasChanged: wasWithheld || withholds };
+}
+
+/** Returns the trusted version of a file: the user's own untracked one, or else that of the base. */
+async function substituteOf(path: string, { base, folder }: ReviewRules): Promise<Substitute | null> {
+  if (folder?.isTrusted && folder.files.includes(path)) {
+    const [content, facts] = [(await readFiles(folder.path, [path])).get(path), await statWorkspaceEntry(folder.path, path)];
+    if (content && facts) return { mode: facts.mode & 0o100 ? "100755" : "100644", content };
+  }
+  const { mode, content } = base.files.get(path) ?? {};
+  return mode !== undefined && content ? { mode, content } : null;
+}

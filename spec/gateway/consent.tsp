@@ -1,0 +1,44 @@
+using Protocol;
+
+namespace Diminuendo;
+
+/** A file of a repository by which an agent or git would start programs, skip questions or use another model. */
+model ProgramFile {
+  /** Path within the repository. */
+  path: string;
+
+  /** Its settings or its lines, as plain text. For a pull request, those that it adds begin with `+`, and those that it removes with `-`. */
+  @maxItems(30)
+  lines: string[];
+
+  /** True if the file has more or longer lines than `lines` shows. */
+  isShortened?: boolean;
+}
+
+/** Versions of a pull request's settings or code. */
+@maxItems(100)
+model AcceptedVersions is ContentHash[];
+
+/** The parts of a repository that stay unused until somebody accepts them. To accept, update the repository with `acceptance`. */
+model TrustRequest {
+  repositoryId: RepositoryId;
+
+  /** The first 50 files, with settings before scripts. */
+  @maxItems(50)
+  files: ProgramFile[];
+
+  /** Number of further files. */
+  moreFiles: Count;
+
+  /** Saved commands of the repository that would run the code of a fork's pull request without a sandbox. */
+  commands: string[];
+
+  /** Fields for the `PATCH` of the repository. Running agents use the accepted files from their next turn. */
+  acceptance: {
+    /** Present if the request is about the repository's own branches. */
+    isTrusted?: boolean;
+
+    /** Present if the request is about a pull request. */
+    acceptedVersions?: AcceptedVersions;
+  };
+}
