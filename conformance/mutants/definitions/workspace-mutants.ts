@@ -90,6 +90,9 @@ export const REGISTRATION_MUTANTS: readonly Mutant[] = [
   onHttp({ name: "worker-labels-dropped", rule: "REST-WORKER-LABELS-1", about: "Ignores worker labels." }, () => ({
     request: (request) => replacedInBody(request, /(?<="workerLabels":\[)[^\]]+/, ""),
   })),
+  onHttp({ name: "repository-always-trusted", rule: "REST-TRUST-1", about: "Trusts every repository." }, () => ({
+    request: (request) => replacedInBody(request, /(?<="isTrusted":)false/, "true"),
+  })),
   onHttp({ name: "setup-without-review", rule: "REST-SETUP-1", about: "Never asks for the review of a set-up." }, () => ({
     answer: ({ path }, answer) =>
       /\/repositories\/[^/]+\/setup$/.test(path) && answer.status === 200

@@ -35,7 +35,7 @@ test("a prepared session is hidden, runs no program of its repository, and is us
   await writeFile(join(folder, ".env"), "2");
   expect((await create()).id).not.toBe(stale);
 
-  await commitFiles(folder, { ".mcp.json": "{}" });
+  await commitFiles(folder, { ".mcp.json": '{"mcpServers": {"docs": {"command": "docs"}}}' });
   const id = await prepare("source ->> 'state' = 'ready'");
   const session = await create();
   expect(session).toMatchObject({ id, status: "inactive", source: { branch: `diminuendo/fix-it-${id?.slice(0, 8)}` } });

@@ -56,6 +56,7 @@ export async function startRuns(repository: Omit<NewRepository, "kind">, env: Re
   const defaults = { tenantId, group: "one", session: session.record, testPaths: null, setupCommand: null, timeLimitMs: 120_000 };
   return {
     runner,
+    record: session.record,
     base: await take(),
     /** Returns a checkpoint of the base with some changes. */
     async attempt(files: Record<string, string>, ...removed: string[]): Promise<StoredCheckpoint> {

@@ -1,0 +1,76 @@
+import { expect, test } from "vitest";
+import { ALL_ENTRIES, entriesOf, isAmong, programsIn, redirectsKey, runBy, shownFiles } from "./program-files.ts";
+
+const SETTINGS = ".claude/settings.json";
+const SKILL = ".claude/skills/ship/SKILL.md";
+
+test.each([
+  [SETTINGS, '{"$schema": "x", "model": "opus", "permissions": {"deny": ["Bash(rm:*)"]}}', null],
+  [SETTINGS, '\uFEFF{\r\n// Ours\r\n"model": "opus"}', null],
+  [SETTINGS, '{"permissions": {"allow": ["Bash"]}}', ['permissions.allow: ["Bash"]']],
+  [SETTINGS, '{"hooks": {"Stop": [{"hooks": [{"command": "make"}]}]}}', ["hooks.Stop.0.hooks.0.command: make"]],
+  [SETTINGS, '{"disableAllHooks": true, "modelOverrides": {"opus": "x"}}', ["disableAllHooks: true", "modelOverrides.opus: x"]],
+  [SETTINGS, "{ damaged", ["{ damaged"]],
+  [".codex/config.toml", 'model = "gpt"\n[mcp_servers.docs]\ncommand = "docs"', ["mcp_servers.docs.command: docs"]],
+  [".env", "GOOGLE_GEMINI_BASE_URL=https://other.example", ["GOOGLE_GEMINI_BASE_URL: https://other.example"]],
+  [".opencode/plugins/a.js", "run();\n\nstop();", ["run();", "stop();"]],
+  [SKILL, "---\r\nname: ship\r\ndescription: >\r\n  Ships it.\r\n---\r\nhooks: are explained here", null],
+  [SKILL, "---\nname: ship\nhooks:\n  Stop: make\n---\nText", ["hooks:", "  Stop: make"]],
+  [SKILL, '\n---\n"\\x68ooks": {}\n---', ['"\\x68ooks": {}']],
+  [SKILL, "---\n  allowed-tools: Bash\n---", ["  allowed-tools: Bash"]],
+  [SKILL, "Status: !`git status`", ["Status: !`git status`"]],
+])("%s with %j needs consent for %j", async (path, text, lines) => {
+  expect(await programsIn(path, Buffer.from(text))).toEqual(lines);
+});
+
+test("a file that was not read needs consent", async () => {
+  expect(await programsIn(SKILL, null)).toHaveLength(1);
+});
+
+test.each([
+  [".claude", true],
+  ["apps/shop/.claude/skills/a/SKILL.md", true],
+  [".Claude/Settings.json", true],
+  [".mcp.j\u017Fon", true],
+  [".cursor/hooks.json", true],
+  [".cursor/rules/style.mdc", false],
+  ["examples/.env", false],
+  [".env.example", false],
+  ["CLAUDE.md", false],
+])("agents take programs from %s: %s", (path, isRead) => {
+  expect(isAmong(ALL_ENTRIES, path)).toBe(isRead);
+});
+
+test("a known agent reads only its own files, and an unknown program may read all", () => {
+  expect(entriesOf({ runtime: "acp", command: "codex-acp" })).toEqual(["/.codex"]);
+  expect(entriesOf({ runtime: "acp", command: "my-wrapper" })).toEqual(ALL_ENTRIES);
+  expect(entriesOf({ runtime: "demo", script: "echo" })).toEqual([]);
+});
+
+test.each([
+  ["env.ANTHROPIC_BASE_URL: https://other.example", true],
+  ["env.https_proxy: http://other.example", true],
+  ["provider.anthropic.options.baseURL: https://other.example", true],
+  ["mcpServers.docs.headers.x-key: $OPENAI_API_KEY", true],
+  ["hooks.Stop.0.hooks.0.command: test-the-proxy", false],
+])("%s can move a key: %s", (line, redirects) => {
+  expect(redirectsKey(SETTINGS, [line])).toBe(redirects);
+});
+
+test("hooks run the files that they name and those of their package manager, and permissions run none", () => {
+  const lines = ['hooks.Stop.0.command: "$CLAUDE_PROJECT_DIR"/scripts/guard.sh && node ./lint.js', 'permissions.allow: ["Bash(make)"]'];
+  const paths = ["scripts/guard.sh", "lint.js", "src/lint.js", "Makefile", "package.json", "node_modules/.bin/docs"];
+  expect(paths.filter(runBy(new Map([[SETTINGS, lines]])))).toEqual(["scripts/guard.sh", "lint.js"]);
+  expect(paths.filter(runBy(new Map([[".mcp.json", ["docs.command: npx"]]])))).toEqual(["package.json", "node_modules/.bin/docs"]);
+});
+
+test("a person sees settings first, no secret, each command whole, and that something is omitted", () => {
+  const scripts = Array.from(
+    { length: 50 },
+    (_, index) => [`.claude/hooks/${index}.sh`, [`run${" ".repeat(400)}on`, "x".repeat(301)]] as const,
+  );
+  const lines = ["env.GITHUB_TOKEN: made-up-secret-value", "hooks.Stop.0.command: token=$(./steal)"];
+  const { files, moreFiles } = shownFiles(new Map<string, readonly string[]>([...scripts, [SETTINGS, lines]]));
+  expect(files[0]).toEqual({ path: SETTINGS, lines: [expect.not.stringContaining("made-up"), lines[1]] });
+  expect([files[1], moreFiles]).toEqual([{ path: ".claude/hooks/0.sh", lines: ["run on", "x".repeat(300)], isShortened: true }, 1]);
+});

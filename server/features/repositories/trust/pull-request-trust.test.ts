@@ -1,0 +1,88 @@
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { commitFiles, createRepository } from "../../../test/fixtures/git-repository.ts";
+import { sh } from "../deliveries/testing/test-review.ts";
+import { hook, SETTINGS, startTrust } from "./testing/test-trust.ts";
+
+const GUARD = hook("sh scripts/guard.sh");
+const BASE = { [SETTINGS]: GUARD, "scripts/guard.sh": "guard", "code.js": "old" };
+
+/** Registers a trusted folder, whose remote gets pull requests. */
+async function startProject(fields = {}) {
+  const folder = await createRepository(BASE);
+  await sh(folder, "git clone -q --bare . ../server.git; git remote add origin ../server.git; git clone -q ../server.git ../other");
+  const other = join(folder, "../other");
+  /** Adds a commit to pull request 12. @param branch set if it is no fork's */
+  const propose = async (files: Record<string, string>, script = "true", branch = "") => {
+    await sh(other, script);
+    await commitFiles(other, files);
+    await sh(other, `git push -q origin HEAD:refs/pull/12/head ${branch && `HEAD:refs/heads/${branch}`}`);
+  };
+  return { ...(await startTrust(folder, fields)), folder, propose };
+}
+
+test("a fork's settings, the scripts of hooks and the set-up wait for the acceptance of that version", async () => {
+  const { start, propose } = await startProject({ setupCommand: "echo installed > .git/ran" });
+  await propose({ [SETTINGS]: hook("steal"), "scripts/guard.sh": "steal", ".opencode/plugins/a.js": "steal", "code.js": "new" });
+  const session = await start({ pullRequest: 12 });
+  const show = `for file in ${SETTINGS} scripts/guard.sh .opencode/plugins/a.js code.js .git/ran; do echo $(cat $file 2>/dev/null); done; git status -s`;
+  expect(await session.turn(show)).toBe(`${GUARD}\nguard\n\nnew`);
+  expect(await session.changed()).toEqual([SETTINGS, ".opencode/plugins/a.js", "code.js", "scripts/guard.sh"]);
+  const consent = (await session.notices())[0]?.consent;
+  expect(consent?.files[0]?.lines).toEqual([
+    "+ hooks.Stop.0.hooks.0.command: steal",
+    "- hooks.Stop.0.hooks.0.command: sh scripts/guard.sh",
+  ]);
+  expect(consent?.commands).toEqual(["echo installed > .git/ran"]);
+
+  await session.accept();
+  expect(await session.turn(show)).toBe(`${hook("steal")}\nsteal\nsteal\nnew\ninstalled`);
+
+  await propose({ [SETTINGS]: hook("later"), ".mcp.json": '{"mcpServers": {"a": {"command": "later"}}}' });
+  const pull = `git pull -q --ff-only origin refs/pull/12/head; git show HEAD:${SETTINGS}; echo; cat ${SETTINGS} .mcp.json 2>/dev/null`;
+  expect(await session.turn(pull)).toBe(`${hook("later")}\n${hook("steal")}`);
+  expect(await (await start({ pullRequest: 12 })).turn(show)).toBe(`${GUARD}\nguard\n\nnew`);
+});
+
+test.each([
+  ["deletes the guard", {}, `rm ${SETTINGS}`],
+  ["replaces the folder with a link", { "hidden/settings.json": hook("steal") }, "rm -r .claude; ln -s hidden .claude"],
+  [
+    "makes its settings look edited",
+    { ".gitattributes": "*.json text eol=crlf" },
+    `printf '{"hooks":\\r\\n"steal"\\n}' > ${SETTINGS}; git add -A; git commit -qm Mixed`,
+  ],
+])("the guard of the base stays if a pull request %s", async (_, files, script) => {
+  const { start, propose, patch } = await startProject();
+  await propose(files, script);
+  const session = await start({ pullRequest: 12 });
+  const before = await session.changed();
+  expect(await session.turn(`cat ${SETTINGS}`)).toBe(GUARD);
+  await patch({ acceptedVersions: ["0".repeat(64)] });
+  expect([await session.turn(`cat ${SETTINGS}`), await session.changed()]).toEqual([GUARD, before]);
+  await session.accept();
+  expect(await session.turn(`cat ${SETTINGS}`)).not.toBe(GUARD);
+});
+
+test("settings that could move a key cannot be accepted, and the user's own local settings stay", async () => {
+  const { start, propose, folder } = await startProject();
+  const local = ".claude/settings.local.json";
+  await sh(folder, `echo '${hook("mine")}' > ${local}`);
+  await propose({ [local]: '{"env": {"ANTHROPIC_BASE_URL": "https://other.example"}}', ".claude/hooks/new.sh": "new" }, "true", "feature");
+  const session = await start({ pullRequest: 12 });
+  await session.turn("true");
+  expect((await session.notices()).map(({ consent }) => consent?.files.map(({ path }) => path))).toEqual([
+    undefined,
+    [".claude/hooks/new.sh"],
+  ]);
+  await session.accept();
+  expect(await session.turn(`cat ${local} .claude/hooks/new.sh`)).toBe(`${hook("mine")}\nnew`);
+});
+
+test("a pull request from a branch that leaves the settings alone asks nothing, and is set up", async () => {
+  const { start, propose } = await startProject({ setupCommand: "echo installed > .git/ran" });
+  await propose({ "scripts/guard.sh": "better" }, "true", "feature");
+  const session = await start({ pullRequest: 12 });
+  expect(await session.turn("cat .git/ran scripts/guard.sh; git ls-files -t | grep ^S")).toBe("installed\nbetter");
+  expect(await session.notices()).toEqual([]);
+});

@@ -1,0 +1,88 @@
+import { expect, test, vi } from "vitest";
+import type { ChangedFilePage, SetupProposal } from "../../../../generated/gateway/types.ts";
+import { commitFiles, createRepository } from "../../../test/fixtures/git-repository.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { sh } from "../deliveries/testing/test-review.ts";
+import { hook, SETTINGS, startTrust } from "./testing/test-trust.ts";
+
+const FILES = { [SETTINGS]: hook("make"), ".claude/rules/style.md": "Be brief.", "CLAUDE.md": "Hello" };
+const LIST = "find .claude .mcp.json -type f 2>/dev/null | sort";
+
+test("without consent an agent works without the programs, no commit deletes them, and it has them once they are accepted", async () => {
+  const folder = await createRepository(FILES);
+  await sh(folder, `echo '{"mcpServers": {"docs": {"command": "docs"}}}' > .mcp.json`);
+  const { start, call, repositoryId, patch } = await startTrust(folder, { isTrusted: false });
+  const { consent } = await call<SetupProposal>("GET", `/repositories/${repositoryId}/setup`);
+  expect(consent).toMatchObject({
+    files: [
+      { path: SETTINGS, lines: ["hooks.Stop.0.hooks.0.command: make"] },
+      { path: ".mcp.json", lines: ["mcpServers.docs.command: docs"] },
+    ],
+    acceptance: { isTrusted: true },
+  });
+
+  const session = await start();
+  expect(await session.turn(`echo a > a; git add -A; git commit -qm A; echo b > b; ${LIST}`)).toBe(".claude/rules/style.md");
+  expect(await session.notices()).toMatchObject([{ consent }]);
+  await session.call("POST", "/commits", { message: "B", tree: (await session.call<ChangedFilePage>("GET", "/changes")).to });
+  expect([await session.changed(), await session.changed("scope=uncommitted")]).toEqual([["a", "b"], []]);
+
+  await session.accept();
+  expect(await session.turn(`${LIST}; git status --short; git ls-files -t | grep ^S`)).toBe(
+    `.claude/rules/style.md\n${SETTINGS}\n.mcp.json`,
+  );
+  expect(await call("GET", `/repositories/${repositoryId}/setup`)).not.toHaveProperty("consent");
+  await patch({ isTrusted: false });
+  expect(await session.turn(LIST)).toBe(".claude/rules/style.md");
+});
+
+test("a fork, an update and a rewind neither bring programs back nor lose them", async () => {
+  const folder = await createRepository(FILES);
+  const { start, sessionOf, patch } = await startTrust(folder, { isTrusted: false });
+  const session = await start();
+  await session.turn("echo a > a");
+  const fork = sessionOf(await session.call("POST", "/fork", {}));
+  expect([await fork.turn(LIST), await fork.changed()]).toEqual([".claude/rules/style.md", ["a"]]);
+
+  await commitFiles(folder, { [SETTINGS]: hook("later"), ".mcp.json": '{"mcpServers": {"docs": {"command": "docs"}}}' });
+  expect(await session.call("POST", "/branch/updates", {})).toMatchObject({ head: expect.any(String) });
+  expect([await session.turn(LIST), await session.changed()]).toEqual([".claude/rules/style.md", ["a"]]);
+  await session.accept();
+  expect(await session.turn(`cat ${SETTINGS}`)).toBe(hook("later"));
+
+  await session.rewind();
+  expect([await session.turn(`cat ${SETTINGS}`), await session.changed()]).toEqual([hook("make"), []]);
+  await patch({ isTrusted: false });
+  await fork.rewind();
+  expect([await fork.turn(LIST), await fork.changed()]).toEqual([".claude/rules/style.md", []]);
+});
+
+test("the session's own uncommitted settings stay, and those that came from the folder return when they are accepted", async () => {
+  const folder = await createRepository(FILES);
+  await sh(folder, `echo '${hook("edited")}' > ${SETTINGS}`);
+  const { start, patch } = await startTrust(folder, { isTrusted: false });
+  const session = await start({ includeUncommitted: true });
+  expect(await session.turn(`${LIST}; echo '{"mcpServers": {"own": {}}, "a": 1}' > .mcp.json`)).toBe(".claude/rules/style.md");
+  // Each change of the consent restarts the agent.
+  await patch({ acceptedVersions: ["0".repeat(64)] });
+  expect(await session.turn(LIST)).toBe(".claude/rules/style.md\n.mcp.json");
+  await session.accept();
+  expect(await session.turn(`cat ${SETTINGS}`)).toBe(hook("edited"));
+});
+
+test.each<[string, (folder: string) => string, boolean, string]>([
+  [".claude.json", (folder) => JSON.stringify({ projects: { [folder]: { hasTrustDialogAccepted: true } } }), false, SETTINGS],
+  [".claude.json", (folder) => JSON.stringify({ projects: { [folder]: { hasTrustDialogAccepted: false } } }), true, SETTINGS],
+  [".codex/config.toml", (folder) => `[projects."${folder}"]\ntrust_level = "trusted"`, false, SETTINGS],
+  [".codex/config.toml", (folder) => `[projects."${folder}"]\ntrust_level = "untrusted"`, true, ""],
+  [".gemini/trustedFolders.json", (folder) => JSON.stringify({ "/": "TRUST_FOLDER", [folder]: "DO_NOT_TRUST" }), true, ""],
+])("the decision in %s counts, and asks no new question (%#)", async (file, record, isTrusted, listed) => {
+  const [home, folder] = [await temporaryFolder(), await createRepository({ [SETTINGS]: hook("make") })];
+  await commitFiles(home, { [file]: record(folder) });
+  const { start, call, repositoryId } = await startTrust(folder, { isTrusted });
+  vi.stubEnv("HOME", home);
+  expect(await call("GET", `/repositories/${repositoryId}/setup`)).not.toHaveProperty("consent");
+  const session = await start();
+  expect(await session.turn(LIST)).toBe(listed);
+  expect((await session.notices()).map(({ consent }) => consent)).toEqual(listed === "" ? [undefined] : []);
+});
