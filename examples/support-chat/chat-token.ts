@@ -10,8 +10,11 @@ export async function serveChatToken(rest: RestClient, request: IncomingMessage,
   const visitorId = createHash("sha256").update(secret).digest("hex").slice(0, 24);
   const roomId = `support-${visitorId}`;
   try {
-    await rest.rooms.create({ body: { ...room, id: roomId, visibility: "private" } }).catch((error: unknown) => {
+    await rest.rooms.create({ body: { ...room, id: roomId, visibility: "private" } }).catch(async (error: unknown) => {
       if (!(error instanceof GatewayError && error.code === "ROOM_EXISTS")) throw error;
+      // Any member can create a room with this ID, and would then read the customer's messages.
+      const [existing, me] = await Promise.all([rest.rooms.read({ roomId }), rest.me.read()]);
+      if (existing.body.createdBy !== me.body.userId) throw new Error(`Room ${roomId} belongs to another user.`);
     });
     const rooms = [{ roomId, send: ["message"], receive: ["message", "agent.failed"] }];
     const { token } = (await rest.roomTokens.create({ body: { visitorId, rooms } })).body;
