@@ -7758,7 +7758,8 @@ type RoomHistory struct {
 type RoomAgent struct {
 	// Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
 	AgentType string `json:"agentType"`
-	// Names of the events that start a turn; `*` for all. Droppable events and those of agents start none.
+	// Names of the events that start a turn; `*` for all. Droppable events and those of agents start none. With `visitors`, `*` stands only
+	// for the events of visitors and those named `answerEvent`, so that an answer cannot reveal other events of members. Name those to add them.
 	Events []string `json:"events" zero:"[]"`
 	// Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.
 	AnswerEvent string `json:"answerEvent"`
@@ -8065,7 +8066,8 @@ type NewRoomToken struct {
 	ExpiresInSeconds *int64 `json:"expiresInSeconds,omitzero"`
 }
 
-// RoomGrant: Rights of a visitor in a room, which may be private, and need not exist yet.
+// RoomGrant: Rights of a visitor in a room, which may be private, and need not exist yet. If the room exists when the token is issued, they end with
+// its deletion: requests for a later room with the same ID fail with `ROOM_NOT_FOUND`. Otherwise they apply to any room with this ID.
 type RoomGrant struct {
 	// ID of a room, chosen by its creator and unique within the tenant. `.` and `..` are not allowed.
 	RoomID string `json:"roomId"`

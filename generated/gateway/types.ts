@@ -8519,7 +8519,10 @@ export type RoomAddress = string;
 export interface RoomAgent {
   /** Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it. */
   agentType: AgentType;
-  /** Names of the events that start a turn; `*` for all. Droppable events and those of agents start none. */
+  /**
+   * Names of the events that start a turn; `*` for all. Droppable events and those of agents start none. With `visitors`, `*` stands only
+   * for the events of visitors and those named `answerEvent`, so that an answer cannot reveal other events of members. Name those to add them.
+   */
   events: RoomEventFilter[];
   /** Name of the event that contains an answer. The room has to accept it, with data that has only a `text`. */
   answerEvent: RoomEventName;
@@ -8636,7 +8639,10 @@ export interface RoomEventPage {
   epoch: Epoch;
 }
 
-/** Rights of a visitor in a room, which may be private, and need not exist yet. */
+/**
+ * Rights of a visitor in a room, which may be private, and need not exist yet. If the room exists when the token is issued, they end with
+ * its deletion: requests for a later room with the same ID fail with `ROOM_NOT_FOUND`. Otherwise they apply to any room with this ID.
+ */
 export interface RoomGrant {
   roomId: RoomId;
   /** Names of the events that the visitor may send; `*` for all. Others fail with `FORBIDDEN`. */

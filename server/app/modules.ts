@@ -118,7 +118,8 @@ export async function createModules(core: Core, port: number, connections: () =>
   parts.launchSettings.add(async () => ({ gatewayPort: port }));
   parts.launchSettings.add(editorProjects.provide);
   const jobs = jobsModule(contextOf("jobs"), { parts });
-  const people = peopleModule(contextOf("people"), { parts, verifier, identity });
+  const roomLogIds = (tenantId: string, roomIds: readonly string[]): Promise<(string | null)[]> => rooms.rooms.logIdsOf(tenantId, roomIds);
+  const people = peopleModule(contextOf("people"), { parts, verifier, identity, roomLogIds });
   const recorder = new ConfigurationRecorder({ storage, logger });
   const settings = settingsModule(contextOf("settings"), { parts, recorder, clusterStore: shared?.configStore ?? null });
   const integrations = integrationsModule(contextOf("integrations"));

@@ -9,7 +9,10 @@ namespace Diminuendo;
 @pattern("^[A-Za-z0-9._:@|+-]*$")
 scalar VisitorId extends string;
 
-/** Rights of a visitor in a room, which may be private, and need not exist yet. */
+/**
+ * Rights of a visitor in a room, which may be private, and need not exist yet. If the room exists when the token is issued, they end with
+ * its deletion: requests for a later room with the same ID fail with `ROOM_NOT_FOUND`. Otherwise they apply to any room with this ID.
+ */
 model RoomGrant {
   roomId: RoomId;
 
@@ -83,7 +86,7 @@ interface RoomTokens {
   @post
   @permission(Permission.roomManage, Permission.roomRead)
   @countsAsRead
-  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE)
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.CONFIG_UNAVAILABLE)
   create(@body body: NewRoomToken): RoomToken | Problem;
 
   /** Revokes the room tokens of a visitor. Closes their connections and streams. Tokens that are issued afterwards are valid. */

@@ -102,7 +102,10 @@ model RoomAgent {
   /** Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it. */
   agentType: AgentType;
 
-  /** Names of the events that start a turn; `*` for all. Droppable events and those of agents start none. */
+  /**
+   * Names of the events that start a turn; `*` for all. Droppable events and those of agents start none. With `visitors`, `*` stands only
+   * for the events of visitors and those named `answerEvent`, so that an answer cannot reveal other events of members. Name those to add them.
+   */
   @minItems(1)
   @maxItems(20)
   events: RoomEventFilter[];

@@ -231,6 +231,11 @@ test("a visitor keeps their restriction through a relay, and loses access on all
   await Promise.all([ended, atOwner.ended]);
   expect((await first.call(token, "GET", "")).status).toBe(401);
 
+  const stale = await issue(second);
+  await second.call(BOB, "DELETE", "/chat");
+  await second.create(BOB, CHAT);
+  for (const gateway of [first, second]) expect((await gateway.call(stale, "GET", "/chat/events")).status).toBe(404);
+
   const later = await issue(first);
   const again = await visit(second, later);
   await first.request("POST", "/api/v1/tenants/acme/suspend", { token: OPERATOR, body: {} });

@@ -11,7 +11,8 @@ const PERMISSIONS: readonly Permission[] = ["room:read", "room:write"];
 /** Content of a room token, without its issuer. */
 export interface Visit {
   readonly visitorId: string;
-  readonly rooms: readonly RoomGrant[];
+  /** A grant with a `logPrefix` applies only to the room whose log has an ID with this prefix. */
+  readonly rooms: readonly (RoomGrant & { readonly logPrefix?: string })[];
   /** Journal sequence number of the visitor's last revocation when the token was issued; 0 if there was none. */
   readonly generation: number;
 }

@@ -111,6 +111,12 @@ export class RoomDirectory {
     return first.then(({ items }) => items.length > 0).catch(() => true);
   }
 
+  /** Returns the ID of the log of each room; null for a room that does not exist. Throws like `of`. */
+  async logIdsOf(tenantId: string, roomIds: readonly string[]): Promise<(string | null)[]> {
+    const tenant = (await this.mayHaveRooms(tenantId)) ? await this.of(tenantId) : null;
+    return roomIds.map((roomId) => tenant?.rooms.get(roomId)?.channel.logId ?? null);
+  }
+
   /** Whether other gateways can own rooms. */
   get isShared(): boolean {
     return this.#options.shared !== null;

@@ -1,12 +1,14 @@
 import { readFileSync } from "node:fs";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { ROUTES } from "../../../generated/gateway/routes.ts";
 import type { NewRoom, Permission } from "../../../generated/gateway/types.ts";
 import { GATEWAY } from "../../../spec/test/gateway-model.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { SignedTokens } from "../../core/security/signed-tokens.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { BOB, joinRoom, OWNER, roomEvents, startRoomsGateway, trigger } from "./testing/rooms-gateway.ts";
 import { collect, nextEvent, openSocket } from "./testing/socket-io-client.ts";
@@ -186,6 +188,48 @@ test("tokens and revocations survive a restart, tokens expire, and each visitor 
   expect(await (await gateway.connect(valid)).closed).toMatchObject({ reason: "The token has expired." });
   time++;
   expect(await codeOf(gateway, valid)).toBe("AUTH_FAILED");
+});
+
+test("a token does not open a later room with the ID of its room, on any transport", async () => {
+  const { gateway } = await start();
+  const old = await issue(gateway, { rooms: [{ ...CHAT_GRANT, roomId: "lobby" }, CHAT_GRANT] });
+  const { client, socket, renew } = await visit(gateway, old);
+  await gateway.call(OWNER, "DELETE", "/chat");
+  await client.next("room_deleted");
+  await gateway.create(BOB, CHAT);
+  expect(await client.refusal({ type: "join_room", roomId: "chat" })).toBe("ROOM_NOT_FOUND");
+  expect(await socket.emitWithAck("dialogue:join", { roomId: "chat" })).toMatchObject({ code: "ROOM_NOT_FOUND" });
+  const path = "/api/v1/rooms/chat/events";
+  expect(await codeOf(gateway, old, "GET", path)).toBe("ROOM_NOT_FOUND");
+  expect(await codeOf(gateway, old, "POST", path, { event: "message" })).toBe("ROOM_NOT_FOUND");
+  expect((await gateway.request("GET", path, { token: old, headers: { accept: "text/event-stream" } })).status).toBe(404);
+  expect((await gateway.call(old, "GET", "")).body["items"]).toMatchObject([{ id: "lobby" }]);
+  await renew(await issue(gateway));
+  await joinRoom(client, "chat");
+  await renew(old);
+  expect(await client.refusal({ type: "trigger", roomId: "chat", event: "message" })).toBe("ROOM_NOT_FOUND");
+});
+
+test("after a restart, tokens open the rooms that still exist, including tokens of 0.3.0 and those that preceded their room", async () => {
+  const options = { predefinedRooms: { fixed: { name: "Fixed" } } };
+  const before = await startRoomsGateway({ ...options, dataDir: await temporaryFolder() });
+  const ids = ["chat", "fixed", "late", "replaced"];
+  const rooms = ids.map((roomId) => ({ ...CHAT_GRANT, roomId }));
+  for (const id of ["chat", "replaced"]) await before.create(OWNER, { ...CHAT, id });
+  const token = await issue(before, { rooms });
+  const { sign } = SignedTokens.prototype;
+  vi.spyOn(SignedTokens.prototype, "sign").mockImplementationOnce(function (this: SignedTokens<object>, claims, seconds) {
+    return sign.call(this, { ...claims, logs: undefined }, seconds);
+  });
+  const released = await issue(before, { rooms });
+  await before.call(OWNER, "PATCH", "/chat", { name: "Renamed" });
+  await before.call(OWNER, "DELETE", "/replaced");
+  for (const id of ["late", "replaced"]) await before.create(OWNER, { ...CHAT, id });
+  await before.close();
+  const gateway = await startTestGateway({ ...options, withTokens: true, dataDir: before.dataDir });
+  const codes = (each: string) => Promise.all(ids.map((id) => codeOf(gateway, each, "GET", `/api/v1/rooms/${id}/events`)));
+  expect(await codes(token)).toEqual(["ok", "ok", "ok", "ROOM_NOT_FOUND"]);
+  expect(await codes(released)).toEqual(["ok", "ok", "ok", "ok"]);
 });
 
 test("the events of a visitor count together on all transports", async () => {

@@ -34,7 +34,7 @@ import { SignInProvidersOperations } from "./providers/sign-in-providers-operati
 import { SsoProviders } from "./providers/sso-providers.ts";
 import { RoleStore } from "./roles/role-store.ts";
 import { RolesOperations } from "./roles/roles-operations.ts";
-import { RoomTokens } from "./visitors/room-tokens.ts";
+import { RoomTokens, type RoomTokensOptions } from "./visitors/room-tokens.ts";
 
 /** Services about callers, members and their rights that other modules use. */
 export interface People {
@@ -67,14 +67,14 @@ export const PROVIDER_SECRETS: EncryptedColumn = {
   names: "name",
 };
 
-interface Needs {
+interface Needs extends Pick<RoomTokensOptions, "roomLogIds"> {
   readonly parts: SessionParts;
   readonly verifier: TokenVerifier;
   /** The built-in identity provider; null if people sign in elsewhere. */
   readonly identity: (AccountNames & ErasableAccounts & DirectoryAccounts & { companiesChanged(): void }) | null;
 }
 
-export function peopleModule(context: ModuleContext, { parts, verifier, identity }: Needs) {
+export function peopleModule(context: ModuleContext, { parts, verifier, identity, roomLogIds }: Needs) {
   const { storage, platform, gate, gateways, config, secrets, logger, now } = context;
   const { directory: sessions, broadcaster } = parts;
   const hasAccounts = config.builtinIdentity !== null;
@@ -101,7 +101,7 @@ export function peopleModule(context: ModuleContext, { parts, verifier, identity
   });
   const keys = { store: new ApiKeyStore(storage), files: new KeyFiles(storage.layout.apiKeys, storage.files.keys) };
   const apiKeys = new ApiKeyDirectory({ ...context, ...keys, members, sessions });
-  const roomTokens = new RoomTokens({ ...context, apiKeys, access });
+  const roomTokens = new RoomTokens({ ...context, apiKeys, access, roomLogIds });
   const roles = new RoleStore(storage);
   const changes = gateways.queue("members");
   const roleChanges = new RoleChanges({ members, broadcaster, access, operators });

@@ -14,6 +14,8 @@ export interface RoomUser {
 /** Rights of a restricted user in a room. In the lists of event names, `*` stands for all. */
 export interface RoomRights {
   readonly roomId: string;
+  /** Prefix of the ID of the room's log, which excludes other rooms that get the same `roomId`. Default: any log. */
+  readonly logPrefix?: string;
   readonly send: readonly string[];
   readonly receive: readonly string[];
   /** Whether the user learns who else is in the room. */

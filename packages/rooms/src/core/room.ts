@@ -101,7 +101,9 @@ export class Room {
 
   /** Whether a user may see and enter it. */
   admits({ id, restriction }: RoomUser): boolean {
-    if (restriction !== undefined) return restriction.rooms.some(({ roomId }) => roomId === this.id);
+    if (restriction !== undefined) {
+      return restriction.rooms.some(({ roomId, logPrefix = "" }) => roomId === this.id && this.channel.logId.startsWith(logPrefix));
+    }
     if (this.isInbox) return id === userOf(this.id);
     const { visibility, members = [], createdBy } = this.#definition;
     return visibility !== "private" || createdBy === id || members.includes(id);

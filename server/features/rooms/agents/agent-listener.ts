@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { ANY_EVENT, isDroppable } from "../../../../packages/rooms/src/core/definitions.ts";
+import type { RoomEvent } from "../../../../packages/rooms/src/core/events.ts";
 import type { Room } from "../../../../packages/rooms/src/core/room.ts";
 import type { Rooms } from "../../../../packages/rooms/src/core/rooms.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
@@ -23,6 +24,7 @@ export interface EventFilter {
   readonly names: readonly string[];
   /** Time from which they apply, in Unix milliseconds. To earlier events apply those that were stored. */
   readonly since: number;
+  readonly answerEvent: string;
   readonly admitsVisitors: boolean;
 }
 
@@ -38,7 +40,7 @@ export class AgentListener {
   readonly key: AgentKey;
   readonly #options: AgentListenerOptions;
   readonly #closing = new AbortController();
-  #filter: EventFilter = { names: [], since: 0, admitsVisitors: false };
+  #filter: EventFilter = { names: [], since: 0, answerEvent: "", admitsVisitors: false };
   #subscriptions: readonly (() => void)[] = [];
   #hasNews = false;
   #isReading = false;
@@ -51,7 +53,7 @@ export class AgentListener {
   /** Sets the names of the events, and reads what is unread. */
   follow(filter: EventFilter): void {
     const { rooms, room } = this.#options;
-    this.#filter = { ...this.#filter, admitsVisitors: filter.admitsVisitors };
+    this.#filter = { ...this.#filter, answerEvent: filter.answerEvent, admitsVisitors: filter.admitsVisitors };
     if (filter.names.join() === this.#filter.names.join()) return;
     for (const end of this.#subscriptions) end();
     this.#filter = filter;
@@ -102,19 +104,24 @@ export class AgentListener {
     const { signal } = this.#closing;
     signal.throwIfAborted();
     const { epoch, log } = await room.channel.open();
-    const { names, since, admitsVisitors } = this.#filter;
+    const { names, since, answerEvent, admitsVisitors } = this.#filter;
     const untilSeq = log.committedSeq;
     const known = progress?.position.epoch === epoch && progress.position.seq <= untilSeq ? progress.position : null;
     if (known?.seq === untilSeq && known.names.join() === names.join()) return [];
     // A log that was replaced holds events that the agent has answered before.
     const from = known === null && progress !== null ? Math.max(since, progress.turnAt) : since;
+    const namesAt = (ts: number) => (ts >= from ? names : (known?.names ?? []));
     const isWanted = ({ name, ts }: { name: string; ts: number }) =>
-      !isDroppable(room.definition, name) &&
-      (ts >= from ? names : (known?.names ?? [])).some((each) => each === name || each === ANY_EVENT);
+      !isDroppable(room.definition, name) && namesAt(ts).some((each) => each === name || each === ANY_EVENT);
+    const isForAgent = ({ from: sender, event, ts }: RoomEvent) => {
+      if (sender.startsWith(AGENT_SENDER_PREFIX)) return false;
+      if (isVisitor(sender)) return admitsVisitors;
+      // Visitors who receive the answers also receive other events of that name. Any other event of a member may be hidden from them.
+      return !admitsVisitors || event === answerEvent || namesAt(ts).includes(event);
+    };
     let backlog = progress?.backlog ?? NO_EVENTS;
     for await (const events of readLog(room.channel, { afterSeq: known?.seq ?? 0, untilSeq }, isWanted)) {
-      const ofPeople = events.filter((event) => !event.from.startsWith(AGENT_SENDER_PREFIX) && (admitsVisitors || !isVisitor(event.from)));
-      backlog = withEvents(backlog, ofPeople);
+      backlog = withEvents(backlog, events.filter(isForAgent));
       signal.throwIfAborted();
     }
     signal.throwIfAborted();

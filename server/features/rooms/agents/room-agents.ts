@@ -113,10 +113,10 @@ export class RoomAgents implements PlacedAgents {
     }
     const since = updatedAt === undefined ? now() : Date.parse(updatedAt);
     const logger = this.#options.logger.child({ tenantId });
-    for (const { agentType, events: names, visitors } of agents) {
+    for (const { agentType, events: names, answerEvent, visitors } of agents) {
       const listener = seats.get(agentType) ?? new AgentListener({ tenantId, key: agentKey(room, agentType), rooms, room, store, logger });
       seats.set(agentType, listener);
-      listener.follow({ names, since, admitsVisitors: visitors !== undefined });
+      listener.follow({ names, since, answerEvent, admitsVisitors: visitors !== undefined });
     }
   }
 

@@ -63,6 +63,7 @@ export async function openPeople(hasAccounts = false) {
       parts: stub({ directory, broadcaster: { announce: () => undefined, announceToEach: () => undefined } }),
       verifier: { verify: async (token) => JSON.parse(token) as Claims },
       identity: hasAccounts ? accounts : null,
+      roomLogIds: async () => [],
     },
   );
   modules.push(people);

@@ -16,14 +16,21 @@ import { authFailed } from "../auth/token-claims.ts";
 export interface RoomTokensOptions extends Pick<ModuleContext, "storage" | "encryptionKeys" | "gate" | "now"> {
   readonly apiKeys: Pick<ApiKeyDirectory, "accessOf">;
   readonly access: Pick<OpenAccess, "end">;
+  /** Returns the ID of the log of each room; null for a room that does not exist. */
+  readonly roomLogIds: (tenantId: string, roomIds: readonly string[]) => Promise<(string | null)[]>;
 }
 
 interface RoomClaims {
   readonly issuer: Signer;
   readonly visit: Visit;
+  /** The `logPrefix` of each room of `visit`, joined by commas to keep the token small. Absent in the tokens of version 0.3.0. */
+  readonly logs?: string;
   /** Unix milliseconds. */
   readonly expiresAt: number;
 }
+
+/** Number of characters of a log's ID that distinguish a room from later ones with the same ID. */
+const LOG_PREFIX_LENGTH = 8;
 
 /** Reads the last revocation of a visitor by its subject. The journal is its only record, and keeps it longer than any token is valid. */
 export const LAST_REVOCATION = "SELECT sequence FROM journal WHERE subject = ? ORDER BY sequence DESC LIMIT 1";
@@ -42,11 +49,13 @@ export class RoomTokens implements rest.RoomTokensOperations<Call> {
   }
 
   async create({ body: { visitorId, rooms, expiresInSeconds } }: rest.RoomTokensCreateInput, { membership }: Call) {
-    const { apiKeys, now } = this.#options;
+    const { apiKeys, roomLogIds, now } = this.#options;
     const { tenantId, userId, key } = membership;
     const repeated = rooms.findIndex(({ roomId }, index) => rooms.findIndex((other) => other.roomId === roomId) < index);
     if (repeated !== -1) throw invalidField(`/rooms/${repeated}/roomId`, "must be unique");
     if (rooms.some(({ send }) => send.length > 0)) requirePermission(membership, "room:write");
+    const roomIds = rooms.map(({ roomId }) => roomId);
+    const logs = (await roomLogIds(tenantId, roomIds)).map((logId) => logId?.slice(0, LOG_PREFIX_LENGTH) ?? "").join();
     const issuer = { tenantId, userId, keyId: key?.id ?? null };
     const grants = rooms.map(({ roomId, send, receive, presence }) => ({ roomId, send, receive, ...(presence && { presence }) }));
     const visit = { visitorId, rooms: grants, generation: await this.#generation(tenantId, visitorId) };
@@ -54,7 +63,7 @@ export class RoomTokens implements rest.RoomTokensOperations<Call> {
     const issuedAt = now();
     const expiresAt = earliest(issuedAt + expiresInSeconds * 1000, access);
     // The expiry of the signature is rounded down to seconds.
-    const token = ROOM_TOKEN + (await this.#tokens.sign({ issuer, visit, expiresAt }, expiresInSeconds + 1)).token;
+    const token = ROOM_TOKEN + (await this.#tokens.sign({ issuer, visit, logs, expiresAt }, expiresInSeconds + 1)).token;
     if (token.length > LIMITS.roomTokenBytes) throw invalidField("/rooms", `must fit into a token of ${LIMITS.roomTokenBytes} bytes`);
     const lifetime = { expiresAt: new Date(expiresAt).toISOString(), expiresInMs: Math.max(expiresAt - issuedAt, 0) };
     return { status: 200, body: { token, userId: VISITOR + visitorId, ...lifetime } } as const;
@@ -84,7 +93,9 @@ export class RoomTokens implements rest.RoomTokensOperations<Call> {
     const { apiKeys, gate, now } = this.#options;
     const claims = await this.#tokens.read(token.slice(ROOM_TOKEN.length));
     if (claims === null || claims.expiresAt <= now()) throw authFailed("The room token is invalid or has expired. Ask for a new one.");
-    const { issuer, visit } = claims;
+    const { issuer } = claims;
+    const prefixes = claims.logs?.split(",") ?? [];
+    const visit = { ...claims.visit, rooms: claims.visit.rooms.map((grant, index) => ({ ...grant, logPrefix: prefixes[index] ?? "" })) };
     gate.check(issuer.tenantId);
     const access = await apiKeys.accessOf(issuer);
     const membership = access && new VisitorAccess(access.membership, visit);

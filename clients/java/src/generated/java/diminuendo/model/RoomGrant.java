@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Rights of a visitor in a room, which may be private, and need not exist yet.
+ * Rights of a visitor in a room, which may be private, and need not exist yet. If the room exists when the token is issued, they end with
+ * its deletion: requests for a later room with the same ID fail with {@code ROOM_NOT_FOUND}. Otherwise they apply to any room with this ID.
  * @param roomId ID of a room, chosen by its creator and unique within the tenant. {@code .} and {@code ..} are not allowed.
  * @param send Names of the events that the visitor may send; {@code *} for all. Others fail with {@code FORBIDDEN}.
  * @param receive Names of the events that the visitor may receive, live or stored; {@code *} for all.
