@@ -6432,6 +6432,9 @@ type ReviewEstimate struct {
 	Permissions string `json:"permissions"`
 	// Whether it runs in a sandbox.
 	IsSandboxed bool `json:"isSandboxed"`
+	// True if the caller has a personal key, sign-in or MCP connection that the reviewer does not get, because somebody else has directed the
+	// session. Absent otherwise.
+	WithholdsAccounts *bool `json:"withholdsAccounts,omitzero"`
 	// Command that would run the tests. Without one, all findings are unchecked.
 	TestCommand *string `json:"testCommand,omitzero"`
 }

@@ -7,12 +7,15 @@ export function isReviewer({ attemptOf, metadata }: Session): boolean {
   return attemptOf !== undefined && "review" in metadata;
 }
 
-/** Describes the size and the credits of a review. Pure. */
-export function estimateText(reviewer: string, { changes, promptTokens, reservedCredits }: ReviewEstimate): string {
+/** Describes the size, the credits and the credentials of a review. Pure. */
+export function estimateText(reviewer: string, { changes, promptTokens, reservedCredits, withholdsAccounts }: ReviewEstimate): string {
   const files = counted(changes.files, "file");
   const tokens = promptTokens.toLocaleString("en", { maximumSignificantDigits: 2 });
   const credits = reservedCredits === undefined ? "no credits" : creditText(reservedCredits);
-  return `${reviewer} reviews ${files} (+${changes.additions} −${changes.deletions}, a prompt of about ${tokens} tokens) and reserves ${credits}.`;
+  const accounts = withholdsAccounts
+    ? " Somebody else has directed this session, so it gets none of your keys, sign-ins and MCP connections."
+    : "";
+  return `${reviewer} reviews ${files} (+${changes.additions} −${changes.deletions}, a prompt of about ${tokens} tokens) and reserves ${credits}.${accounts}`;
 }
 
 /** Describes what a reviewer may do. Pure. */

@@ -1053,6 +1053,7 @@ export function serializeReview(value: Review): string {
 export function serializeReviewEstimate(value: ReviewEstimate): string {
   let json = "{\"agentType\":" + JSON.stringify(value.agentType) + ",\"changes\":" + serializeChangeTotals(value.changes) + ",\"promptTokens\":" + jsonNumber(value.promptTokens) + ",\"permissions\":\"" + value.permissions + "\",\"isSandboxed\":" + value.isSandboxed;
   if (value.reservedCredits !== undefined) json += ",\"reservedCredits\":" + JSON.stringify(value.reservedCredits);
+  if (value.withholdsAccounts !== undefined) json += ",\"withholdsAccounts\":" + value.withholdsAccounts;
   if (value.testCommand !== undefined) json += ",\"testCommand\":" + JSON.stringify(value.testCommand);
   return json + "}";
 }

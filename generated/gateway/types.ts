@@ -8349,6 +8349,11 @@ export interface ReviewEstimate {
   permissions: "ask" | "allow";
   /** Whether it runs in a sandbox. */
   isSandboxed: boolean;
+  /**
+   * True if the caller has a personal key, sign-in or MCP connection that the reviewer does not get, because somebody else has directed the
+   * session. Absent otherwise.
+   */
+  withholdsAccounts?: boolean;
   /** Command that would run the tests. Without one, all findings are unchecked. */
   testCommand?: SetupCommand;
 }

@@ -44,8 +44,8 @@ export interface AgentsOperationsOptions extends Required<Pick<AgentEnvironment,
   readonly personalKeys: (caller: Membership, agentType: string) => Promise<PersonalKeys | null>;
   /** Whether an agent uses a sign-in of the operator in place of its key. */
   readonly prefersSignIn: (agentType: string, entry: AgentConfig) => Promise<boolean>;
-  /** Whether the tenant has stored a credential, or the member has something that replaces it for an agent. */
-  readonly hasCredential: (caller: Membership, agentType: string, name: string) => Promise<boolean>;
+  /** Whether the tenant has stored a credential, or the member has something that replaces it for an agent, unless `isShared`. */
+  readonly hasCredential: (caller: Membership, agentType: string, name: string, isShared: boolean) => Promise<boolean>;
 }
 
 /** Handlers of `/api/v1/agents`. */
@@ -125,12 +125,17 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
   }
 
   async #withProblem(agent: Agent, caller: Membership, catalogue: AgentCatalogue): Promise<Agent> {
+    const problem = await this.problem(agent.agentType, caller, catalogue);
+    return problem === null ? agent : { ...agent, problem };
+  }
+
+  /** Returns the reason why an agent cannot start; null if none is known. @param isShared whether to ignore the caller's own keys */
+  problem(agentType: string, caller: Membership, catalogue: AgentCatalogue, isShared = false): ReturnType<AgentCatalogue["problem"]> {
     const { hasCredential, hasProgram } = this.#options;
-    const problem = await catalogue.problem(agent.agentType, {
+    return catalogue.problem(agentType, {
       env: process.env,
       hasProgram,
-      hasCredential: (name) => hasCredential(caller, agent.agentType, name),
+      hasCredential: (name) => hasCredential(caller, agentType, name, isShared),
     });
-    return problem === null ? agent : { ...agent, problem };
   }
 }

@@ -2,7 +2,8 @@ import type { AgentCatalogue } from "../agents/catalogue.ts";
 import { personalCredentialNames } from "../agents/entry-secrets.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import type { Membership, Person } from "../core/request/membership.ts";
-import type { CredentialScope, SessionRecord } from "./session-record.ts";
+import { isUnattended } from "./session-kinds.ts";
+import type { ScopeState, SessionRecord } from "./session-record.ts";
 
 /** Somebody who creates a session or directs its agent. A `Call` is one. */
 export interface Director {
@@ -30,7 +31,11 @@ export interface PersonalLookup {
 }
 
 /** Returns the scope of a new session. @param hasServers whether it has MCP servers, which its creator may connect */
-export type InitialScope = (creator: Director, agentType: string, hasServers: boolean) => Promise<CredentialScope>;
+export type InitialScope = (creator: Director, agentType: string, hasServers: boolean) => Promise<ScopeState>;
+
+/** Explanation for a reviewer or an attempt for which `withholdsAccounts` is true. */
+export const WITHHELD_REASON =
+  "Somebody else has directed the original session, so the agent gets no personal key, sign-in or MCP connection.";
 
 /** Whether an agent can use the keys or the sign-in of a person. */
 export function takesPersonalCredentials(entry: ReturnType<AgentCatalogue["driven"]>["entry"]): boolean {
@@ -41,10 +46,32 @@ export function takesPersonalCredentials(entry: ReturnType<AgentCatalogue["drive
 export function initialScope(personal: PersonalLookup, catalogue: Pick<AgentCatalogue, "driven">): InitialScope {
   return async (creator, agentType, hasServers) => {
     const { entry } = catalogue.driven(agentType);
-    if (!isPerson(creator)) return "shared";
-    if (!takesPersonalCredentials(entry)) return hasServers ? "undecided" : "shared";
-    return (await personal.summary(creator.membership, agentType)) === null ? "undecided" : "personal";
+    if (!isPerson(creator)) return { credentialScope: "shared", authorship: "others" };
+    if (!takesPersonalCredentials(entry)) return { credentialScope: hasServers ? "undecided" : "shared", authorship: "creator" };
+    const own = await personal.summary(creator.membership, agentType);
+    return { credentialScope: own === null ? "undecided" : "personal", authorship: "creator" };
   };
+}
+
+/** Whether, by its record, all work in a session is that of one person. Pure. */
+export function isOnlyAuthor(director: Director, record: SessionRecord): boolean {
+  return isCreator(director, record) && record.authorship === "creator" && !isUnattended(record);
+}
+
+/**
+ * Returns the scope of a fork of other people's work. Whoever forks a session continues it as their own. An attempt or a reviewer gets none
+ * of their accounts, because the prompts and files of the others direct it, and they read its result. Pure.
+ *
+ * @param initial the scope that a new session would have
+ */
+export function inheritedScope(initial: ScopeState, isAttempt: boolean): ScopeState {
+  if (initial.authorship === "others") return initial;
+  return { credentialScope: isAttempt ? "shared" : initial.credentialScope, authorship: "inherited" };
+}
+
+/** Whether a session is a person's attempt or reviewer on the work of others. Pure. */
+export function withholdsAccounts({ attemptOf, credentialScope, authorship }: Readonly<SessionRecord>): boolean {
+  return attemptOf !== null && credentialScope === "shared" && authorship === "inherited";
 }
 
 /**
@@ -54,23 +81,24 @@ export function initialScope(personal: PersonalLookup, catalogue: Pick<AgentCata
  */
 export class CredentialScopeGuard {
   readonly #record: SessionRecord;
-  readonly #store: (scope: CredentialScope) => Promise<unknown>;
+  readonly #store: (state: ScopeState) => Promise<unknown>;
   #deciding: Promise<void> | undefined;
 
-  constructor(record: SessionRecord, store: (scope: CredentialScope) => Promise<unknown>) {
+  constructor(record: SessionRecord, store: (state: ScopeState) => Promise<unknown>) {
     this.#record = record;
     this.#store = store;
   }
 
   /** Whether `admit` would reject somebody now. */
   excludes(director: Director): boolean {
-    return this.#record.credentialScope === "personal" && !this.#isCreator(director);
+    return this.#record.credentialScope === "personal" && !isCreator(director, this.#record);
   }
 
   /** Call it before a request reaches the agent, its settings or its workspace. @throws GatewayError FORBIDDEN */
   async admit(director: Director): Promise<void> {
-    if (this.#isCreator(director)) return;
-    await this.#decide("shared");
+    if (isCreator(director, this.#record)) return;
+    const { credentialScope, authorship } = this.#record;
+    if (credentialScope !== "personal" && authorship !== "others") await this.#decide({ credentialScope: "shared", authorship: "others" });
     if (!this.excludes(director)) return;
     const who = isPerson(director) ? "Only they can direct its agent." : "API keys and automations cannot direct its agent.";
     const message = `The session uses a personal key or sign-in of its creator. ${who} Fork the session to continue.`;
@@ -79,25 +107,25 @@ export class CredentialScopeGuard {
 
   /** Makes the session personal, unless it is shared. Returns whether it is personal. */
   async claim(): Promise<boolean> {
-    await this.#decide("personal");
+    const { credentialScope, authorship } = this.#record;
+    if (credentialScope === "undecided") await this.#decide({ credentialScope: "personal", authorship });
     return this.#record.credentialScope === "personal";
   }
 
-  #decide(scope: CredentialScope): Promise<void> | undefined {
-    if (this.#record.credentialScope !== "undecided") return undefined;
-    this.#deciding ??= this.#store(scope)
+  #decide(state: ScopeState): Promise<void> {
+    this.#deciding ??= this.#store(state)
       .then(() => {
-        this.#record.credentialScope = scope;
+        Object.assign(this.#record, state);
       })
       .finally(() => {
         this.#deciding = undefined;
       });
     return this.#deciding;
   }
+}
 
-  #isCreator(director: Director): boolean {
-    return isPerson(director) && director.membership.userId === this.#record.createdBy;
-  }
+function isCreator(director: Director, { createdBy }: SessionRecord): boolean {
+  return isPerson(director) && director.membership.userId === createdBy;
 }
 
 function isPerson({ membership, isAutomatic = false }: Director): boolean {

@@ -21,6 +21,15 @@ import { projectFolder } from "../files/workspace/project-folder.ts";
  */
 export type CredentialScope = "shared" | "undecided" | "personal";
 
+/**
+ * Origin of the work in a session. `creator`: only its creator has directed it, in person. `inherited`: likewise, but it is a fork of work
+ * that others have directed. `others`: another member, an API key or an automation has directed it, or that is unknown.
+ */
+export type Authorship = "creator" | "inherited" | "others";
+
+/** Properties that decide whose keys and sign-ins a session and its attempts use. */
+export type ScopeState = Pick<SessionRecord, "credentialScope" | "authorship">;
+
 /** A session's row in its tenant's registry. */
 export interface SessionRecord {
   readonly id: string;
@@ -57,6 +66,7 @@ export interface SessionRecord {
   /** Whether a private attempt is hidden from its creator. */
   excludesCreator: boolean;
   credentialScope: CredentialScope;
+  authorship: Authorship;
   /** Unix milliseconds. */
   readonly createdAt: number;
   /** Unix milliseconds. */
@@ -80,7 +90,7 @@ export type NewSession = Pick<SessionRecord, "agentType" | "name" | "projectId" 
   Partial<
     Pick<
       SessionRecord,
-      "id" | "repository" | "source" | "credentialScope" | "inPlaceFolder" | "instructions" | "restrictions" | keyof AccessState
+      "id" | "repository" | "source" | "inPlaceFolder" | "instructions" | "restrictions" | keyof AccessState | keyof ScopeState
     >
   >;
 
@@ -99,6 +109,7 @@ export function newRecord(id: string, session: NewSession, now: number): Session
     changes: null,
     pullRequest: null,
     credentialScope: "shared",
+    authorship: "others",
     visibility: "tenant",
     members: [],
     attemptOf: null,

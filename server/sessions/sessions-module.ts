@@ -280,8 +280,8 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
         prefersSignIn: async (agentType, { workerLabels: labels = [] }) =>
           (await prefersSignIn(agentType, { labels, key: agentType })) ?? false,
         hasProgram: async ({ command, workerLabels: labels = [] }) => (await hasProgram(command, { labels, key: command })) ?? true,
-        hasCredential: async (caller, agentType, name) =>
-          (await summaryFor(caller, agentType))?.replaced.includes(name) ||
+        hasCredential: async (caller, agentType, name, isShared) =>
+          (!isShared && (await summaryFor(caller, agentType))?.replaced.includes(name)) ||
           // Without the configuration store, nothing is known to be missing.
           (await credentials.read(caller.tenantId, name).catch(() => undefined)) !== null,
       }),

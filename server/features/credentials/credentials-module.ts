@@ -3,6 +3,7 @@ import type { Person } from "../../core/request/membership.ts";
 import type { SealedRecords } from "../../core/util/sealed-record.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { LaunchSettingsSource, StartingSession } from "../../sessions/agent/launch-settings.ts";
+import { WITHHELD_REASON, withholdsAccounts } from "../../sessions/credential-scope.ts";
 import type { Grant, OAuthSecrets, PendingSignIn } from "../../sessions/mcp/oauth-grant.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { Settings } from "../settings/settings-module.ts";
@@ -42,6 +43,15 @@ export function credentialsModule(context: ModuleContext, needs: Needs) {
     if (own === null || credentialScope === "personal") return own;
     return (await (await directory.loaded(tenantId, id))?.scope.claim()) ? own : null;
   };
+  const ofAgent = agentCredentials({ credentials, personal, signIns: signInStore, claim, catalogue });
+  const provide: LaunchSettingsSource = async (starting, earlier) => {
+    const { tenantId, session } = starting;
+    const given = await ofAgent(starting, earlier);
+    if (!withholdsAccounts(session) || (await lookup.forAgent({ tenantId, userId: session.createdBy }, session.agentType)) === null)
+      return given;
+    const title = "The agent uses the tenant's credentials.";
+    return { ...given, notices: [{ type: "agent.notice", severity: "warning", title, description: WITHHELD_REASON }] };
+  };
   const allTypes = () => catalogue.list().map(({ agentType }) => agentType);
   const onChange = (owner: Person | null, agentTypes: readonly string[] = allTypes()) =>
     outdateAgents({ agentTypes, ...(owner === null ? {} : { tenantId: owner.tenantId, createdBy: owner.userId }) });
@@ -56,7 +66,7 @@ export function credentialsModule(context: ModuleContext, needs: Needs) {
     personal: lookup,
     signIns,
     mcp,
-    provide: agentCredentials({ credentials, personal, signIns: signInStore, claim, catalogue }),
+    provide,
     operations: {
       credentials: new CredentialsOperations({
         credentials,

@@ -56,7 +56,8 @@ export class LoggedSessions {
       state: "ready" as const,
       message: NOT_CLONED,
     };
-    return { ...record, agentType, visibility, source, credentialScope: mayBePersonal ? "undecided" : "shared" };
+    const authorship = by.key === null ? "creator" : "others";
+    return { ...record, agentType, visibility, source, authorship, credentialScope: mayBePersonal ? "undecided" : "shared" };
   }
 
   #agentOf({ product, entry }: LogOrigin, catalogue: AgentCatalogue): string {

@@ -172,6 +172,10 @@ async function checkAutomaticFix(
   tenantId: string,
   review: StoredReview,
 ): Promise<void> {
+  // The findings would become a prompt in the name of the author's creator, whose accounts it may have.
+  if (review.isDirectedByOthers && !review.requester.isAutomatic) {
+    throw new GatewayError("INVALID_STATE", "The findings were not sent, because somebody else has directed the reviewer.");
+  }
   if (review.allowance.cost !== undefined) (await sessions.catalogues.of(tenantId)).checkPrice(author.record.agentType, "/maxCost");
   if (author.isBusy || (await checkpoints.hasChangedSince(author, (review.fix ?? review.work).checkpoint))) {
     throw new GatewayError("INVALID_STATE", "The findings were not sent, because the work has continued.");

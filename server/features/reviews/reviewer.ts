@@ -92,6 +92,7 @@ export async function askReviewer(
   }
   return store.change(key, (changed) => {
     changed.usage = usage;
+    if (reviewer.record.authorship === "others") changed.isDirectedByOthers = true;
     spend(changed, costOf(usage));
     if (findings === undefined) return interrupt(changed, failure);
     const due = numbersOf(findings.filter(({ test }) => test !== undefined));

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import type * as rest from "../../../generated/gateway/operations.ts";
 import type { NewReview, Review, ReviewEstimate, SessionRestrictions } from "../../../generated/gateway/types.ts";
+import type { AgentsOperations } from "../../agents/agents-operations.ts";
 import { toMicros } from "../../billing/credits.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -34,7 +34,7 @@ export interface ReviewParts extends JobParts {
   readonly checkpoints: CheckpointHistory;
   readonly diffs: Pick<Diffs, "ofBranch" | "personalFiles">;
   readonly repositories: Pick<RepositoryStore, "read" | "all">;
-  readonly agents: Pick<rest.AgentsOperations<SessionCall>, "read">;
+  readonly agents: Pick<AgentsOperations, "problem">;
   readonly terms: Pick<ComparisonTerms, "testSettings" | "checkCredits">;
   readonly checker: Pick<OutputChecker, "check">;
   /** Loads the code that runs tests. */
@@ -80,6 +80,7 @@ export class Reviews {
       ...(toMicros(reserve) > 0 && { reservedCredits: reserve }),
       permissions: await this.#defaultPermissions(call),
       isSandboxed,
+      ...((await this.#parts.sessions.forker.wouldWithhold(call, agentType)) && { withholdsAccounts: true }),
       ...(tests.command !== null && { testCommand: tests.command }),
     };
   }
@@ -193,16 +194,18 @@ export class Reviews {
     const chosen = source && (await repositories.read(tenantId, source.repositoryId))?.autoReview?.agentType;
     if (chosen && catalogue.entries.has(chosen)) return chosen;
     const others = catalogue.list().filter(({ agentType }) => agentType !== author && catalogue.runsCommands(agentType));
+    const isShared = !(await sessions.forker.isOwnWork(call));
     for (const { agentType } of others.sort((one, other) => Number(other.kind === "acp") - Number(one.kind === "acp"))) {
-      const agent = await agents.read({ agentType }, call);
-      if (agent.status === 200 && agent.body.problem === undefined) return agentType;
+      if ((await agents.problem(agentType, call.membership, catalogue, isShared)) === null) return agentType;
     }
     return current;
   }
 
   /** @param mayFetch whether the base is fetched first */
-  async #readWork({ session, membership: { tenantId } }: SessionCall, request: ReviewRequest, mayFetch: boolean) {
-    const { diffs, terms, store, storage } = this.#parts;
+  async #readWork(call: SessionCall, request: ReviewRequest, mayFetch: boolean) {
+    const { diffs, terms, store, storage, sessions } = this.#parts;
+    const { session } = call;
+    const { tenantId, userId } = call.membership;
     const { id, source } = session.record;
     const diff = await diffs.ofBranch(tenantId, session, "branch", mayFetch);
     await session.log.whenPersisted();
@@ -214,11 +217,14 @@ export class Reviews {
       request.task === undefined ? upToDateQuery(storage, id).then(readPrompts) : [request.task],
     ]);
     const files = changed.filter(({ path }) => (personal.uncommitted.get(path) ?? "edited") === "edited");
+    // The reviewer of one's own work has one's accounts, so it gets no claims that somebody else could have dictated.
+    const isOwnWork = await sessions.forker.isOwnWork(call);
+    const quoted = earlier.filter(({ createdBy, isDirectedByOthers }) => !isOwnWork || (createdBy === userId && !isDirectedByOthers));
     const prompt = reviewPrompt({
       ...{ files, tests, base: diff.from, note: request.text },
       task: prompts.filter((text) => !text.startsWith(FIX_INTRODUCTION)),
       diff: await diffExcerpt(diff, files),
-      dismissed: earlier.flatMap(({ findings }) => findings.filter(({ isDismissed }) => isDismissed)),
+      dismissed: quoted.flatMap(({ findings }) => findings.filter(({ isDismissed }) => isDismissed)),
     });
     return { files, prompt, tests, base: diff.from, work: { checkpoint: diff.checkpoint.id, seq: session.log.committedSeq } };
   }

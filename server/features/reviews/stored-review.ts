@@ -68,6 +68,8 @@ export interface StoredReview
   allowance: Allowance;
   reviewerSessionId?: string;
   isForked?: true;
+  /** Whether anybody but the person who has started the review directed the reviewer before it answered. */
+  isDirectedByOthers?: true;
   /** Whether the reviewed work passes its own tests. Absent until they have run. */
   hasSuitePassed?: boolean;
   /** The files on which the tests were last repeated. */

@@ -105,8 +105,8 @@ async function startAutomatically(
     const known = (last?.fix ?? last?.work)?.checkpoint ?? (await checkpoints.first(session));
     if (known !== null && !(await checkpoints.hasChangedSince(session, known))) return "done";
   }
-  // Unless the session is shared, only its creator has directed it, with their own keys.
-  const requester = { userId: origin.userId ?? record.createdBy, isAutomatic: record.credentialScope === "shared" };
+  // If only its creator has directed the session, the review and its fixes are theirs too.
+  const requester = { userId: origin.userId ?? record.createdBy, isAutomatic: record.authorship === "others" };
   await reviews.start(await memberCall(parts, session, requester, input.reviewId), { id: reviewId, agentType, allowance });
   return "done";
 }

@@ -172,8 +172,8 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
       ...preset,
     };
     const hasServers = Object.keys(given.mcpServers ?? {}).length + (given.mcpServerNames?.length ?? 0) > 0;
-    const credentialScope = await this.#options.scopeOf(call, agentType, hasServers);
-    const session = { agentType, repository, ...about, createdBy: userId, credentialScope };
+    const scope = await this.#options.scopeOf(call, agentType, hasServers);
+    const session = { agentType, repository, ...about, createdBy: userId, ...scope };
     return { session, events: initialSettingsEvents({ agentType, settings, userId }, defaults), hasServers, storeServers, branchOf };
   }
 

@@ -47,6 +47,13 @@ export async function hasForeignPrompts(query: Query, fromSeq: number, userId: s
   return (await query(sql, [fromSeq, userId, fromSeq])).length > 0;
 }
 
+/** Whether the log has a prompt or guidance of another user, including rewound ones. Reads the whole log. */
+export async function hasOtherAuthors(query: Query, userId: string): Promise<boolean> {
+  const sql = `SELECT seq FROM events
+    WHERE type IN ('turn_started', 'steered') AND json ->> '$.startedBy' IS NULL AND json ->> '$.userId' <> ? LIMIT 1`;
+  return (await query(sql, [userId])).length > 0;
+}
+
 /** Returns undefined if the turn was rewound. */
 export async function readTurnOrigin(query: Query, turnId: string): Promise<TurnOrigin | undefined> {
   return (await query<TurnOrigin>(ORIGIN, [turnId, turnId]))[0];

@@ -27,7 +27,7 @@ const EXPIRED: McpTokenProblem = {
 };
 const CHANGED: McpTokenProblem = { reason: "It was changed or removed during this turn." };
 const SHARED: McpTokenProblem = {
-  reason: `It needs a personal sign-in, which is not used once another member, an API key or an automation has directed a session. Connect it ${WHERE}, and fork the session.`,
+  reason: `It needs a personal sign-in, which is not used once another member, an API key or an automation has directed a session, or the work that it reviews or compares. Connect it ${WHERE}, and fork the session.`,
 };
 
 export interface McpConnectionsOptions extends OAuthSecrets, Pick<ModuleContext, "storage" | "gateways" | "logger" | "now"> {

@@ -19,10 +19,12 @@ import { requirePermission } from "../../core/request/authorize.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { checkServerFields } from "../../core/request/known-fields.ts";
+import type { Person } from "../../core/request/membership.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { LaunchSettingsSource } from "../agent/launch-settings.ts";
 import { isUntrusted } from "../session-kinds.ts";
+import type { SessionRecord } from "../session-record.ts";
 import type { McpConnections } from "./mcp-connections.ts";
 import { deleteServer, type McpOwner, type McpServerStore, putServer, type SealedServer, TENANT } from "./mcp-server-store.ts";
 import type { TenantMcpServers } from "./tenant-mcp-servers.ts";
@@ -81,6 +83,15 @@ export class McpServers {
     const secrets = [...mcpServers.flatMap(mcpServerSecrets), ...opened.flatMap((server) => server.secrets ?? [])];
     return { mcpServers, oauthServers, hasConnections, secrets };
   };
+
+  /** Whether a person has connected one of the servers of a session. Changes nothing. */
+  async hasConnections({ tenantId, userId }: Person, session: SessionRecord): Promise<boolean> {
+    const found = await this.#find(tenantId, { agentType: session.agentType, sessionId: session.id });
+    const names = found.flatMap(({ view, hasOAuth }) => (hasOAuth ? [view.name] : []));
+    return (
+      (await this.#options.connections.claim(tenantId, { ...session, createdBy: userId, credentialScope: "personal" }, names)).length > 0
+    );
+  }
 
   /** Lists the servers that an agent receives. */
   async list(tenantId: string, target: McpTarget): Promise<McpServer[]> {

@@ -26,7 +26,7 @@ import type { SessionLog } from "../log/session-log.ts";
 import { SessionNaming } from "../session-naming.ts";
 import { type SessionRecord, toSession } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
-import { setSessionFields } from "../session-store.ts";
+import { setScope } from "../session-store.ts";
 import { isDown } from "../state/agent-steps.ts";
 import type { OpenTurn, ReadTurn } from "../state/open-turn.ts";
 import { turnSnapshot } from "../state/open-turn.ts";
@@ -134,8 +134,8 @@ export class SessionRuntime {
     this.#projection = new SessionProjection(record);
     this.lastSettings = new LastSettings({ storage, sessionId, isNew, logger });
     this.naming = new SessionNaming(record, hadTurns);
-    this.scope = new CredentialScopeGuard(record, (credentialScope) =>
-      storage.transact({ kind: "registry", tenantId }, [setSessionFields(sessionId, { credentialScope })]),
+    this.scope = new CredentialScopeGuard(record, (state) =>
+      storage.transact({ kind: "registry", tenantId }, [setScope(sessionId, state)]),
     );
     const charges = new TurnCharges({
       credits: () => this.#credits(),

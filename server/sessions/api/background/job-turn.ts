@@ -1,5 +1,7 @@
 import type { NewTurn, TurnUsage } from "../../../../generated/gateway/types.ts";
 import { toMicros } from "../../../billing/credits.ts";
+import { safeMessage } from "../../../core/security/error-message.ts";
+import { WITHHELD_REASON, withholdsAccounts } from "../../credential-scope.ts";
 import { readTurnDuration, type TurnEnd, upToDateQuery } from "../../history/history.ts";
 import type { SessionCall } from "../../session-call.ts";
 import { type MemberCallParts, memberCall, type Requester } from "./member-call.ts";
@@ -67,7 +69,13 @@ export async function runJobTurn(parts: JobTurnParts, turn: JobTurn): Promise<Jo
     const { outcome: state, error } = end === null ? ({ outcome: "stopped", error: null } as const) : turnOutcome(end);
     const totals = { end, durationMs, ...(usage && { usage }) };
     if (state === "stopped" && costOf(usage) >= maxCost) return { ...totals, state: "failed", error: "The cost limit is reached." };
-    if (!needsRestart({ error }, start)) return { ...totals, state, ...(error && { error: error.message }) };
+    if (needsRestart({ error }, start)) continue;
+    const mayLackAccount = error?.code === "AGENT_UNAVAILABLE" && withholdsAccounts(turn.call.session.record);
+    return {
+      ...totals,
+      state,
+      ...(error && { error: mayLackAccount ? safeMessage(`${error.message} ${WITHHELD_REASON}`) : error.message }),
+    };
   }
 }
 

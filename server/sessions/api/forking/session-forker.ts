@@ -23,12 +23,13 @@ import { type Choices, chosenValues, wantedSettings } from "../../agent/settings
 import { readChoices } from "../../agent/settings/read-choices.ts";
 import { type Approvers, isMode, modeChoices } from "../../approvers.ts";
 import { creationEntry } from "../../audited-session.ts";
-import type { InitialScope } from "../../credential-scope.ts";
+import { type InitialScope, inheritedScope, isOnlyAuthor } from "../../credential-scope.ts";
 import type { SessionDirectory } from "../../directory/session-directory.ts";
 import { sessionNotFound } from "../../errors.ts";
 import { GitError, returnGitError } from "../../git/git.ts";
 import { upToDateQuery } from "../../history/history.ts";
 import type { HistoryService } from "../../history/history-service.ts";
+import { hasOtherAuthors } from "../../history/prompts.ts";
 import type { SessionLog } from "../../log/session-log.ts";
 import type { McpServers } from "../../mcp/mcp-servers.ts";
 import { formerPermissions } from "../../restoring/rewind-queries.ts";
@@ -53,7 +54,7 @@ export interface SessionForkerOptions
   directory: SessionDirectory;
   sessions: SessionsService;
   history: HistoryService;
-  mcpServers: Pick<McpServers, "forFork">;
+  mcpServers: Pick<McpServers, "forFork" | "hasConnections">;
   scopeOf: InitialScope;
   approvers: Pick<Approvers, "admit">;
   defaultVisibility: SessionsServiceOptions["defaultVisibility"];
@@ -103,7 +104,8 @@ export class SessionForker {
   }
 
   /**
-   * Like `fork`, for an attempt of a comparison or a reviewer, whose access follows that of the original.
+   * Like `fork`, for an attempt of a comparison or a reviewer, whose access follows that of the original. It uses the accounts of the
+   * caller only for their own work.
    *
    * @param id of the new session. Never use one twice: an interrupted fork is deleted, and the logs discard the events of a deleted ID.
    */
@@ -150,7 +152,8 @@ export class SessionForker {
     const isSameAgent = !filesOnly && agentType === source.record.agentType && !wasOtherAgent;
     const project = isSameAgent || projectId === null ? {} : await this.#options.defaultsOf(tenantId, projectId);
     const added = forkSettingsEvents({ agentType, settings, userId }, isSameAgent, project);
-    const credentialScope = await this.#options.scopeOf(call, agentType, storeServers(source.record.id).length > 0);
+    const initial = await this.#options.scopeOf(call, agentType, storeServers(source.record.id).length > 0);
+    const scope = (await this.isOwnWork(call)) ? initial : inheritedScope(initial, preset.attemptOf != null);
     const fork = await this.#options.directory.createFrom(
       tenantId,
       {
@@ -164,7 +167,7 @@ export class SessionForker {
         cwd,
         repository,
         createdBy: userId,
-        credentialScope,
+        ...scope,
       },
       (record) => [
         setSessionFields(record.id, { copiedSeq: untilSeq, source: sourceOf(record) }),
@@ -195,6 +198,22 @@ export class SessionForker {
   /** Checks the agent, settings and MCP servers of a fork, and changes nothing. @throws GatewayError as for a new session */
   async check(call: SessionCall, request: Fork): Promise<void> {
     await this.#prepare(call, request);
+  }
+
+  /** Whether nobody but the caller has directed a session, or one that it was forked from. */
+  async isOwnWork(call: SessionCall): Promise<boolean> {
+    const { record, log } = call.session;
+    if (!isOnlyAuthor(call, record)) return false;
+    // Forks by earlier versions have no `authorship` of their own.
+    return log.committedSeq === 0 || !(await hasOtherAuthors(await upToDateQuery(this.#options.storage, record.id), record.createdBy));
+  }
+
+  /** Whether `forkAttempt` would withhold a key, a sign-in or an MCP connection that the caller has for an agent. */
+  async wouldWithhold(call: SessionCall, agentType: string): Promise<boolean> {
+    const { scopeOf, mcpServers } = this.#options;
+    const { credentialScope, authorship } = await scopeOf(call, agentType, false);
+    if (authorship === "others" || (await this.isOwnWork(call))) return false;
+    return credentialScope === "personal" || mcpServers.hasConnections(call.membership, { ...call.session.record, agentType });
   }
 
   /** Resolves when the clone of a session is ready or has failed. A second clone could have other commits and uncommitted files. */

@@ -8801,6 +8801,10 @@ class ReviewEstimate(TypedDict):
     """Default policy for its permission requests."""
     isSandboxed: bool
     """Whether it runs in a sandbox."""
+    withholdsAccounts: NotRequired[bool]
+    """True if the caller has a personal key, sign-in or MCP connection that the reviewer does not get, because somebody else has directed the
+    session. Absent otherwise.
+    """
     testCommand: NotRequired[SetupCommand]
     """Command that would run the tests. Without one, all findings are unchecked."""
 

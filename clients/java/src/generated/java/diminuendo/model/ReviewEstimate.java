@@ -10,6 +10,8 @@ package diminuendo.model;
  * @param reservedCredits Credits that its turn reserves. Absent if it reserves none. Optional.
  * @param permissions Default policy for its permission requests. Values: {@code ask}, {@code allow}.
  * @param isSandboxed Whether it runs in a sandbox.
+ * @param withholdsAccounts True if the caller has a personal key, sign-in or MCP connection that the reviewer does not get, because somebody else has directed the
+ * session. Absent otherwise. Optional.
  * @param testCommand Command that would run the tests. Without one, all findings are unchecked. Optional.
  */
 public record ReviewEstimate(
@@ -19,4 +21,5 @@ public record ReviewEstimate(
     String reservedCredits,
     String permissions,
     boolean isSandboxed,
+    Boolean withholdsAccounts,
     String testCommand) {}
