@@ -11,8 +11,7 @@ import { answerWith } from "../features/reviews/testing/test-reviews.ts";
 import { createRepository } from "../test/fixtures/git-repository.ts";
 import { useGateway } from "../test/fixtures/shared-gateway.ts";
 import { SessionForker } from "./api/forking/session-forker.ts";
-import type { ScopeState } from "./session-record.ts";
-import { insertSession, readSession } from "./session-store.ts";
+import { readSession } from "./session-store.ts";
 import { openTestSessions } from "./testing/test-sessions.ts";
 
 const [ADA, BOB] = ["acme~ada", "acme~bob"];
@@ -168,15 +167,15 @@ test("a fork by an earlier version counts as the work of others if its log has t
   expect([await isOwnAfter(userId), await isOwnAfter("somebody")]).toEqual([true, false]);
 });
 
-test.each<ScopeState>([
-  { credentialScope: "shared", authorship: "others" },
-  { credentialScope: "shared", authorship: "creator" },
-  { credentialScope: "personal", authorship: "inherited" },
-  { credentialScope: "personal", authorship: "creator" },
-])("the registry keeps %j", async (state) => {
+test.each([
+  ["shared", "creator", "creator"],
+  ["personal", "inherited", "inherited"],
+  ["shared", null, "others"],
+  ["personal", null, "creator"],
+])("a %s session whose stored authorship is %s has the authorship %s", async (scope, stored, authorship) => {
   const { session, storage } = await openTestSessions();
   const { tenantId } = session.log;
-  const record = { ...session.record, id: crypto.randomUUID(), ...state };
-  await storage.transact({ kind: "registry", tenantId }, [insertSession(record)]);
-  expect(await readSession(storage, tenantId, record.id)).toMatchObject(state);
+  const update = { sql: "UPDATE sessions SET credential_scope = ?, authorship = ?", params: [scope, stored] };
+  await storage.transact({ kind: "registry", tenantId }, [update]);
+  expect(await readSession(storage, tenantId, session.record.id)).toMatchObject({ authorship });
 });

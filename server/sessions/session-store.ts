@@ -5,7 +5,7 @@ import { suffixRanges } from "../core/storage/name-terms.ts";
 import type { SqlValue, Statement } from "../core/storage/requests.ts";
 import { IS_PREPARED, IS_VISIBLE } from "../core/storage/session-visibility.ts";
 import type { Storage } from "../core/storage/storage.ts";
-import type { AccessState, Authorship, CredentialScope, GitFields, ScopeState, SessionChange, SessionRecord } from "./session-record.ts";
+import type { AccessState, Authorship, GitFields, ScopeState, SessionChange, SessionRecord } from "./session-record.ts";
 
 /* The table `sessions`. The status and the totals of a session follow from its log: `registry-projection.ts` writes them. */
 
@@ -45,9 +45,12 @@ const RECORD: Columns<Omit<SessionRecord, "isProjectDenied">> = {
   attemptOf: "attempt_of",
   hasOwnAccess: flag("has_own_access"),
   excludesCreator: flag("excludes_creator"),
-  // Both share a column: see `scopeText`.
-  credentialScope: { read: (row) => readScope(row).credentialScope, write: () => [] },
-  authorship: { read: (row) => readScope(row).authorship, write: () => [] },
+  credentialScope: "credential_scope",
+  authorship: {
+    // Null in the sessions of earlier versions.
+    read: (row) => (row["authorship"] as Authorship | null) ?? (row["credential_scope"] === "shared" ? "others" : "creator"),
+    write: (value) => [["authorship", value]],
+  },
   createdAt: "created_at",
   updatedAt: "updated_at",
   version: "version",
@@ -275,26 +278,7 @@ export async function hasAgentType(storage: Reader, tenantId: string, agentType:
 
 export function insertSession(session: SessionRecord & Partial<StoredSession>): Statement {
   const { names, placeholders, values } = toSql(COLUMNS, session);
-  return { sql: `INSERT INTO sessions (${names}, credential_scope) VALUES (${placeholders}, ?)`, params: [...values, scopeText(session)] };
-}
-
-/** Returns the statement that stores the scope of a session. The version stays. */
-export function setScope(id: string, state: ScopeState): Statement {
-  return { sql: "UPDATE sessions SET credential_scope = ? WHERE id = ?", params: [scopeText(state), id] };
-}
-
-/** Returns the value of the column `credential_scope`: the scope, followed by the authorship unless that is the usual one. */
-function scopeText({ credentialScope, authorship }: ScopeState): string {
-  return authorship === usualAuthorship(credentialScope) ? credentialScope : `${credentialScope}:${authorship}`;
-}
-
-function readScope(row: Row): ScopeState {
-  const [credentialScope, authorship] = String(row["credential_scope"]).split(":") as [CredentialScope, Authorship?];
-  return { credentialScope, authorship: authorship ?? usualAuthorship(credentialScope) };
-}
-
-function usualAuthorship(scope: CredentialScope): Authorship {
-  return scope === "shared" ? "others" : "creator";
+  return { sql: `INSERT INTO sessions (${names}) VALUES (${placeholders})`, params: values };
 }
 
 /** Returns the statement that stores a user's change of a session. */
@@ -307,7 +291,7 @@ export function updateSession(id: string, change: SessionChange, now: number): S
 /** Returns the statement that stores fields that the gateway maintains. The version stays. */
 export function setSessionFields(
   id: string,
-  fields: GitFields & Partial<Pick<StoredSession, "isCopying" | "copiedSeq" | "createdAt" | "updatedAt"> & AccessState>,
+  fields: GitFields & Partial<Pick<StoredSession, "isCopying" | "copiedSeq" | "createdAt" | "updatedAt"> & AccessState & ScopeState>,
 ): Statement {
   const { assignments, values } = toSql(COLUMNS, fields);
   return { sql: `UPDATE sessions SET ${assignments} WHERE id = ?`, params: [...values, id] };

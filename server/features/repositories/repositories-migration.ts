@@ -52,7 +52,7 @@ export const WORKER_LABELS_COLUMN = {
   sql: "ALTER TABLE repositories ADD COLUMN worker_labels TEXT;",
 } as const;
 
-/** Columns for the consent to a repository's programs. A registration that exists counts as consent. */
+/** Columns for the consent to a repository's programs, and for the authorship of sessions. A registration that exists counts as consent. */
 export const TRUST_COLUMNS = {
   database: "registry",
   version: 33,
@@ -60,5 +60,7 @@ export const TRUST_COLUMNS = {
   ALTER TABLE repositories ADD COLUMN is_trusted INTEGER NOT NULL DEFAULT 1;
   -- As JSON.
   ALTER TABLE repositories ADD COLUMN accepted_versions TEXT;
+  -- Who has directed the session: creator, inherited or others.
+  ALTER TABLE sessions ADD COLUMN authorship TEXT;
 `,
 } as const;

@@ -26,7 +26,7 @@ import type { SessionLog } from "../log/session-log.ts";
 import { SessionNaming } from "../session-naming.ts";
 import { type SessionRecord, toSession } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
-import { setScope } from "../session-store.ts";
+import { setSessionFields } from "../session-store.ts";
 import { isDown } from "../state/agent-steps.ts";
 import type { OpenTurn, ReadTurn } from "../state/open-turn.ts";
 import { turnSnapshot } from "../state/open-turn.ts";
@@ -135,7 +135,7 @@ export class SessionRuntime {
     this.lastSettings = new LastSettings({ storage, sessionId, isNew, logger });
     this.naming = new SessionNaming(record, hadTurns);
     this.scope = new CredentialScopeGuard(record, (state) =>
-      storage.transact({ kind: "registry", tenantId }, [setScope(sessionId, state)]),
+      storage.transact({ kind: "registry", tenantId }, [setSessionFields(sessionId, state)]),
     );
     const charges = new TurnCharges({
       credits: () => this.#credits(),

@@ -15,7 +15,9 @@ export const WORKER_LABELS_COLUMN = inByteOrder(`
   ALTER TABLE registry_repositories ADD worker_labels text;
   ${tenantView("repositories")}`);
 
-/** Columns for the consent to a repository's programs. */
+/** Columns for the consent to a repository's programs, and for the authorship of sessions. */
 export const TRUST_COLUMNS = inByteOrder(`
   ALTER TABLE registry_repositories ADD is_trusted bigint NOT NULL DEFAULT 1, ADD accepted_versions text;
-  ${tenantView("repositories")}`);
+  ${tenantView("repositories")}
+  ALTER TABLE registry_sessions ADD authorship text;
+  ${tenantView("sessions")}`);
