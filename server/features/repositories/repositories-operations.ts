@@ -103,7 +103,8 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       await this.#check(old.kind, isMoved ? { ...body, credential } : body, call);
       if (body.autoReview) await this.#checkAutoReview(tenantId, body.autoReview);
       const kept = isMoved ? null : old.ownLogin;
-      const ownLogin = body.ownLogin === undefined ? kept : await this.#ownLogin(old.kind, location, body.ownLogin, call);
+      const wanted = { ...remotes.of(tenantId, old), location, isTrusted: body.isTrusted ?? old.isTrusted };
+      const ownLogin = body.ownLogin === undefined ? kept : await this.#ownLogin(wanted, body.ownLogin, call);
       const reviews = { reviewedSetups: withReview(old, body.reviewedSetup), acceptedVersions: withVersions(old, body) };
       const settings = { name, location, credential, ownLogin, autoReview, ...storedCloneSettings({ ...old, ...body }), ...reviews };
       const repository = { ...old, ...settings, version: old.version + 1 };
@@ -190,15 +191,15 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
   }
 
   /** @throws GatewayError FORBIDDEN, INVALID_MESSAGE */
-  async #ownLogin(kind: Remote["kind"], folder: string, url: string | null, { membership }: Call): Promise<OwnLogin | null> {
+  async #ownLogin(remote: Remote, url: string | null, { membership }: Call): Promise<OwnLogin | null> {
     if (url === null) return null;
     if (!this.#options.devMode) {
       const details = [{ path: "/ownLogin", message: "must be omitted outside of development mode" }];
       throw new GatewayError("FORBIDDEN", "The gateway uses the logins of its own user only in development mode.", { details });
     }
     requirePermission(membership, "credential:manage");
-    if (kind !== "folder") throw invalidField("/ownLogin", "must be omitted except for a folder");
-    return reportingGitErrors(() => ownLoginFor(folder, url));
+    if (remote.kind !== "folder") throw invalidField("/ownLogin", "must be omitted except for a folder");
+    return reportingGitErrors(() => ownLoginFor(remote, url));
   }
 
   async #respondWith(repository: RepositoryFields, { membership }: Call) {

@@ -32,21 +32,22 @@ const COPIED = `${CONVENTIONS}/copied-hooks`;
 /**
  * Gives a clone the hooks that the user's git runs in a folder.
  *
- * @param paths the folder's common git directory, and its `core.hooksPath`
+ * @param paths the folder's common git directory, its `core.hooksPath`, and without consent the names to copy from `.git/hooks`
  * @returns the value of `core.hooksPath` for the clone, null if the folder has none; and sentences about what was not copied
  */
 export async function copyHooks(
   folder: string,
-  paths: { readonly common: string; readonly configured: string | null },
+  paths: { readonly common: string; readonly configured: string | null; readonly only: readonly string[] | undefined },
   target: ConventionsTarget,
 ): Promise<{ hooksPath: string | null; notes: string[] }> {
-  const { common, configured } = paths;
+  const { common, configured, only } = paths;
   // A linked worktree shares the hooks of the main one.
   const copy = new HooksCopy([...new Set([folder, ...(common.endsWith("/.git") ? [dirname(common)] : [])])], target);
   for (const name of (await readdir(folder).catch(nullIfFailed)) ?? []) if (MANAGER_FILES.test(name)) copy.inClone(join(folder, name));
   const usual = join(common, "hooks");
   // Global hooks often call these.
-  await copy.add(usual, ".git/hooks");
+  if (only === undefined) await copy.add(usual, ".git/hooks");
+  for (const name of only ?? []) await copy.add(join(usual, name), `.git/hooks/${name}`);
   const source = configured === null ? usual : resolve(folder, configured);
   let hooksPath = configured === null ? null : source === usual ? join(target.workspace, ".git/hooks") : copy.inClone(source);
   if (configured !== null && hooksPath === null) {

@@ -45,10 +45,10 @@ test("a clone gets the path of the hooks once it has them, and until then names 
   const folder = await createRepository({ "hooks/pre-commit": "", "hooks/commit-msg": "", "hooks/pre-push": "" });
   const clone = join(folder, "../clone");
   await sh(folder, "chmod +x hooks/*; git config core.hooksPath hooks; mkdir -p ../clone/.git; touch ../clone/hooks");
-  await copyHooksPath(folder, clone);
+  await copyHooksPath({ location: folder }, clone);
   expect(await missingHooks(folder, clone)).toEqual([expect.stringContaining("hooks: pre-commit, commit-msg. A set-up")]);
   await sh(clone, "rm hooks; mkdir hooks");
-  for (let times = 0; times < 2; times++) await copyHooksPath(folder, clone);
+  for (let times = 0; times < 2; times++) await copyHooksPath({ location: folder }, clone);
   expect([await readConfig(clone), await missingHooks(folder, clone)]).toEqual(["[core]\n\thooksPath = hooks\n", []]);
 });
 
@@ -69,7 +69,7 @@ test("a clone ignores what the user's usual file names, unless that is too large
   vi.stubEnv("GIT_CONFIG_GLOBAL", "/dev/null");
   vi.stubEnv("XDG_CONFIG_HOME", join(folder, ".."));
   useLimits({ fileBytes: "usual\n".length });
-  await copyIgnoreRules(folder, join(folder, "../clone"));
+  await copyIgnoreRules({ location: folder }, join(folder, "../clone"));
   expect(await readFile(join(folder, "../clone/.git/info/exclude"), "utf8")).toBe("usual\n");
 });
 
@@ -80,7 +80,7 @@ async function cloned(files: Record<string, string>, script: string) {
   await sh(folder, `git clone -q --template= . ../clone; mkdir -p .git/hooks; touch ../global; ${script}`);
   vi.stubEnv("GIT_CONFIG_GLOBAL", join(folder, "../global"));
   const run = async (isIsolated: boolean, commands: string) => {
-    const notes = await copyConventions(folder, { root, workspace: root, isIsolated, signal: new AbortController().signal });
+    const notes = await copyConventions({ location: folder }, { root, workspace: root, isIsolated, signal: new AbortController().signal });
     return [...notes, await sh(root, `exec 2>&1; ${commands}`)].join("\n");
   };
   return { folder, run };

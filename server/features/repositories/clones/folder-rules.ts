@@ -5,8 +5,11 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { prependExclusions } from "../../../files/workspace/git-exclusions.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside } from "../../../files/workspace/workspace-path.ts";
-import { folderHooksPath, folderSettings, type Setting, settingPath, userGit, workingPath } from "../folders/user-git.ts";
+import { nullIfGitFails } from "../failures.ts";
+import { folderHooksPath, type Setting, settingPath, userGit, workingPath } from "../folders/user-git.ts";
 import { readConfig, textOrNull } from "../git-commands.ts";
+import { hasConsent } from "../trust/consent.ts";
+import { type Folder, settingsOf, unacceptedHooks } from "../trust/folder-programs.ts";
 import { addSections, CONVENTIONS, writeConventions } from "./clone-config.ts";
 import { type ConventionsTarget, copyHooks } from "./folder-hooks.ts";
 
@@ -26,21 +29,24 @@ const LOCAL = [
 ];
 
 /**
- * Gives a clone the settings, hooks, commit template and attributes that the user's git has in a folder. Can be repeated. The folder's
- * settings can name any file, so call it only for a folder of the gateway's own user.
+ * Gives a clone the settings, hooks, commit template and attributes that the user's git has in a folder. Can be repeated. Leaves out
+ * what waits for consent. The folder's settings can name any file, so call it only for a folder of the gateway's own user.
  *
  * @returns sentences about what the clone lacks
  */
-export async function copyConventions(folder: string, target: ConventionsTarget): Promise<string[]> {
+export async function copyConventions(source: Folder, target: ConventionsTarget): Promise<string[]> {
+  const folder = source.location;
   const { root, workspace, isIsolated } = target;
-  const [found, common] = await Promise.all([
-    folderSettings(folder),
+  const [all, common] = await Promise.all([
+    settingsOf(source),
     textOrNull(userGit(folder, []), ["rev-parse", "--path-format=absolute", "--git-common-dir"]),
   ]);
+  const [found, only] = [all.usable, (await unacceptedHooks(source, all))?.usable];
   const [template = null, attributes, configured = null] = await Promise.all(
     ["commit.template", "core.attributesFile", "core.hooksPath"].map((key) => settingPath(folder, found, key)),
   );
-  const { hooksPath, notes } = common === null ? { hooksPath: null, notes: [] } : await copyHooks(folder, { common, configured }, target);
+  const { hooksPath, notes } =
+    common === null ? { hooksPath: null, notes: [] } : await copyHooks(folder, { common, configured, only }, target);
   const ownAttributes = common && join(common, "info/attributes");
   const settings = [{ key: "commit.gpgsign", value: "false" }, ...carriedSettings(found, isIsolated)];
   if (hooksPath !== null) settings.push({ key: "core.hooksPath", value: hooksPath });
@@ -62,9 +68,9 @@ export function carriedSettings(settings: readonly Setting[], isIsolated: boolea
   return settings.filter(({ key }) => key !== "commit.template" && isCarried(key));
 }
 
-/** Lets a clone run the hooks that its folder runs, if they are among its files and it names no others. */
-export async function copyHooksPath(folder: string, clone: string): Promise<void> {
-  const hooksPath = await folderHooksPath(folder).catch(() => null);
+/** Lets a clone run the hooks that its folder runs, if there is consent, they are among its files and it names no others. */
+export async function copyHooksPath(folder: Folder, clone: string): Promise<void> {
+  const hooksPath = (await hasConsent(folder)) ? await folderHooksPath(folder.location).catch(() => null) : null;
   if (hooksPath === null || (await namesHooks(clone))) return;
   const entry = await statWorkspaceEntry(clone, hooksPath).catch(() => null);
   if (entry?.isDirectory()) await addSections(clone, { core: { hooksPath } });
@@ -84,11 +90,11 @@ export async function missingHooks(folder: string, clone: string): Promise<strin
  * Lets a clone ignore what the user's git ignores in the folder without a `.gitignore`. The folder's settings can name any file, so call it
  * only for a folder of the gateway's own user.
  */
-export async function copyIgnoreRules(folder: string, clone: string): Promise<void> {
-  const git = userGit(folder, []);
+export async function copyIgnoreRules(source: Folder, clone: string): Promise<void> {
+  const folder = source.location;
   const [global, own] = await Promise.all([
-    textOrNull(git, ["config", "--type=path", "--get", "core.excludesFile"]),
-    textOrNull(git, ["rev-parse", "--git-path", "info/exclude"]),
+    settingsOf(source).then(({ usable }) => settingPath(folder, usable, "core.excludesFile"), nullIfGitFails),
+    textOrNull(userGit(folder, []), ["rev-parse", "--git-path", "info/exclude"]),
   ]);
   // Later rules take precedence.
   await prependExclusions(clone, await Promise.all([global ?? usualFile("ignore"), own].map((file) => readRules(folder, file))));

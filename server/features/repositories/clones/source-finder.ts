@@ -120,7 +120,7 @@ async function findRemoteBranch(remote: Remote, wanted: string): Promise<{ remot
   }
   const [server] = candidates;
   if (server === undefined) return null;
-  const listed = await listServer(remote.location, server.name, server.fetchUrl, ["--heads"]).catch(named ? undefined : nullIfGitFails);
+  const listed = await listServer(remote, server.name, server.fetchUrl, ["--heads"]).catch(named ? undefined : nullIfGitFails);
   return hasAny(listed ?? "", [`refs/heads/${ref}`]) ? { remote: server.name, ref } : null;
 }
 
@@ -141,7 +141,7 @@ async function findPullRequest(options: SourceFinderOptions, remote: Remote, giv
   const [heads, bases] = [pullRequestRefs(pullRequest).map((refs) => `${refs}head`), base === undefined ? [] : [`refs/heads/${base}`]];
   const listed = await (server === undefined
     ? listRefs(options, remote, [...heads, ...bases])
-    : listServer(remote.location, server.name, server.fetchUrl, []).catch(nullIfGitFails));
+    : listServer(remote, server.name, server.fetchUrl, []).catch(nullIfGitFails));
   const missing = (field: string, subject: string) =>
     new GatewayError("NOT_FOUND", `${server?.name ?? remote.name} has no ${subject}.`, {
       details: [{ path: `/source/${field}`, message: "must exist at the server" }],

@@ -137,19 +137,19 @@ export class WorkspaceFiller {
             );
           else if (mirror !== null && (await borrows(root))) await writeRefs(root, mirror, await refsOf(mirror, limited), ref, settings);
           await writeConfig(root, settings);
-          if (folder !== null && !isRestored && this.#options.devMode) await copyIgnoreRules(folder, root);
+          if (remote?.kind === "folder" && !isRestored && this.#options.devMode) await copyIgnoreRules(remote, root);
           if (!isRestored) await prependExclusions(root, [Buffer.from(LOCAL_SETTINGS.map((path) => `**/${path}\n`).join(""))]);
           notes.push(...hidden.removeFrom([...(await addLargeFiles(place)), ...(await addSubmodules(place, author))]));
           const setup = remote && (await prepareSetup(root, folder, saved, commit));
           // First, because the message of a clone is short.
           notes.unshift(...(setup?.notes ?? []));
-          if (folder === null || isUntrusted(session)) return;
-          notes.push(...(await copyFiles(folder, remote?.copyFiles ?? [], root, limited, setup?.standIn)));
+          if (remote === null || folder === null || isUntrusted(session)) return;
+          notes.push(...(await copyFiles(folder, remote.copyFiles, root, limited, setup?.standIn)));
           if (this.#options.devMode) notes.push(...(await copyAgentFiles(folder, root, limited)));
-          if (this.#options.devMode) notes.push(...(await copyConventions(folder, { root, workspace, isIsolated, signal: limited })));
+          if (this.#options.devMode) notes.push(...(await copyConventions(remote, { root, workspace, isIsolated, signal: limited })));
           else {
-            await copyHooksPath(folder, root);
-            if (!isRestored && !remote?.setupCommand) notes.push(...(await missingHooks(folder, root)));
+            await copyHooksPath(remote, root);
+            if (!isRestored && !remote.setupCommand) notes.push(...(await missingHooks(folder, root)));
           }
         });
         if (isRestored) return undefined;

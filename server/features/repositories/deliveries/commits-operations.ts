@@ -10,7 +10,9 @@ import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import { type Author, folderAuthor } from "../folders/user-git.ts";
 import type { BranchNames } from "../remotes/branch-names.ts";
+import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
+import { expectAccepted } from "../trust/folder-programs.ts";
 import { CommitDelivery } from "./commit-delivery.ts";
 import { Committer } from "./committer.ts";
 import type { GitConventions } from "./git-conventions.ts";
@@ -47,7 +49,7 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     let receipt!: CommitReceipt;
     await session.betweenTurns(false, async () => {
       // A session can commit although its folder is gone.
-      const folder = projectFolder(session.record) ?? (await this.#folderOf(call).catch(() => null));
+      const folder = projectFolder(session.record) ?? (await this.#remoteOf(call).catch(() => null))?.location ?? null;
       receipt = await reportingGitErrors(async () => {
         const conventions = await this.#conventions.of(call.membership.tenantId, session, body);
         return this.#committer.commit(body, await this.#authorOf(call, folder), call, conventions);
@@ -62,14 +64,18 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     const { session } = call;
     const { source, inPlaceFolder } = session.record;
     if (inPlaceFolder !== null) throw new GatewayError("INVALID_STATE", "The session works in your folder, so its work is already there.");
-    const folder = await this.#folderOf(call);
-    if (source === null || folder === null) {
+    const remote = await this.#remoteOf(call);
+    if (source === null || remote === null) {
       throw new GatewayError("INVALID_STATE", "The session did not begin with a folder. Push its work, or download the patch.");
     }
     expectCloned(session);
     session.log.assertNotStalled();
     reportStep("Delivering to the folder");
+    const folder = remote.location;
     const receipt = await reportingGitErrors(async () => {
+      // Git works in the folder itself. To write files it runs filters, and that of Git LFS may log in.
+      const used = (body.how ?? "branch") === "branch" ? /^hook\./ : /^(?!alias\.|core\.hookspath$)/;
+      await expectAccepted(remote, (key) => used.test(key));
       const conventions = body.how === "apply" ? null : await this.#conventions.of(call.membership.tenantId, session, body);
       return this.#delivery.deliver(body, { folder, author: await this.#authorOf(call, folder), conventions }, call);
     });
@@ -78,9 +84,9 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
   }
 
   /** Returns null unless the session began with a folder. @throws GatewayError if the tenant may no longer use it */
-  async #folderOf({ membership, session: { record } }: SessionCall): Promise<string | null> {
+  async #remoteOf({ membership, session: { record } }: SessionCall): Promise<Remote | null> {
     if (record.source?.kind !== "folder") return null;
-    return (await this.#remotes.ofSession(membership.tenantId, record))?.location ?? null;
+    return this.#remotes.ofSession(membership.tenantId, record);
   }
 
   #authorOf(call: SessionCall, folder: string | null): Promise<Author> {

@@ -16,17 +16,19 @@ import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
 import { existingMirror, NAMESPACES } from "../../../sessions/git/session-base.ts";
 import { wasIsolated } from "../../../sessions/homes/prepare-home.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
+import { isUntrusted } from "../../../sessions/session-kinds.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { lendHooks } from "../clones/folder-hooks.ts";
-import { copyConventions } from "../clones/folder-rules.ts";
+import { copyConventions, copyHooksPath } from "../clones/folder-rules.ts";
 import { folderGit } from "../folders/folder-git.ts";
-import { asUser, folderAuthor, folderSettings, isEnabled, runScript, userGit } from "../folders/user-git.ts";
+import { asUser, folderAuthor, isEnabled, runScript, userGit } from "../folders/user-git.ts";
 import { abbreviatedPaths, copyAs, passiveGit, textOrNull } from "../git-commands.ts";
 import { NO_COMMIT } from "../remotes/proxy/ref-updates.ts";
 import type { Remotes } from "../remotes/remotes.ts";
+import { type Folder, HOW_TO_ACCEPT, settingsOf, unacceptedHooks, unacceptedMessage } from "../trust/folder-programs.ts";
 import { HookOutput, runHook } from "./hook-output.ts";
-import { listCommits, Signer, signCommits, signedCopies, unsignedError } from "./signing.ts";
+import { listCommits, SIGNING_KEY, Signer, signCommits, signedCopies, unsignedError } from "./signing.ts";
 import { hookGit, mayRunHooks } from "./workspace-commit.ts";
 
 export interface GitConventionsOptions
@@ -49,6 +51,8 @@ interface Situation {
   readonly isIsolated: boolean;
   /** Whether the agent has last worked in a sandbox that the session no longer has. */
   readonly hasLostSandbox: boolean;
+  /** Keys of the folder's settings, and paths of its hooks, that wait for consent. */
+  readonly withheld: readonly string[];
 }
 
 /** Instruction for an agent that cannot reach the user's key. */
@@ -58,7 +62,7 @@ const SIGNED_LATER =
 /** Instruction for an agent whose git lacks the user's global settings. */
 const NO_GLOBAL_HOOKS = "The user's global git hooks are outside of your sandbox, and do not run. Tell the user so when you commit.";
 
-/** Applies the hooks, signing and settings of the user's own git to the sessions on their folders. Does nothing on a team's server. */
+/** Applies the hooks, signing and settings of the user's own git to the sessions on their folders; on a team's server only `core.hooksPath`. */
 export class GitConventions {
   readonly #options: GitConventionsOptions;
 
@@ -68,51 +72,70 @@ export class GitConventions {
 
   /** Brings a clone up to date before its programs start, because the settings or the sandbox may have changed. */
   readonly provide: LaunchSettingsSource = async ({ tenantId, session }, { isolation }) => {
-    const folder = await this.#folderOf(tenantId, session);
-    if (folder === null) return {};
-    await this.#update(folder, session, isolation !== undefined);
-    if (isolation === undefined) return {};
-    const settings = await folderSettings(folder).catch(() => []);
+    const source = await this.#folderOf(tenantId, session);
+    if (source === null) return {};
+    await this.#update(source, session, isolation !== undefined);
+    if (isolation === undefined || !this.#options.devMode) return {};
+    const folder = source.location;
+    const { usable: settings } = await settingsOf(source).catch(() => ({ usable: [] }));
     if (session.inPlaceFolder === null) return isEnabled(settings, "commit.gpgsign") ? { instructions: SIGNED_LATER } : {};
     const hooks = settings.findLast(({ key }) => key === "core.hookspath");
     return hooks === undefined || isWithin(folder, resolve(folder, hooks.file)) ? {} : { instructions: NO_GLOBAL_HOOKS };
   };
 
-  /** Returns the conventions for a request; null if the session has no folder of the user. @throws GitError */
+  /** Returns the conventions for a request; null if the session has no folder of the user. @throws GitError, GatewayError */
   async of(
     tenantId: string,
     session: SessionRuntime,
     { skipHooks, skipSigning }: Pick<NewPush, "skipHooks" | "skipSigning">,
   ): Promise<SessionConventions | null> {
-    const { git, sandboxPolicy, storage } = this.#options;
+    const { git, sandboxPolicy, storage, devMode } = this.#options;
     const { record } = session;
-    const folder = await this.#folderOf(tenantId, record);
-    if (folder === null) return null;
+    const source = devMode ? await this.#folderOf(tenantId, record) : null;
+    if (source === null) return null;
+    const folder = source.location;
     const isIsolated = sandboxPolicy.isolationOf(record.agentType) !== undefined;
-    await this.#update(folder, record, isIsolated);
-    const settings = await folderSettings(folder);
-    const signer = !skipSigning && isEnabled(settings, "commit.gpgsign") ? new Signer(folder, settings) : null;
+    await this.#update(source, record, isIsolated);
+    const settings = await settingsOf(source);
+    const withheld = [...settings.withheld.map(({ key }) => key), ...((await unacceptedHooks(source, settings))?.withheld.keys() ?? [])];
+    const signer = !skipSigning && isEnabled(settings.usable, "commit.gpgsign") ? new Signer(folder, settings.usable) : null;
+    const ofSigning = withheld.filter((key) => SIGNING_KEY.test(key));
+    if (signer !== null && ofSigning.length > 0) throw unsignedError(unacceptedMessage(ofSigning));
     const runsHooks = !skipHooks && (await mayRunHooks(this.#options, tenantId, record.agentType));
     const store = await git.checkpoints.storeOf(tenantId, record);
     const hasLostSandbox = !isIsolated && (await wasIsolated(storage.layout, record.id));
-    return new SessionConventions(this.#options, { tenantId, session, folder, store, signer, runsHooks, isIsolated, hasLostSandbox });
+    return new SessionConventions(this.#options, {
+      tenantId,
+      session,
+      folder,
+      store,
+      signer,
+      runsHooks,
+      isIsolated,
+      hasLostSandbox,
+      withheld,
+    });
   }
 
   /** A session can work although its folder is gone. */
-  async #folderOf(tenantId: string, record: SessionRecord): Promise<string | null> {
+  async #folderOf(tenantId: string, record: SessionRecord): Promise<Folder | null> {
     const { remotes, devMode } = this.#options;
-    if (!devMode) return null;
-    if (record.source?.kind !== "folder") return projectFolder(record) ?? null;
-    return (await remotes.ofSession(tenantId, record).catch(() => null))?.location ?? null;
+    if (record.source?.kind === "folder") return remotes.ofSession(tenantId, record).catch(() => null);
+    // Opening a folder in an editor counts as consent.
+    const location = devMode ? projectFolder(record) : null;
+    return location === null ? null : { location, isTrusted: true };
   }
 
   /** Never rejects, because an agent has to be able to repair a clone that it has damaged. */
-  async #update(folder: string, { id: sessionId, inPlaceFolder }: SessionRecord, isIsolated: boolean): Promise<void> {
-    const { storage, logger } = this.#options;
+  async #update(folder: Folder, record: SessionRecord, isIsolated: boolean): Promise<void> {
+    const { storage, logger, devMode } = this.#options;
+    const { id: sessionId, inPlaceFolder } = record;
     const workspace = storage.layout.workspace(sessionId);
     try {
       if (inPlaceFolder !== null || !(await statWorkspaceEntry(workspace, ".git/config"))?.isFile()) return;
-      await copyConventions(folder, { root: workspace, workspace, isIsolated, signal: AbortSignal.timeout(LIMITS.checkpointTimeout) });
+      const signal = AbortSignal.timeout(LIMITS.checkpointTimeout);
+      if (devMode) await copyConventions(folder, { root: workspace, workspace, isIsolated, signal });
+      else if (!isUntrusted(record)) await copyHooksPath(folder, workspace);
     } catch (error) {
       logger.warn({ sessionId, error }, "copying the git settings of a folder failed");
     }
@@ -129,9 +152,17 @@ export class SessionConventions {
     this.#situation = situation;
   }
 
-  /** Rejects a request whose hooks would run outside of a sandbox, although an agent in one could have written them. */
-  checkHooks(): void {
-    if (!this.#situation.runsHooks || !this.#situation.hasLostSandbox) return;
+  /**
+   * Rejects a request whose hooks wait for consent, or would run outside of a sandbox although an agent in one could have written them.
+   *
+   * @param name a part of the names of its hooks
+   */
+  checkHooks(name = "commit"): void {
+    const { runsHooks, hasLostSandbox, withheld } = this.#situation;
+    if (!runsHooks) return;
+    const hooks = withheld.filter((one) => /^(core\.hookspath$|hook\.)/.test(one) || (one.startsWith(".git/") && one.includes(name)));
+    if (hooks.length > 0) throw new HookOutput().rejection(unacceptedMessage(hooks));
+    if (!hasLostSandbox) return;
     const cause = "The agent has last worked in a sandbox, and hooks that it could have written would now run without one.";
     throw new HookOutput().rejection(`${cause} Turn the sandbox on, or let the agent continue without it first.`);
   }
@@ -202,14 +233,14 @@ export class SessionConventions {
     const input = `refs/heads/${branch} ${commit} refs/heads/${branch} ${previous}\n`;
     const address = url.replace(/^(https?:\/\/)[^/]*@/i, "$1");
     // The gateway uploads the files of Git LFS itself.
-    await this.#withHooks((git, output) =>
+    await this.#withHooks("pre-push", (git, output) =>
       runHook(git.with({ GIT_LFS_SKIP_PUSH: "1" }), ["pre-push", "origin", address], output, { input, signal }),
     );
   }
 
   /** Runs the hooks of a merge commit on the files of the session. Returns the message as they have left it. */
   async checkMerge(message: string): Promise<string> {
-    const edited = await this.#withHooks(async (git, output, { scratch }) => {
+    const edited = await this.#withHooks("commit", async (git, output, { scratch }) => {
       const file = join(scratch, "MERGE_MSG");
       await writeWorkspaceFile(scratch, "MERGE_MSG", message);
       for (const hook of [["pre-merge-commit"], ["prepare-commit-msg", file, "merge"], ["commit-msg", file]])
@@ -221,7 +252,7 @@ export class SessionConventions {
 
   /** Runs a hook in the workspace. @param hook its name and arguments */
   async runHook(hook: readonly string[], input?: string): Promise<void> {
-    await this.#withHooks((git, output) => runHook(git, hook, output, { input }));
+    await this.#withHooks(hook[0] ?? "", (git, output) => runHook(git, hook, output, { input }));
   }
 
   /** Returns a new commit of a bare repository, or its signed copy. */
@@ -229,12 +260,15 @@ export class SessionConventions {
     return (await this.#situation.signer?.sign(repository, commit)) ?? commit;
   }
 
-  /** Runs `post-merge` in the folder, unless the work comes from a sandbox. Returns a warning if it has failed or was left out. */
+  /** Runs `post-merge` in the folder, unless consent is missing or the work comes from a sandbox. Returns a warning if it has failed or was left out. */
   async finishMerge(): Promise<string | undefined> {
-    const { folder, runsHooks, isIsolated, hasLostSandbox } = this.#situation;
+    const { folder, runsHooks, isIsolated, hasLostSandbox, withheld } = this.#situation;
     const path = await textOrNull(userGit(folder, []), ["rev-parse", "--git-path", "hooks/post-merge"]);
     const exists = path !== null && (await access(resolve(folder, path), constants.X_OK).catch(() => false)) !== false;
     if (!exists || !runsHooks) return undefined;
+    // In the folder itself, even a global hook could use any of them.
+    if (withheld.length > 0)
+      return `The hook post-merge did not run, because the folder has unaccepted settings or hooks. ${HOW_TO_ACCEPT}`;
     if (isIsolated || hasLostSandbox)
       return "The hook post-merge did not run, because the work comes from a sandbox. Run: git hook run post-merge -- 0";
     try {
@@ -276,10 +310,13 @@ export class SessionConventions {
     await checkpoints.take(tenantId, session);
   }
 
-  async #withHooks<Result>(work: (git: Git, output: HookOutput, place: GitPlace) => Promise<Result>): Promise<Result | undefined> {
+  async #withHooks<Result>(
+    name: string,
+    work: (git: Git, output: HookOutput, place: GitPlace) => Promise<Result>,
+  ): Promise<Result | undefined> {
     const { tenantId, session, runsHooks } = this.#situation;
     if (!runsHooks) return undefined;
-    this.checkHooks();
+    this.checkHooks(name);
     await this.#options.git.rebuild(session);
     return this.#options.git.sandboxes.useForHooks(tenantId, session.record, (place) =>
       work(hookGit(place, true), new HookOutput(place.reports), place),

@@ -18,7 +18,7 @@ export interface ListedCommit {
 
 /** Time for one signature, in which the user may have to unlock a key, in ms. */
 const SIGNING_MS = 120_000;
-const SIGNING_KEY = /^(gpg\.|gitsign\.|user\.signingkey$)/;
+export const SIGNING_KEY = /^(gpg\.|gitsign\.|user\.signingkey$)/;
 const PROGRAM_KEY = /\.(program|defaultkeycommand)$/;
 
 /** Returns the error for commits that would lack a signature. */

@@ -52,7 +52,12 @@ async function gitFoldersOf(folder: string): Promise<[gitDir: string, commonDir:
   // In a bare repository, git prints the other facts and then fails for the last one.
   const [{ output, lines }, settings] = await Promise.all([
     git.run(["rev-parse", "--path-format=absolute", ...FACTS, "--show-toplevel"]),
-    git.run(["config", "--name-only", "--get-regexp", "^(extensions\\.partialclone|remote\\..*\\.promisor|include.*\\.path)$"]),
+    git.run([
+      "config",
+      "--name-only",
+      "--get-regexp",
+      "^(extensions\\.partialclone|remote\\..*\\.(promisor|partialclonefilter)|include.*\\.path)$",
+    ]),
   ]);
   const [isShallow, format, hasFiles, gitDir = "", commonDir = "", top] = output.toString().split("\n");
   if (commonDir === "") throw unsuitable(failureCause(lines));

@@ -1,7 +1,7 @@
 import { homedir } from "node:os";
 import { join } from "node:path";
 import type { Command } from "../../../agents/process/process-group.ts";
-import { decodePath, Git, NO_HOOKS, OUTSIDE, splitBytes } from "../../../sessions/git/git.ts";
+import { decodePath, Git, GitError, NO_HOOKS, OUTSIDE, splitBytes } from "../../../sessions/git/git.ts";
 import { configEntries } from "../git-commands.ts";
 
 type Setting = readonly [key: string, value: string];
@@ -39,7 +39,7 @@ export function folderGit(folder: string): Git {
     }
     return OUTSIDE.start({ ...command, env: { ...env, GIT_CONFIG_COUNT: String(count) } });
   };
-  return new Git({ start }, folder, { GIT_NO_LAZY_FETCH: "1" });
+  return new Git({ start }, folder, { GIT_NO_LAZY_FETCH: "1", GIT_ALLOW_PROTOCOL: "none" });
 }
 
 /** Returns the paths of the files of a folder that differ from its HEAD or are untracked; null if it has no working files. */
@@ -53,6 +53,8 @@ export async function listUncommitted(folder: string, signal: AbortSignal): Prom
 
 async function settingsOf(folder: string): Promise<Setting[]> {
   const git = Git.outside(folder, { GIT_CONFIG_GLOBAL: join(homedir(), ".gitconfig") });
-  const found = await configEntries(git, ["--get-regexp", "^(filter\\..*|core\\.(excludesfile|autocrlf))$"]);
-  return [...PASSIVE, ...found.map(([key, value]): Setting => [key, key.startsWith("filter.") ? "" : value])];
+  const found = await configEntries(git, ["--get-regexp", "^(filter\\..*|hook\\..*\\.event|core\\.(excludesfile|autocrlf))$"]);
+  // Such a name cannot be passed to git, so its program would stay on.
+  if (found.some(([key]) => key.includes("\uFFFD"))) throw new GitError("The name of a filter or hook of the folder is not UTF-8.");
+  return [...PASSIVE, ...found.map(([key, value]): Setting => [key, key.startsWith("core.") ? value : ""])];
 }

@@ -17,7 +17,7 @@ test("a login that hangs ends at the time limit", async () => {
   await git(folder, "config", "ssh.variant", "simple");
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   onTestFinished(() => void vi.useRealTimers());
-  const listing = listServer(folder, "origin", "work.invalid:shop.git", []).catch(String);
+  const listing = listServer({ location: folder }, "origin", "work.invalid:shop.git", []).catch(String);
   await vi.waitUntil(() => existsSync(join(folder, "started")), { timeout: 10_000 });
   vi.advanceTimersByTime(20_000);
   vi.useRealTimers();

@@ -18,6 +18,8 @@ export interface Setting {
   readonly value: string;
   /** Path of the file that has it. */
   readonly file: string;
+  /** Whether it comes from the folder's own configuration, or from a file which that includes. */
+  readonly isLocal?: boolean;
 }
 
 /** Variables by which `Git` hides the settings of the machine and its user. */
@@ -61,13 +63,18 @@ export function runScript(git: Git, script: string, args: readonly string[], cal
   return git.run(["-c", `alias.diminuendo-script=!run() { ${script}; }; run`, "diminuendo-script", ...args], call);
 }
 
-/** Returns the settings that the user's git has in a folder, with those of its conditional includes. Later ones take precedence. */
+/**
+ * Returns the settings that the user's git has in a folder, with those of its conditional includes. Later ones take precedence. To pass
+ * them on to git, use `settingsOf`, which considers consent.
+ */
 export async function folderSettings(folder: string): Promise<Setting[]> {
-  const listed = await userGit(folder, []).text(["config", "--list", "-z", "--show-origin"]);
-  return [...listed.matchAll(/(?:file:)?([^\0]*)\0([^\n\0]*)(?:\n([^\0]*))?\0/gy)].map(([, file = "", key = "", value = "true"]) => ({
+  const listed = await userGit(folder, []).text(["config", "--list", "-z", "--show-scope", "--show-origin"]);
+  const records = [...listed.matchAll(/(\w+)\0(?:file:)?([^\0]*)\0([^\n\0]*)(?:\n([^\0]*))?\0/gy)];
+  return records.map(([, scope, file = "", key = "", value = "true"]) => ({
     key,
     value,
     file,
+    isLocal: scope === "local" || scope === "worktree",
   }));
 }
 
@@ -78,8 +85,8 @@ export function settingValue(settings: readonly Setting[], key: string): string 
 
 /** Returns a setting of a folder that names a path, as git expands it; null if it is not set. @param settings see `folderSettings` */
 export async function settingPath(folder: string, settings: readonly Setting[], key: string): Promise<string | null> {
-  if (settingValue(settings, key.toLowerCase()) === undefined) return null;
-  return textOrNull(userGit(folder, []), ["config", "--type=path", "--get", key]);
+  const value = settingValue(settings, key.toLowerCase());
+  return value === undefined ? null : textOrNull(userGit(folder, [[key, value]]), ["config", "--type=path", "--get", key]);
 }
 
 /** Whether a setting has another value than false. Pure. */

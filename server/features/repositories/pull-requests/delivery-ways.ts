@@ -40,7 +40,7 @@ export class DeliveryWaysOperations implements rest.SessionDeliveryWaysOperation
     const url = devMode ? await folderRemoteUrl(remote.location, record.source?.ref ?? "").catch(nullIfUnusable) : null;
     if (url === null) return { ways: [...INTO_FOLDER] };
     if (!AT_SERVER.test(url)) return { ways: [...INTO_FOLDER, "push"] };
-    const address = await webAddress(remote.location, url).catch(nullIfUnusable);
+    const address = await webAddress(remote, url).catch(nullIfUnusable);
     if (address === null || OTHER_SERVICES.test(new URL(address).hostname)) return { ways: ["push", ...INTO_FOLDER] };
     // A proposal reports why a registered server cannot be used.
     const needsLogin = await this.#needsLogin(remote, url, address).catch(nullIfUnusable);

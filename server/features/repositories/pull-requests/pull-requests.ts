@@ -138,8 +138,9 @@ export class PullRequests {
   }
 
   /** Returns the web address of a repository; null if it has none. @param server the remote of a folder */
-  async addressOf({ location }: Remote, server: FolderServer | undefined): Promise<string | null> {
-    if (server !== undefined) return webAddress(location, server.url).catch(() => null);
+  async addressOf(remote: Remote, server: FolderServer | undefined): Promise<string | null> {
+    if (server !== undefined) return webAddress(remote, server.url).catch(() => null);
+    const { location } = remote;
     const url = /^https?:/i.test(location) ? URL.parse(location) : null;
     return url && url.origin + url.pathname.replace(/(\.git)?\/?$/, "");
   }
@@ -431,7 +432,8 @@ export class PullRequests {
   }
 
   /** Returns the host of a folder's remote. @param url as it is configured */
-  async #hostAt({ tenantId, location: folder, ownLogin }: Remote, url: string): Promise<CodeHost> {
+  async #hostAt(folder: Remote, url: string): Promise<CodeHost> {
+    const { tenantId, ownLogin } = folder;
     const { hosts, devMode } = this.#options;
     if (!devMode) throw new GatewayError("INVALID_STATE", "The gateway uses the remote of a folder only in development mode.");
     const address = await reportingGitErrors(() => webAddress(folder, url));

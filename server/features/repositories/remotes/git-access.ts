@@ -2,8 +2,7 @@ import { randomUUID } from "node:crypto";
 import type { OpenRequest } from "../../../../packages/network/fetch.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
-import { folderServers, projectServer } from "../folders/folder-servers.ts";
-import { gitWithUserLogins } from "../folders/user-logins.ts";
+import { folderServers, gitForServers, projectServer } from "../folders/folder-servers.ts";
 import { basicAuthorization, gitEnvironment, githubVariables, isSameRepository, withoutEnding } from "./git-address.ts";
 import { answerForFolder, answerForServer, type FolderRelayOptions } from "./proxy/folder-relay.ts";
 import { type GitProxy, gitErrorMessage } from "./proxy/git-proxy.ts";
@@ -122,7 +121,7 @@ export class GitAccess {
   async refsAt({ remote, url }: BranchPlace, timeoutMs = LIST_MS): Promise<PlaceRefs> {
     const signal = AbortSignal.timeout(timeoutMs);
     try {
-      if (url !== undefined) return await listRefs({ git: gitWithUserLogins(remote.location), url }, signal);
+      if (url !== undefined) return await listRefs({ git: await gitForServers(remote), url }, signal);
       const refs = await this.forGateway(remote, (access) =>
         listRefs({ git: Git.outside("/", access.environment), url: access.url }, signal),
       );

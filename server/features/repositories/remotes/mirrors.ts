@@ -88,7 +88,7 @@ export class Mirrors {
     const { gitAccess, maxBytes = LIMITS.cloneBytes } = this.#options;
     // What the folder knows comes first, so that it does not replace the answer of the server.
     await this.refresh(remote);
-    const { location, mirror } = remote;
+    const { mirror } = remote;
     const { signal } = this.#entryOf(remote).stop;
     const work = { remote, onProgress: () => undefined, maxBytes, timeoutMs: LIMITS.cloneTimeout, signal };
     const ofPullRequest = pullRequest === undefined ? [] : pullRequestRefs(pullRequest);
@@ -102,8 +102,8 @@ export class Mirrors {
     const { name, fetchUrl: url } = server;
     // A complete listing has all pull requests, which can be many. The login is outside of the queue, because it can take long to fail.
     const isComplete = pullRequest !== undefined || (await headOf(mirror, name)) === null;
-    const listing = await listServer(location, name, url, isComplete ? ["--symref"] : ["--heads", "--tags"], signal);
-    const git = await mirrorGitWithLogins(location, mirror);
+    const listing = await listServer(remote, name, url, isComplete ? ["--symref"] : ["--heads", "--tags"], signal);
+    const git = await mirrorGitWithLogins(remote, mirror);
     await this.#write(remote, signal, () => updateRefs(work, { git, url, name, listing }, [...CLONED_REFS, ...ofPullRequest]));
   }
 

@@ -17,6 +17,7 @@ import type { Remotes } from "../remotes/remotes.ts";
 import type { RepositoryFields, RepositoryStore } from "../remotes/repository-store.ts";
 import { filesOf, filtered, readFiles } from "../setup/repository-files.ts";
 import { type Consent, consentFor } from "./consent.ts";
+import { gitNotices, withheldOfGit } from "./folder-programs.ts";
 import { entriesOf, isAmong, programsIn, shownFiles } from "./program-files.ts";
 import { type Review, reviewWorkspace } from "./review-workspace.ts";
 import { emptyBase, readBase } from "./trusted-base.ts";
@@ -65,7 +66,7 @@ export class RepositoryTrust {
     const concerns = (path: string) => isAmong(entries, path);
     const files = await filesOf(remote, ref);
     const untracked = (await untrackedFiles(remote, AbortSignal.timeout(LIMITS.checkpointTimeout))).filter(concerns);
-    const programs = new Map<string, string[]>();
+    const programs = new Map(await withheldOfGit(remote));
     for (const [path, content] of [
       ...(await files.read(await filtered(files.paths, concerns))),
       ...(await readFiles(remote.location, untracked)),
@@ -95,7 +96,13 @@ export class RepositoryTrust {
     if (review.hasChanged) await starting.filesPlaced("");
     const commands = awaitsConsent ? [repository?.setupCommand ?? [], repository?.testCommand ?? []].flat() : [];
     const leftOut = { ...review, commands, code };
-    return { awaitsConsent, notices: noticesOf(session.id, standing, leftOut), instructions: instructionsOf(standing, leftOut) };
+    const ofGit = await withheldOfGit(standing.remote);
+    // One notice has one acceptance.
+    const notices =
+      source.pullRequest === undefined && standing.consent === "missing"
+        ? noticesOf(session.id, standing, { ...leftOut, pending: new Map([...ofGit, ...leftOut.pending]) })
+        : [...gitNotices(source.repositoryId, ofGit), ...noticesOf(session.id, standing, leftOut)];
+    return { awaitsConsent, notices, instructions: instructionsOf(standing, leftOut) };
   };
 
   async #standing(tenantId: string, source: SessionSource, agentType: string): Promise<Standing> {

@@ -8,6 +8,7 @@ import type { GithubIntegration } from "../../../integrations/github/github-inte
 import { orElse } from "../../failures.ts";
 import { gitHostOf, repositoryAt } from "../../remotes/git-address.ts";
 import type { Remote } from "../../remotes/remote.ts";
+import type { Folder } from "../../trust/folder-programs.ts";
 import type { CodeHost } from "./code-host.ts";
 import { type AskGithub, GithubHost } from "./github-host.ts";
 import { HostApi } from "./host-api.ts";
@@ -106,7 +107,7 @@ export class CodeHosts {
    *
    * @param remote see `readToken`
    */
-  async ofOwnLogin(tenantId: string, folder: string, location: string, remote: string): Promise<CodeHost> {
+  async ofOwnLogin(tenantId: string, folder: Folder, location: string, remote: string): Promise<CodeHost> {
     const { host: name, origin } = new URL(location);
     const [accepted, service] = [this.#accepted.use(location), SERVICES[name]];
     const logins = LOGINS.filter(({ kind }) => (service ?? kind) === kind).toSorted(

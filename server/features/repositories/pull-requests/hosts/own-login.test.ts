@@ -5,14 +5,14 @@ import { temporaryFolder } from "../../../../test/fixtures/temporary-folder.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
 import { foreignVariables, ownLoginFor, readToken, webAddress } from "./own-login.ts";
 
-async function folderWith(settings: string): Promise<string> {
+async function folderWith(settings: string): Promise<{ location: string }> {
   const folder = await temporaryFolder();
   await writeFile(join(folder, "settings"), settings);
   await writeFile(join(folder, "ssh"), `case $2 in *work) echo hostname ssh.github.com;; *) echo "hostname \${2#*@}";; esac`);
   await sh(folder, "git init -q --template=; cat settings >> .git/config");
   vi.stubEnv("GIT_CONFIG_GLOBAL", "/dev/null");
   vi.stubEnv("GIT_SSH_COMMAND", "sh ./ssh");
-  return folder;
+  return { location: folder };
 }
 
 test("the web address of a remote follows aliases and rewrites, and has no password", async () => {

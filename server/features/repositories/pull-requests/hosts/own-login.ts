@@ -1,11 +1,14 @@
 import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
 import { configVariables, Git, GitError, OUTSIDE } from "../../../../sessions/git/git.ts";
-import { asUser, folderSettings, runScript, type Setting, settingValue } from "../../folders/user-git.ts";
+import { withoutFolder } from "../../folders/folder-servers.ts";
+import { asUser, runScript, type Setting, settingValue } from "../../folders/user-git.ts";
 import { isSameRepository, serverLocation, withoutEnding } from "../../remotes/git-address.ts";
 import type { OwnLogin } from "../../remotes/remote.ts";
+import { type Folder, settingsOf } from "../../trust/folder-programs.ts";
 
 /** Time in which a program has to answer, in ms. */
 const ANSWER_MS = 15_000;
+const NO_PROMPT = [["credential.interactive", "false"]];
 /** Nobody can answer a prompt. */
 const UNATTENDED = {
   GIT_ASKPASS: "",
@@ -14,7 +17,7 @@ const UNATTENDED = {
   GH_PROMPT_DISABLED: "1",
   GLAB_NO_PROMPT: "1",
   GLAB_CHECK_UPDATE: "false",
-  ...configVariables([["credential.interactive", "false"]]),
+  ...configVariables(NO_PROMPT),
 };
 const SCP_LIKE = /^((?:[^@/]+@)?[^:/]+):(?!\/\/)\/?(.+)$/;
 /** Prints the settings that the command `$1` has for the destination `$2`. */
@@ -31,8 +34,8 @@ export type TokenSource = "gh" | "glab" | "git";
  * @param remote URL of the remote as it is configured
  * @returns null if the remote is not at a server
  */
-export async function webAddress(folder: string, remote: string): Promise<string | null> {
-  const git = gitAsUser(folder);
+export async function webAddress(folder: Folder, remote: string): Promise<string | null> {
+  const git = await gitAsUser(folder);
   const expanded = await git.text(["ls-remote", "--get-url", "--", remote]);
   // People also rewrite web addresses to SSH.
   const web = [expanded, remote].find((url) => /^https?:\/\//i.test(url));
@@ -41,7 +44,7 @@ export async function webAddress(folder: string, remote: string): Promise<string
   if (url === null || !/^\w/.test(url.hostname) || path.split("/").length < 3) return null;
   if (web !== undefined) return url.origin + path;
   if (!url.protocol.includes("ssh")) return null;
-  const settings = await folderSettings(folder);
+  const { usable: settings } = await settingsOf(folder);
   const host = (await sshHost(git, settings, url)).replace(SSH_HOST, "");
   // An SSH address has neither the scheme nor the port.
   const known = settings.map(({ key }) => URL.parse(/^(?:credential|http)\.(https?:.+)\.\w+$/.exec(key)?.[1] ?? ""));
@@ -49,7 +52,7 @@ export async function webAddress(folder: string, remote: string): Promise<string
 }
 
 /** Returns what a user agrees to by naming the web address of a remote of their folder. @throws GatewayError INVALID_MESSAGE */
-export async function ownLoginFor(folder: string, given: string): Promise<OwnLogin> {
+export async function ownLoginFor(folder: Folder, given: string): Promise<OwnLogin> {
   const rule = "must be the web address of a remote of the folder";
   const invalid = () => invalidField("/ownLogin", rule, `The URL ${rule}, without a user name or password.`);
   let location: string;
@@ -58,7 +61,7 @@ export async function ownLoginFor(folder: string, given: string): Promise<OwnLog
   } catch {
     throw invalid();
   }
-  const urls = (await folderSettings(folder)).filter(({ key }) => /^remote\..+\.(push)?url$/.test(key));
+  const urls = (await settingsOf(folder)).usable.filter(({ key }) => /^remote\..+\.(push)?url$/.test(key));
   const ordered = urls.toSorted((a, b) => Number(b.key.startsWith("remote.origin.")) - Number(a.key.startsWith("remote.origin.")));
   const addresses = (await Promise.all(ordered.map(({ value }) => webAddress(folder, value)))).filter((address) => address !== null);
   const remote =
@@ -74,15 +77,17 @@ export async function ownLoginFor(folder: string, given: string): Promise<OwnLog
  * @param remote URL of the remote as it is configured, whose user name selects the account
  * @returns a token, or `USER:PASSWORD`; null if the program is missing, has none, or waits for input
  */
-export async function readToken(source: TokenSource, folder: string, location: string, remote: string): Promise<string | null> {
+export async function readToken(source: TokenSource, folder: Folder, location: string, remote: string): Promise<string | null> {
   const { host, origin } = new URL(location);
   const signal = AbortSignal.timeout(ANSWER_MS);
   const input = `url=${URL.parse(remote)?.origin === origin ? remote.replace(/\s/g, "") : `${location}.git`}\n\n`;
   const script = source === "gh" ? 'gh auth token --hostname "$1"' : 'glab config get token --host "$1"';
   const asking =
     source === "git"
-      ? gitAsUser(folder).run(["credential", "fill"], { input, signal })
-      : runScript(gitAsUser("/"), `unset ${foreignVariables(host, process.env).join(" ")}; ${script}`, [host], { signal });
+      ? gitAsUser(folder).then((git) => git.run(["credential", "fill"], { input, signal }))
+      : runScript(new Git(asUser(OUTSIDE), "/", UNATTENDED), `unset ${foreignVariables(host, process.env).join(" ")}; ${script}`, [host], {
+          signal,
+        });
   const answer = await asking.catch((error: unknown) => {
     if (signal.aborted || error instanceof GitError) return null;
     throw error;
@@ -112,14 +117,16 @@ export function agreementNeeded(address: string): GatewayError {
   return new GatewayError("INVALID_STATE", message, { details: [{ path: "/ownLogin", message: `must be ${address}` }] });
 }
 
-function gitAsUser(folder: string): Git {
-  return new Git(asUser(OUTSIDE), folder, UNATTENDED);
+async function gitAsUser(folder: Folder): Promise<Git> {
+  return new Git(asUser(OUTSIDE), folder.location, { ...UNATTENDED, ...(await withoutFolder(folder, NO_PROMPT)) });
 }
 
 /** Returns the name of the host that the user's SSH settings give to an alias. */
 async function sshHost(git: Git, settings: readonly Setting[], { username, hostname }: URL): Promise<string> {
   const command = process.env["GIT_SSH_COMMAND"] || settingValue(settings, "core.sshcommand") || '"$GIT_SSH"';
   const destination = /^\w/.test(username) ? `${username}@${hostname}` : hostname;
+  // The user's `Match exec` can pass it to a shell.
+  if (/[^\w.@%+-]/.test(destination)) return hostname.toLowerCase();
   const answer = await runScript(git, RESOLVE_ALIAS, [command, destination], { signal: AbortSignal.timeout(ANSWER_MS) }).catch(() => null);
   return (/^hostname ([\w.-]+)$/m.exec(answer?.output.toString() ?? "")?.[1] ?? hostname).toLowerCase();
 }

@@ -3,11 +3,13 @@ import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import type { BaseRemotes } from "../../../../sessions/changes/branch-bases.ts";
 import type { Git } from "../../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../../sessions/session-record.ts";
-import { folderServers, transportVariables } from "../../folders/folder-servers.ts";
+import { folderServers, gitForServers, reachesServers, transportVariables } from "../../folders/folder-servers.ts";
 import { folderSettings } from "../../folders/user-git.ts";
 import { gitWithUserLogins } from "../../folders/user-logins.ts";
 import { addressOf } from "../../remotes/git-address.ts";
 import type { Remote } from "../../remotes/remote.ts";
+import { hasConsent } from "../../trust/consent.ts";
+import { expectAccepted, type Folder } from "../../trust/folder-programs.ts";
 import { webAddress } from "../hosts/own-login.ts";
 import type { PushRemote } from "./remote-branches.ts";
 
@@ -33,7 +35,7 @@ export async function upstreamOf(remote: Remote, pushUrl: string, { source, pull
   const [own, other] = [pushUrl, server?.url ?? ""].map((url) => addressOf(url.toLowerCase()));
   if (server === undefined || !own || !other || own.path === other.path) return null;
   const [ownHost, otherHost] = await Promise.all(
-    [pushUrl, server.fetchUrl].map(async (url) => URL.parse((await webAddress(remote.location, url)) ?? "")?.hostname),
+    [pushUrl, server.fetchUrl].map(async (url) => URL.parse((await webAddress(remote, url)) ?? "")?.hostname),
   );
   if (ownHost !== otherHost) return null;
   const found = { server, path: addressOf(server.url)?.path ?? other.path };
@@ -65,10 +67,16 @@ async function pushRemoteOf(folder: string, branch: string): Promise<{ name: str
   return name && url ? { name, url } : null;
 }
 
-/** Returns the way to a folder's remote. Git runs in the folder for its configuration. A push to a URL writes no ref there. */
-export async function folderRemote(folder: string, url: string, store: string): Promise<PushRemote> {
+/**
+ * Returns the way to a folder's remote. Git runs in the folder for its configuration. A push to a URL writes no ref there.
+ *
+ * @throws GatewayError INVALID_STATE if settings for servers wait for consent: without them, the push could use another server or account
+ */
+export async function folderRemote(folder: Folder, url: string, store: string): Promise<PushRemote> {
+  await expectAccepted(folder, reachesServers);
+  const git = (await hasConsent(folder)) ? gitWithStore(folder.location, store) : await gitForServers(folder, store);
   const variables = await transportVariables(folder);
-  return { url, git: gitWithStore(folder, store), gitIn: (other) => gitWithUserLogins(other, variables) };
+  return { url, git, gitIn: (other) => gitWithUserLogins(other, variables) };
 }
 
 function gitWithStore(folder: string, store: string): Git {

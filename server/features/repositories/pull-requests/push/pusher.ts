@@ -132,7 +132,7 @@ export class Pusher {
   async #withRemote({ remote, session, to }: PushRequest, store: CheckpointStore, work: (access: PushRemote) => Promise<Pushed>) {
     if (remote.kind === "folder") {
       const url = to?.url ?? (await folderRemoteUrl(remote.location, session.record.source?.ref ?? ""));
-      return work(await folderRemote(remote.location, url, store.path));
+      return work(await folderRemote(remote, url, store.path));
     }
     return this.#options.gitAccess.forGateway(remote, ({ url, environment }) =>
       work({ url, git: store.git.with(environment), gitIn: (folder) => Git.outside(folder, environment) }),

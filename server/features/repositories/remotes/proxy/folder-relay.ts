@@ -107,7 +107,7 @@ async function serveMirror(git: GitRequest, body: Readable, mirror: string, vari
 async function listForPush(git: GitRequest, target: ServerTarget): Promise<void> {
   const { remote, server } = target;
   const hooks = requireWritable(target);
-  const listed = await listServer(remote.location, server.name, server.pushUrl, ["--heads"], closeSignal(git));
+  const listed = await listServer(remote, server.name, server.pushUrl, ["--heads"], closeSignal(git));
   const listing = pushListing(new Map([...listed.matchAll(/^(\w+)\t(.+)$/gm)].map(([, id = "", ref = ""]) => [ref, id])));
   await hooks.onAnswer?.(listing, null);
   git.response.writeHead(200, { "content-type": "application/x-git-receive-pack-advertisement" }).end(listing);
@@ -153,7 +153,7 @@ async function serveLargeFile(git: GitRequest, { remote, server }: ServerTarget)
     // Git LFS applies `lfs.storage` to a remote on this machine too, so only a repository of its own can keep the download apart.
     await Git.outside(scratch).text(["init", "--quiet", "--template="]);
     const settings = { "remote.origin.url": server.fetchUrl, "lfs.storage": "lfs", "lfs.fetchinclude": "", "lfs.fetchexclude": "" };
-    const user = await mirrorGitWithLogins(remote.location, join(scratch, ".git"), Object.entries(settings));
+    const user = await mirrorGitWithLogins(remote, join(scratch, ".git"), Object.entries(settings));
     const exit = await user.read(["lfs", "smudge"], { input, signal }, (output) => finished(output.resume()));
     const content = await open(join(scratch, contentPath(oid))).catch(nullIfAbsent);
     if (content === null) throw new Rejection(404, gitFailure(`The remote ${server.name} has not sent a file of Git LFS.`, exit.lines));

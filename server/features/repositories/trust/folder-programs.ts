@@ -1,0 +1,106 @@
+import { readdir, readFile } from "node:fs/promises";
+import { homedir } from "node:os";
+import { join, relative, resolve } from "node:path";
+import type { AgentEvent } from "../../../agents/runtime/agent-runtime.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { safeMessage } from "../../../core/security/error-message.ts";
+import { redactSecrets } from "../../../core/security/redact-secrets.ts";
+import { nullIfGitFails } from "../failures.ts";
+import { folderSettings, type Setting, settingValue, userGit } from "../folders/user-git.ts";
+import { abbreviatedPaths } from "../git-commands.ts";
+import type { Remote } from "../remotes/remote.ts";
+import { readFiles } from "../setup/repository-files.ts";
+import { hasConsent } from "./consent.ts";
+import { isPassive } from "./passive-settings.ts";
+import { type Programs, shownFiles } from "./program-files.ts";
+
+/* Finds the settings and hooks in the `.git` of a folder that stay unused without consent. The user's global settings always apply. */
+
+/** A user's folder, with the facts that decide on consent. */
+export type Folder = Pick<Remote, "location" | "isOwn" | "isTrusted">;
+
+/** The settings that the user's git has in a folder. */
+export interface FolderSettings {
+  readonly usable: Setting[];
+  /** Settings that wait for consent. */
+  readonly withheld: Setting[];
+}
+
+/** The entries of `.git/hooks`, without consent. */
+interface FolderHooks {
+  /** Names of the hooks that Git LFS or the user's own template has installed. */
+  readonly usable: string[];
+  /** The lines of the others, by their paths. */
+  readonly withheld: Programs;
+}
+
+export const HOW_TO_ACCEPT = "To see and accept them, run in the folder: diminuendo repositories trust .";
+const LFS_HOOK =
+  /^#!\/bin\/sh\n(command -v git-lfs >\/dev\/null 2>&1 \|\| \{ (echo|printf) >&2( "([^"$`\\]|\\n)*")+; exit [02]; \}\n)?git lfs (pre-push|post-\w+) "\$@"\n*$/;
+/** Keys whose value can be a secret, and is never a command. */
+const DATA_KEY = /^(?!alias\.)((http|url)\.|.*(url|token|password|secret|key)$)/;
+
+/** Returns the settings of a folder, divided by whether git may use them. @throws GitError */
+export async function settingsOf(folder: Folder): Promise<FolderSettings> {
+  const [all, isAccepted] = await Promise.all([folderSettings(folder.location), hasConsent(folder)]);
+  const isUsable = (setting: Setting) => isAccepted || !setting.isLocal || isPassive(folder.location, setting);
+  return { usable: all.filter(isUsable), withheld: all.filter((setting) => !isUsable(setting)) };
+}
+
+/** Returns the hooks of a folder; null if there is consent for all. @throws GitError */
+export async function unacceptedHooks(folder: Folder, { usable: settings }: FolderSettings): Promise<FolderHooks | null> {
+  if (await hasConsent(folder)) return null;
+  const common = await userGit(folder.location, []).text(["rev-parse", "--path-format=absolute", "--git-common-dir"]);
+  const names = (await readdir(join(common, "hooks")).catch(() => [])).filter((name) => !/^\.|\.sample$/.test(name));
+  const template = settingValue(settings, "init.templatedir")?.replace(/^~(?=\/)/, homedir());
+  const [usable, withheld] = [[] as string[], new Map<string, string[]>()];
+  for (const name of names) {
+    const text = (await readFiles(common, [`hooks/${name}`])).get(`hooks/${name}`)?.toString();
+    const own = template?.startsWith("/") ? await readFile(join(template, "hooks", name), "utf8").catch(() => null) : null;
+    const lines = text?.split(/[\r\n]+/).filter((line) => line.trim() !== "") ?? ["(a link, a folder or a very large file)"];
+    if (text !== undefined && (text === own || LFS_HOOK.test(text))) usable.push(name);
+    else withheld.set(`.git/hooks/${name}`, lines);
+  }
+  return { usable, withheld };
+}
+
+/** Returns the files of a repository's `.git` that wait for consent. There are none if git cannot read them. */
+export async function withheldOfGit(remote: Remote | null): Promise<Programs> {
+  if (remote?.kind !== "folder" || (await hasConsent(remote))) return new Map();
+  const settings = await settingsOf(remote).catch(nullIfGitFails);
+  // A team's server never copies hooks.
+  const hooks = settings !== null && remote.isOwn ? await unacceptedHooks(remote, settings).catch(nullIfGitFails) : null;
+  const programs = new Map(hooks?.withheld);
+  const files = Map.groupBy(settings?.withheld ?? [], ({ file }) => relative(remote.location, resolve(remote.location, file)));
+  // There, an include could also show any file of the gateway's user to the members.
+  for (const [path, own] of files) programs.set(path, own.map(remote.isOwn ? shownSetting : ({ key }) => redactSecrets(key)));
+  return programs;
+}
+
+/** A command is shown whole, except for a plain password, because its author could hide it behind the name of a secret. */
+function shownSetting({ key, value }: Setting): string {
+  const line = `${key} = ${value}`;
+  return DATA_KEY.test(key) && !line.includes("::") ? redactSecrets(line) : line.replace(/(?<=password=)[\w-]+/g, "[redacted]");
+}
+
+/** Returns a notice about the result of `withheldOfGit`, if there is anything in it. Pure. */
+export function gitNotices(repositoryId: string, programs: Programs): AgentEvent[] {
+  if (programs.size === 0) return [];
+  const title = "Git settings and hooks of the folder were left out, because nobody has accepted them.";
+  const description = `Not used: ${abbreviatedPaths([...programs.keys()])}. ${HOW_TO_ACCEPT}`;
+  const consent = { repositoryId, ...shownFiles(programs), commands: [], acceptance: { isTrusted: true } };
+  return [{ type: "agent.notice", severity: "warning", code: "LEFT_OUT", title, description, consent }];
+}
+
+/** Returns the message for an action that needs some settings or hooks. The remedy comes first, because it may be truncated. Pure. */
+export function unacceptedMessage(names: readonly string[]): string {
+  const summary = "This needs git settings or hooks of the folder that nobody has accepted.";
+  return safeMessage(`${summary} ${HOW_TO_ACCEPT} (${abbreviatedPaths([...new Set(names)])})`);
+}
+
+/** Rejects an action if settings that it would use wait for consent. @throws GatewayError INVALID_STATE; GitError */
+export async function expectAccepted(folder: Folder, isUsed: (key: string) => boolean): Promise<void> {
+  if (await hasConsent(folder)) return;
+  const keys = (await settingsOf(folder)).withheld.map(({ key }) => key).filter(isUsed);
+  if (keys.length > 0) throw new GatewayError("INVALID_STATE", unacceptedMessage(keys));
+}
