@@ -43,6 +43,26 @@ test.each(["JavaScript:void(0)", "data:,a", "http://app.example/", "https://app.
   },
 );
 
+test.each([
+  "mailto:a@app.example",
+  "MAILTO://app.example",
+  "tel:1",
+  "sms://1",
+  "ssh://app.example",
+  "web+app://back",
+  "urn:a:b",
+  "magnet:?a",
+])("%s leads to no application, so it is no redirect URI", (uri) =>
+  expect(() => registerClient({ redirect_uris: [uri] })).toThrow(
+    expect.objectContaining({ body: expect.objectContaining({ error: "invalid_redirect_uri" }) }),
+  ),
+);
+
+test("the private schemes of editors are redirect URIs", () => {
+  const uris = ["vscode://a.b/back", "cursor://a.b/oauth/callback", "zed:/back", "com.example.app:/back", "com.example.app:back"];
+  expect(registerClient({ redirect_uris: uris }).redirectUris).toEqual(uris);
+});
+
 test("a registration is limited in size", () => {
   expect(registerClient({ redirect_uris: [BACK + "a".repeat(1300)], client_name: "n".repeat(5000) }).name).toHaveLength(80);
   for (const body of [null, { redirect_uris: [] }, { redirect_uris: [BACK + "a".repeat(1500)] }])

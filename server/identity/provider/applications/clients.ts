@@ -17,6 +17,9 @@ const NAME_LENGTH = 80;
 const LOOPBACK = ["localhost", "127.0.0.1", "[::1]"];
 /** Schemes that a browser handles itself, and that lead to no application. */
 const BROWSER_SCHEME = /^(about|blob|data|file|filesystem|ftp|javascript|vbscript|view-source|wss?):$/;
+/** Schemes of common protocols, which pass a code on to another person or host instead of one application (RFC 7591, section 5). */
+const SHARED_SCHEME =
+  /^(mailto|tel|callto|facetime|sms|smsto|mms|sips?|xmpp|ircs?|news|nntp|webcals?|telnet|ssh|sftp|ftps|smb|nfs|ldaps?|gopher|intent|web\+.*):$/;
 
 const metadata = withBody(CUSTOM_ROUTES.applications.register).body;
 
@@ -84,5 +87,9 @@ function readClient(value: unknown): Client {
 function isRedirectUri(text: string): boolean {
   const url = URL.parse(text);
   if (url === null || /[#\s\p{C}]/u.test(text) || url.username !== "" || url.password !== "") return false;
-  return url.protocol === "http:" ? LOOPBACK.includes(url.hostname) : !BROWSER_SCHEME.test(url.protocol);
+  const { protocol, hostname, href } = url;
+  if (protocol === "http:") return LOOPBACK.includes(hostname);
+  // RFC 8252 asks for a reversed domain name. Editors use `name://` instead, unlike schemes such as `urn:` and `magnet:`.
+  const isPrivateUse = protocol.includes(".") || href.startsWith(`${protocol}/`);
+  return isPrivateUse && !BROWSER_SCHEME.test(protocol) && !SHARED_SCHEME.test(protocol);
 }
