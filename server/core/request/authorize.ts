@@ -4,7 +4,7 @@ import { PERMISSIONS_OF } from "../../../generated/gateway/permissions.ts";
 import type { Permission } from "../../../generated/gateway/types.ts";
 import type { SessionRef } from "./call.ts";
 import { GatewayError } from "./gateway-error.ts";
-import type { Membership, Person } from "./membership.ts";
+import { APPLICATION_KEY, type Membership, type Person } from "./membership.ts";
 import { NO_ROLE, neededToGrant } from "./role-grant.ts";
 import { notForVisitors, VisitorAccess } from "./visitor.ts";
 
@@ -79,10 +79,12 @@ export function requireRecentSignIn({ key, signIn }: Membership, now: number): v
 export function requirePermission(membership: Membership, permission: Permission, reason = ""): void {
   if (membership.may(permission)) return;
   if (membership instanceof VisitorAccess) throw notForVisitors();
-  const { key, member, signIn } = membership;
+  const { key, member } = membership;
   if (member.grant === NO_ROLE) throw new GatewayError("FORBIDDEN", "You are not a member of this tenant.");
-  const credential = signIn === null ? "Your API key" : "The scope of your token";
-  const lacking = key !== null && member.may(permission) ? credential : `Your role "${member.grant.name}"`;
+  if (key?.id === APPLICATION_KEY && member.may(permission)) {
+    throw new GatewayError("FORBIDDEN", `${reason}The scope of your token does not include ${permission}. Sign in again, and allow it.`);
+  }
+  const lacking = key !== null && member.may(permission) ? "Your API key" : `Your role "${member.grant.name}"`;
   throw new GatewayError("FORBIDDEN", `${reason}${lacking} does not include ${permission}.`);
 }
 

@@ -173,7 +173,9 @@ test("a client finds the issuer, whose token for the endpoint alone has only its
   const [token, ordinary] = [await tokenFor([resource]), await tokenFor([resource, "diminuendo"])];
   const { call } = await connect(gateway, token);
   const turn = { sessionId: (await call("create_session", { agentType: "echo" })).id, text: "Go" };
-  expect((await call("start_turn", turn)).problem.detail).toBe("The scope of your token does not include session:write.");
+  expect((await call("start_turn", turn)).problem.detail).toBe(
+    "The scope of your token does not include session:write. Sign in again, and allow it.",
+  );
   expect(await (await connect(gateway, ordinary)).call("start_turn", turn)).toHaveProperty("turnId");
   const writer = await connect(gateway, await tokenFor([resource], "session:read session:write"));
   const corrected = await writer.call("run_turn", { ...turn, whenBusy: "queue", outputSchema: { const: 7 }, maxCorrections: 1 });
