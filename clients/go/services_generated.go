@@ -1646,7 +1646,8 @@ func (s *MCPConnectionsService) ListAll(ctx context.Context, params MCPConnectio
 }
 
 // Authorize starts the caller's sign-in at an MCP server, in place of an unfinished one. An existing connection stays until the sign-in is
-// complete. Fails with `NOT_FOUND` unless the server has `oauth`, and with `CONFLICT` if its authorization server cannot be used.
+// complete. Fails with `NOT_FOUND` unless the server has `oauth`, and with `CONFLICT` if its authorization server cannot be used,
+// does not announce PKCE with `S256`, or is not the server's `issuer`.
 //
 // `POST /api/v1/me/mcp-connections/{name}/authorize`. Requires `session:create`.
 func (s *MCPConnectionsService) Authorize(ctx context.Context, name string, options ...CallOption) (*MCPAuthorization, error) {
@@ -1654,7 +1655,8 @@ func (s *MCPConnectionsService) Authorize(ctx context.Context, name string, opti
 }
 
 // Complete completes the caller's sign-in at an MCP server. Their sessions use the connection from the next turn. Fails with `NOT_FOUND` unless
-// the caller has an unfinished sign-in with this `state`, and with `CONFLICT` if the authorization server issues no token.
+// the caller has an unfinished sign-in with this `state`, and with `CONFLICT` if the authorization server issues no token or is not
+// the server's `issuer`.
 //
 // `POST /api/v1/me/mcp-connections/{name}/complete`. Requires `session:create`.
 func (s *MCPConnectionsService) Complete(ctx context.Context, name string, body MCPAuthorizationResponse, options ...CallOption) (*MCPConnection, error) {

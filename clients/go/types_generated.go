@@ -666,6 +666,7 @@ const (
 	HoldingKindCredential    = "credential"
 	HoldingKindAgentSignIn   = "agentSignIn"
 	HoldingKindMCPConnection = "mcpConnection"
+	HoldingKindApplication   = "application"
 	HoldingKindIntegration   = "integration"
 	HoldingKindStrangers     = "strangers"
 	HoldingKindRoomAgents    = "roomAgents"
@@ -7157,6 +7158,9 @@ type MCPOAuth struct {
 	ClientID *string `json:"clientId,omitzero"`
 	// Scopes to request, separated by spaces. By default those that the server announces. `offline_access` is added if it is supported.
 	Scope *string `json:"scope,omitzero"`
+	// Issuer identifier of the only authorization server at which members can sign in. By default that of the first connection. A request
+	// without this field keeps the stored issuer, unless it has another origin in `url` and does not repeat the stored `clientId`.
+	Issuer *string `json:"issuer,omitzero"`
 	// Whether a secret is stored for the client.
 	HasClientSecret bool `json:"hasClientSecret"`
 }
@@ -7179,7 +7183,8 @@ type TenantMCPServerConfig struct {
 	// header `Authorization`, a value without a space follows `Bearer`. An agent cannot start if one of the credentials is missing.
 	Credentials map[string]string `json:"credentials,omitzero"`
 	// Lets each member connect the server with their own account. Requires the transport `http`, and HTTPS except on loopback. A header
-	// `Authorization` is then only for sessions without a connection. A change of `url`, `clientId` or `scope` disconnects all members.
+	// `Authorization` is then only for sessions without a connection. A change of `url`, `clientId`, `scope` or `issuer` disconnects all
+	// members.
 	Oauth *MCPOAuthConfig `json:"oauth,omitzero"`
 }
 
@@ -7192,6 +7197,9 @@ type MCPOAuthConfig struct {
 	ClientSecret *string `json:"clientSecret,omitzero"`
 	// Scopes to request, separated by spaces. By default those that the server announces. `offline_access` is added if it is supported.
 	Scope *string `json:"scope,omitzero"`
+	// Issuer identifier of the only authorization server at which members can sign in. By default that of the first connection. A request
+	// without this field keeps the stored issuer, unless it has another origin in `url` and does not repeat the stored `clientId`.
+	Issuer *string `json:"issuer,omitzero"`
 }
 
 // MCPConnectionsListParams: Parameters of `GET /api/v1/me/mcp-connections`.

@@ -19311,6 +19311,34 @@ var valid11 = _errs38 === errors;
 else {
 var valid11 = true;
 }
+if(valid11){
+if(data11.issuer !== undefined){
+let data15 = data11.issuer;
+const _errs40 = errors;
+if(errors === _errs40){
+if(typeof data15 === "string"){
+if(data15.length > 2048 && func_0044e423799d(data15) > 2048){
+validate_whole_TenantMcpServerConfig.errors = [{instancePath:instancePath+"/oauth/issuer",schemaPath:"spec://protocol/#/$defs/McpOAuthConfig/properties/issuer/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2048 characters"}];
+return false;
+}
+else {
+if(data15.length < 1){
+validate_whole_TenantMcpServerConfig.errors = [{instancePath:instancePath+"/oauth/issuer",schemaPath:"spec://protocol/#/$defs/McpOAuthConfig/properties/issuer/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_TenantMcpServerConfig.errors = [{instancePath:instancePath+"/oauth/issuer",schemaPath:"spec://protocol/#/$defs/McpOAuthConfig/properties/issuer/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid11 = _errs40 === errors;
+}
+else {
+var valid11 = true;
+}
+}
 }
 }
 }

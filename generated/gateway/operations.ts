@@ -4514,13 +4514,15 @@ export interface McpConnectionsOperations<Call> {
 
   /**
    * Starts the caller's sign-in at an MCP server, in place of an unfinished one. An existing connection stays until the sign-in is
-   * complete. Fails with `NOT_FOUND` unless the server has `oauth`, and with `CONFLICT` if its authorization server cannot be used.
+   * complete. Fails with `NOT_FOUND` unless the server has `oauth`, and with `CONFLICT` if its authorization server cannot be used,
+   * does not announce PKCE with `S256`, or is not the server's `issuer`.
    */
   readonly authorize: (input: McpConnectionsAuthorizeInput, call: Call) => Promise<McpConnectionsAuthorizeResult>;
 
   /**
    * Completes the caller's sign-in at an MCP server. Their sessions use the connection from the next turn. Fails with `NOT_FOUND` unless
-   * the caller has an unfinished sign-in with this `state`, and with `CONFLICT` if the authorization server issues no token.
+   * the caller has an unfinished sign-in with this `state`, and with `CONFLICT` if the authorization server issues no token or is not
+   * the server's `issuer`.
    */
   readonly complete: (input: McpConnectionsCompleteInput, call: Call) => Promise<McpConnectionsCompleteResult>;
 

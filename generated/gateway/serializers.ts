@@ -2276,6 +2276,7 @@ export function serializeMcpOAuth(value: McpOAuth): string {
   let json = "{\"hasClientSecret\":" + value.hasClientSecret;
   if (value.clientId !== undefined) json += ",\"clientId\":" + JSON.stringify(value.clientId);
   if (value.scope !== undefined) json += ",\"scope\":" + JSON.stringify(value.scope);
+  if (value.issuer !== undefined) json += ",\"issuer\":" + JSON.stringify(value.issuer);
   return json + "}";
 }
 

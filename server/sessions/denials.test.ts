@@ -77,7 +77,7 @@ test("setting MCP servers needs session:write, because they run programs", async
 
 test("an MCP server of a tenant has a command only if commands run in a sandbox", async () => {
   const write = (permitsCommands: boolean) => {
-    const servers = new TenantMcpServers(stub({ store: { seal: pass }, permitsCommands: async () => permitsCommands }));
+    const servers = new TenantMcpServers(stub({ store: { list: pass }, permitsCommands: async () => permitsCommands }));
     return outcomeOf(() => servers.write(stub({ membership: memberWithout() }), "tool", { command: "env" }, {}));
   };
   expect([await write(false), await write(true)]).toEqual([expect.stringMatching(/^FORBIDDEN: .*sandbox/), "passed"]);

@@ -296,7 +296,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
       restoring,
       conversations,
     },
-    jobs: [copies.job],
+    jobs: [copies.job, mcpConnections.revocationJob],
     sweepFolder(tenantIds) {
       // It can take hours, and other sweeps follow.
       void reducer.sweep();

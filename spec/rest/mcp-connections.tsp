@@ -61,8 +61,8 @@ model McpConnectionEntries {
 }
 
 /**
- * The caller's OAuth connections to the tenant's MCP servers. Only the caller's personal sessions use them. They are deleted with the
- * membership, and never exported.
+ * The caller's OAuth connections to the tenant's MCP servers. Only the caller's personal sessions use them. They are deleted and revoked
+ * with the membership, and never exported.
  */
 @route("/api/v1/me/mcp-connections")
 @tag("MCP servers")
@@ -75,7 +75,8 @@ interface McpConnections {
 
   /**
    * Starts the caller's sign-in at an MCP server, in place of an unfinished one. An existing connection stays until the sign-in is
-   * complete. Fails with `NOT_FOUND` unless the server has `oauth`, and with `CONFLICT` if its authorization server cannot be used.
+   * complete. Fails with `NOT_FOUND` unless the server has `oauth`, and with `CONFLICT` if its authorization server cannot be used,
+   * does not announce PKCE with `S256`, or is not the server's `issuer`.
    */
   @summary("Starts to connect an MCP server")
   @post
@@ -88,7 +89,8 @@ interface McpConnections {
 
   /**
    * Completes the caller's sign-in at an MCP server. Their sessions use the connection from the next turn. Fails with `NOT_FOUND` unless
-   * the caller has an unfinished sign-in with this `state`, and with `CONFLICT` if the authorization server issues no token.
+   * the caller has an unfinished sign-in with this `state`, and with `CONFLICT` if the authorization server issues no token or is not
+   * the server's `issuer`.
    */
   @summary("Connects an MCP server")
   @post

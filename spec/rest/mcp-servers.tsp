@@ -51,6 +51,14 @@ model McpOAuthConfig {
   @minLength(1)
   @maxLength(2048)
   scope?: string;
+
+  /**
+   * Issuer identifier of the only authorization server at which members can sign in. By default that of the first connection. A request
+   * without this field keeps the stored issuer, unless it has another origin in `url` and does not repeat the stored `clientId`.
+   */
+  @minLength(1)
+  @maxLength(2048)
+  issuer?: string;
 }
 
 /** OAuth settings of an MCP server, without the secret. */
@@ -73,7 +81,8 @@ model TenantMcpServerConfig {
 
   /**
    * Lets each member connect the server with their own account. Requires the transport `http`, and HTTPS except on loopback. A header
-   * `Authorization` is then only for sessions without a connection. A change of `url`, `clientId` or `scope` disconnects all members.
+   * `Authorization` is then only for sessions without a connection. A change of `url`, `clientId`, `scope` or `issuer` disconnects all
+   * members.
    */
   oauth?: McpOAuthConfig;
 }
@@ -105,7 +114,7 @@ model TenantMcpServerPage is Page<TenantMcpServer>;
 /** Data of the journal's entries about MCP servers. Their subject is `sessions/{sessionId}`, `agents/{agentType}` or `mcp-servers/{name}`. */
 @journalEntries
 model McpServerEntries {
-  /** An MCP server was added or replaced. */
+  /** An MCP server was added or replaced, or the gateway has stored the issuer of its first connection. */
   `mcp_server.changed`: {
     name: McpServerName;
   };

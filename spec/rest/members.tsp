@@ -59,6 +59,9 @@ union HoldingKind {
   /** A connection to an MCP server. */
   mcpConnection: "mcpConnection",
 
+  /** An application that the member has allowed to use the tenant's MCP endpoint. Only with built-in accounts. */
+  application: "application",
+
   /** An integration that the member has connected. It belongs to the tenant, but may use a token of the member. */
   integration: "integration",
 
@@ -143,7 +146,7 @@ interface Members {
   @get
   @route("/{userId}/holdings")
   @permission(Permission.memberDelete)
-  @raises(ErrorCode.MEMBER_NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.OWNER_UNAVAILABLE, ErrorCode.CONFIG_UNAVAILABLE)
+  @raises(ErrorCode.MEMBER_NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.OWNER_UNAVAILABLE, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.UPSTREAM_TIMEOUT)
   listHoldings(@path userId: UserId, ...PageRequest): HoldingPage | Problem;
 
   /**

@@ -90,7 +90,11 @@ export function credentialsModule(context: ModuleContext, needs: Needs) {
         ({ agentType }) => ({ kind: "agentSignIn", id: agentType, outcome: "deleted" }) as const,
       ),
     ],
-    onMemberRemoval: async (_tenantId, userId) => [deleteCredentialsOf(userId), ...signIns.scheduleRemoval(userId)],
+    onMemberRemoval: async (tenantId, userId) => [
+      ...(await mcp.grants.scheduleRevocation({ tenantId, userId })),
+      deleteCredentialsOf(userId),
+      ...signIns.scheduleRemoval(userId),
+    ],
   } satisfies Module & {
     store: Credentials;
     personal: PersonalSecretsLookup;

@@ -1,10 +1,11 @@
 import { randomUUID } from "node:crypto";
+import { addJob } from "../../core/jobs/add-job.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Person } from "../../core/request/membership.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { transactAsMember } from "../../identity/people/members/holdings.ts";
-import type { ServerSecrets } from "../../sessions/mcp/oauth-grant.ts";
+import { REVOCATION_JOB, type ServerSecrets } from "../../sessions/mcp/oauth-grant.ts";
 import { secretOwner } from "./personal-credentials.ts";
 
 type McpSecretsOptions = Pick<ModuleContext, "storage" | "secrets" | "now">;
@@ -30,15 +31,29 @@ export class McpSecrets<Value> implements ServerSecrets<Value> {
   }
 
   async read({ tenantId, userId }: Person, name: string): Promise<{ id: string; value: Value | null } | null> {
-    const { storage, secrets } = this.#options;
+    const { storage } = this.#options;
     const sql = "SELECT id, value FROM personal_credentials WHERE user_id = ? AND name = ?";
     const [row] = await storage.query<{ id: string; value: string }>({ kind: "registry", tenantId }, sql, [userId, this.#prefix + name]);
-    if (row === undefined) return null;
-    const value = await secrets.open(secretOwner(tenantId, row.id), row.value).then(
-      (text) => JSON.parse(text) as Value,
-      (error: unknown) => (error instanceof SealedSecretError ? null : Promise.reject(error)),
-    );
-    return { id: row.id, value };
+    return row === undefined ? null : { id: row.id, value: await this.#open(tenantId, row) };
+  }
+
+  async readAll(tenantId: string, name: string): Promise<Value[]> {
+    const { storage } = this.#options;
+    // @reads members: the index begins with the member.
+    const sql =
+      "SELECT id, value FROM personal_credentials WHERE user_id IN (SELECT user_id FROM members) AND name = ? ORDER BY updated_at";
+    const rows = await storage.query<{ id: string; value: string }>({ kind: "registry", tenantId }, sql, [this.#prefix + name]);
+    const values: (Value | null)[] = await Promise.all(rows.map((row) => this.#open(tenantId, row)));
+    return values.filter((value): value is Value => value !== null);
+  }
+
+  /** Returns the statements that take the grants from a member who is being removed, and add the jobs that revoke them. */
+  async scheduleRevocation(person: Person): Promise<Statement[]> {
+    const [userId, holder] = [person.userId, `removed:${randomUUID()}`];
+    return (await this.names(person)).flatMap((name) => [
+      { sql: "UPDATE personal_credentials SET user_id = ? WHERE user_id = ? AND name = ?", params: [holder, userId, this.#prefix + name] },
+      ...addJob({ type: REVOCATION_JOB, input: { userId, holder, name }, priority: "high" }),
+    ]);
   }
 
   async write({ tenantId, userId }: Person, name: string, value: Value, others: readonly Statement[]): Promise<void> {
@@ -60,6 +75,13 @@ export class McpSecrets<Value> implements ServerSecrets<Value> {
     if (userId !== undefined) return { sql: "DELETE FROM personal_credentials WHERE user_id = ? AND name = ?", params: [userId, key] };
     // @reads members: the index begins with the member.
     return { sql: "DELETE FROM personal_credentials WHERE user_id IN (SELECT user_id FROM members) AND name = ?", params: [key] };
+  }
+
+  #open(tenantId: string, { id, value }: { id: string; value: string }): Promise<Value | null> {
+    return this.#options.secrets.open(secretOwner(tenantId, id), value).then(
+      (text) => JSON.parse(text) as Value,
+      (error: unknown) => (error instanceof SealedSecretError ? null : Promise.reject(error)),
+    );
   }
 
   async #seal(tenantId: string, value: Value): Promise<[id: string, sealed: string, updatedAt: number]> {

@@ -102,6 +102,7 @@ test("an application gets tokens only as allowed, and loses them in every way in
 
   // A removal concerns one tenant.
   const [inMain, inLab] = [await connect(), await connect("lab")];
+  expect(await accounts.identity.applicationsOf("lab", userId)).toEqual([{ id: decodeJwt(inLab.access_token)["sid"], name: "Editor" }]);
   tenants.delete("lab");
   expect(await app.refresh(inLab.refresh_token)).toMatchObject(INVALID);
   await accounts.identity.command({ kind: "end-applications", userId, tenantId: "lab", before: Date.now() });

@@ -132,9 +132,18 @@ export class BuiltinIdentity implements TokenVerifier {
   }
 
   /** See `DirectoryAccounts.command`. */
-  async command(command: AccountCommand): Promise<boolean> {
+  command(command: AccountCommand): Promise<boolean> {
+    return this.#ask((process) => process.command(command));
+  }
+
+  /** See `IdentityCalls.applicationsOf`. Fails like `command`. */
+  applicationsOf(tenantId: string, userId: string): Promise<{ id: string; name: string }[]> {
+    return this.#ask((process) => process.applicationsOf(tenantId, userId));
+  }
+
+  async #ask<Result>(call: (process: OwnIdentity) => Promise<Result | null>): Promise<Result> {
     this.address();
-    const result = (await this.#process?.command(command)) ?? null;
+    const result = this.#process === null ? null : await call(this.#process);
     if (result !== null) return result;
     throw new GatewayError("UPSTREAM_TIMEOUT", "The identity service does not respond. Retry later.", { retryAfterMs: RETRY_MS });
   }

@@ -103,6 +103,11 @@ export class OwnIdentity {
     return orNull(this.#call("nameOf", userId));
   }
 
+  /** See `IdentityCalls.applicationsOf`. Returns null if it fails, or the process does not answer in time. */
+  applicationsOf(tenantId: string, userId: string): Promise<{ id: string; name: string }[] | null> {
+    return orNull(this.#call("applicationsOf", tenantId, userId));
+  }
+
   /** Runs a command for a directory. Returns null if it fails, or the process does not answer in time. */
   command(command: AccountCommand): Promise<boolean | null> {
     return orNull(this.#call("command", command));

@@ -6,7 +6,7 @@ import { OperatorAuthority } from "../../core/platform/operator-authority.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import type { Queue } from "../../core/util/queues.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
-import type { ClaimAnswers, DirectoryAccounts, DirectoryAnswers } from "../provider/protocol.ts";
+import type { ClaimAnswers, DirectoryAccounts, DirectoryAnswers, IdentityCalls } from "../provider/protocol.ts";
 import { ACCESS_ENDS, OpenAccess } from "./access/open-access.ts";
 import { ApiKeyDirectory } from "./api-keys/api-key-directory.ts";
 import { ApiKeyStore } from "./api-keys/api-key-store.ts";
@@ -71,7 +71,9 @@ interface Needs extends Pick<RoomTokensOptions, "roomLogIds"> {
   readonly parts: SessionParts;
   readonly verifier: TokenVerifier;
   /** The built-in identity provider; null if people sign in elsewhere. */
-  readonly identity: (AccountNames & ErasableAccounts & DirectoryAccounts & { companiesChanged(): void }) | null;
+  readonly identity:
+    | (AccountNames & ErasableAccounts & DirectoryAccounts & Pick<IdentityCalls, "applicationsOf"> & { companiesChanged(): void })
+    | null;
 }
 
 export function peopleModule(context: ModuleContext, { parts, verifier, identity, roomLogIds }: Needs) {
@@ -192,6 +194,9 @@ export function peopleModule(context: ModuleContext, { parts, verifier, identity
     jobs: [FORMER_REMOVAL_JOB, erasures.job, revocation],
     holdingsOf: async (tenantId, userId) => [
       ...(await keys.store.ofUser(tenantId, userId)).map(({ id, name }) => ({ kind: "apiKey", id, name, outcome: "deleted" }) as const),
+      ...((await identity?.applicationsOf(tenantId, userId)) ?? []).map(
+        (one) => ({ kind: "application", ...one, outcome: "deleted" }) as const,
+      ),
       ...(await invitations.ofMember(tenantId, userId)).map(
         ({ id, email }) => ({ kind: "invitation", id, ...(email !== null && { name: email }), outcome: "deleted" }) as const,
       ),

@@ -8,6 +8,7 @@ import { getIP } from "better-auth/api";
 import { getMigrations } from "better-auth/db/migration";
 import { restrictedFetch } from "../../core/security/restricted-fetch.ts";
 import { reportUnconfirmed } from "./address-claims.ts";
+import { ApplicationStore } from "./applications/application-store.ts";
 import { createAuth } from "./auth.ts";
 import { keepingCookiePerPort } from "./cookies.ts";
 import { IdentityDatabase } from "./database.ts";
@@ -140,6 +141,10 @@ async function serve(settings: IdentitySettings, parts: Awaited<ReturnType<typeo
     {
       companiesChanged: refreshCompanies,
       nameOf: (userId) => database.nameOf(userId),
+      applicationsOf: async (tenantId, userId) =>
+        (await new ApplicationStore(store).ofPerson(userId, Date.now())).flatMap(({ id, name, tenantId: its }) =>
+          its === tenantId ? { id, name } : [],
+        ),
       command: (command) => runCommand(store, command).finally(report),
       erase: (tenantId, userIds) =>
         companies

@@ -160,6 +160,8 @@ export type Answers<Kinds extends keyof IdentityQuestions> = {
 export interface IdentityCalls {
   companiesChanged(): Promise<void>;
   nameOf(userId: string): Promise<string | null>;
+  /** Lists the applications that a person has allowed in a tenant. */
+  applicationsOf(tenantId: string, userId: string): Promise<{ id: string; name: string }[]>;
   command(command: AccountCommand): Promise<boolean>;
   erase(tenantId: string | null, userIds: readonly string[]): Promise<void>;
 }

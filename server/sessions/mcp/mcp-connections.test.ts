@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
-import type { McpAuthorization, McpConnectionPage, Session } from "../../../generated/gateway/types.ts";
+import type { JobPage, McpAuthorization, McpConnectionPage, Session, TenantMcpServer } from "../../../generated/gateway/types.ts";
 import { authorizedFetch } from "../../agents/mcp/authorized-fetch.ts";
 import { HOSTED_CLIENT, HostedServer } from "../../agents/mcp/testing/hosted-server.ts";
 import type { AgentContext } from "../../agents/runtime/agent-runtime.ts";
@@ -10,7 +10,7 @@ import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { stub } from "../../core/request/testing/access-checks.ts";
 import { type SharedGatewayOptions, useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { OAuthClient } from "./oauth-client.ts";
-import { statusOf } from "./oauth-grant.ts";
+import { REVOCATION_JOB, statusOf } from "./oauth-grant.ts";
 
 const [ADA, BOB] = ["acme~ada", "acme~bob"];
 const CONNECTION = "me/mcp-connections/hosted";
@@ -154,6 +154,55 @@ test("a client that an administrator enters replaces the registration, and its s
   await connect();
   expect(hosted.revocations).toBe(0);
   await call(BOB, "DELETE", CONNECTION);
+  expect(hosted.revocations).toBe(1);
+});
+
+test.each([
+  ["an entered", HOSTED_CLIENT],
+  ["a registered", {}],
+])("%s client stays with the issuer of the first connection, until an administrator names another", async (_kind, oauth) => {
+  const { hosted, call, json, set, signIn, complete, connect, status } = await stage({ registers: !("clientId" in oauth) });
+  const other = await HostedServer.start();
+  onTestFinished(() => other.close());
+  const [own, fields] = [hosted.issuer, { url: hosted.url, credentials: { "X-Team": "TEAM" } }];
+  const rejection = { code: "CONFLICT", detail: expect.stringMatching(`${other.issuer} instead of ${own}.*oauth.issuer`) };
+  const authorize = () => json<McpAuthorization>(ADA, "POST", `${CONNECTION}/authorize`);
+  await set({ ...fields, oauth });
+  const answer = await signIn();
+  hosted.issuer = other.issuer;
+  const state = new URL((await authorize()).url).searchParams.get("state");
+  expect(await complete(answer)).toBe(200);
+  expect(await json(ADA, "GET", "mcp-servers/hosted")).toMatchObject({ credentials: fields.credentials, oauth: { issuer: own } });
+  expect(await json(ADA, "POST", `${CONNECTION}/complete`, { code: "any", state, iss: other.issuer })).toMatchObject(rejection);
+  expect(await authorize()).toMatchObject(rejection);
+
+  // The issuer outlasts the connections, and a request that does not name it.
+  await call(BOB, "DELETE", CONNECTION);
+  expect(hosted.revocations).toBe(1);
+  await set({ oauth: { ...oauth, scope: "tools" } });
+  expect(await authorize()).toMatchObject(rejection);
+
+  hosted.issuer = own;
+  await connect();
+  hosted.issuer = other.issuer;
+  await set({ oauth: { ...oauth, scope: "tools", issuer: other.issuer } });
+  expect([await status(), new URL((await authorize()).url).origin]).toEqual(["disconnected", other.issuer]);
+  // Only an entered client binds a server at another origin.
+  const moved = (await (await set({ url: other.url, oauth })).json()) as TenantMcpServer;
+  expect(moved.oauth?.issuer).toBe("clientId" in oauth ? other.issuer : undefined);
+});
+
+test("the grant of a removed member is revoked, also after an outage of its issuer", async () => {
+  const { hosted, call, json, connect } = await stage();
+  const jobs = async () => (await json<JobPage>(ADA, "GET", `jobs?type=${REVOCATION_JOB}`)).items;
+  await connect();
+  hosted.isIssuerDown = true;
+  await call(ADA, "DELETE", "members/bob");
+  expect(await json(ADA, "GET", "members/bob/holdings")).toMatchObject({ items: [] });
+  await expect.poll(jobs).toMatchObject([{ error: expect.stringContaining("HTTP 503") }]);
+  hosted.isIssuerDown = false;
+  await call(ADA, "POST", `jobs/${(await jobs())[0]?.id}/retry`);
+  await expect.poll(jobs).toEqual([]);
   expect(hosted.revocations).toBe(1);
 });
 

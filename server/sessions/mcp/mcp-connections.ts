@@ -1,5 +1,6 @@
 import type { McpAuthorization, McpAuthorizationResponse, McpConnection } from "../../../generated/gateway/types.ts";
 import type { McpToken, McpTokenProblem, McpTokenRequest } from "../../agents/runtime/agent-runtime.ts";
+import { FinalError, type JobDefinition, JobError } from "../../core/jobs/job.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -13,7 +14,17 @@ import type { OutdateAgents } from "../directory/outdate-agents.ts";
 import type { SessionDirectory } from "../directory/session-directory.ts";
 import type { SessionRecord } from "../session-record.ts";
 import type { OAuthClient } from "./oauth-client.ts";
-import { bindingOf, type Grant, isDue, type OAuthSecrets, type OAuthServer, statusOf } from "./oauth-grant.ts";
+import {
+  bindingOf,
+  type EndedGrant,
+  type Grant,
+  isDue,
+  type OAuthSecrets,
+  type OAuthServer,
+  REVOCATION_JOB,
+  type Registration,
+  statusOf,
+} from "./oauth-grant.ts";
 import type { TenantMcpServers } from "./tenant-mcp-servers.ts";
 
 const WHERE = "in the console under Settings, MCP servers";
@@ -60,6 +71,25 @@ export class McpConnections {
     this.#queue = options.gateways.queue("mcp-connections");
   }
 
+  /** Revokes a grant of a removed member, and deletes it. */
+  readonly revocationJob: JobDefinition<EndedGrant> = {
+    type: REVOCATION_JOB,
+    timeLimit: 60_000,
+    waitsFor: "endpoints",
+    removeWhenDone: true,
+    run: async ({ userId, holder, name }, { tenantId }) => {
+      if ((await this.#options.grants.read({ tenantId, userId: holder }, name)) === null) {
+        throw new FinalError(`The connection to the MCP server ${name} was deleted without a revocation. Revoke it at the provider.`);
+      }
+      // A renewal that began before the removal may still replace the tokens.
+      const grant = await this.#exclusively({ tenantId, userId }, name, () => this.#find({ tenantId, userId: holder }, name));
+      const reason = await this.#revoke({ tenantId, userId }, name, grant);
+      if (reason !== null) throw new JobError(`The connection to the MCP server ${name} is not revoked. ${reason}`);
+      return [this.#options.grants.deletion(name, holder)];
+    },
+    givenUp: ({ holder, name }) => [this.#options.grants.deletion(name, holder)],
+  };
+
   async list(person: Person): Promise<McpConnection[]> {
     const { servers, now } = this.#options;
     const withOAuth = (await servers.list(person.tenantId)).filter(({ oauth }) => oauth !== undefined);
@@ -85,9 +115,11 @@ export class McpConnections {
     const { pending, grants, now } = this.#options;
     const person = caller.membership;
     const replaced = await this.#exclusively(person, name, async () => {
-      const server = await this.#server(person, name);
       const begun = (await pending.read(person, name))?.value;
-      if (begun?.registration.binding !== bindingOf(server) || now() >= begun.expiresAt || !isSameSecret(response.state, begun.state)) {
+      const isOpen = begun && now() < begun.expiresAt && isSameSecret(response.state, begun.state);
+      // The issuer is stored before it receives the client's secret, so that of two first connections only one can send it.
+      const server = await this.#server(person, name, isOpen ? begun.registration : undefined);
+      if (!isOpen || begun.registration.binding !== bindingOf(server)) {
         throw new GatewayError("NOT_FOUND", "The sign-in has ended, or you have not started it. Connect the server again.");
       }
       const client = await this.#clientFor(server);
@@ -119,14 +151,16 @@ export class McpConnections {
     await this.#revoke(person, name, grant);
   }
 
-  /** Only logs a failure, because the gateway no longer has the tokens. */
-  async #revoke({ tenantId }: Person, name: string, grant: FoundGrant | null): Promise<void> {
-    if (!grant?.tokens) return;
-    const { logger } = this.#options;
+  /** Revokes a grant. Logs a failure and returns its reason; otherwise returns null. */
+  async #revoke({ tenantId }: Person, name: string, grant: FoundGrant | null): Promise<string | null> {
+    if (!grant?.tokens) return null;
     const client = await this.#clientFor(grant.server);
-    await client
-      .revoke(grant.registration, grant.tokens)
-      .catch((error: unknown) => logger.warn({ tenantId, name, reason: client.explain(error) }, "revoking an MCP token failed"));
+    const reason = await client.revoke(grant.registration, grant.tokens).then(
+      () => null,
+      (error: unknown) => client.explain(error),
+    );
+    if (reason !== null) this.#options.logger.warn({ tenantId, name, reason }, "revoking an MCP token failed");
+    return reason;
   }
 
   /** Returns the servers among `names` for which a session uses the connection of its creator. If there are any, it becomes personal. */
@@ -183,13 +217,16 @@ export class McpConnections {
   /** Returns null unless a person has a grant for the server as it is now. */
   async #find(person: Person, name: string): Promise<FoundGrant | null> {
     const { servers, grants } = this.#options;
-    const [server, stored] = await Promise.all([servers.withOAuth(person.tenantId, name), grants.read(person, name)]);
-    if (server === null || !stored?.value) return null;
-    return stored.value.registration.binding === bindingOf(server) ? { ...stored.value, id: stored.id, server } : null;
+    const stored = await grants.read(person, name);
+    if (!stored?.value) return null;
+    const { registration } = stored.value;
+    const server = await servers.withOAuth(person.tenantId, name, registration);
+    if (server === null || registration.binding !== bindingOf(server) || registration.metadata.issuer !== server.oauth.issuer) return null;
+    return { ...stored.value, id: stored.id, server };
   }
 
-  async #server({ tenantId }: Person, name: string): Promise<OAuthServer> {
-    return found(await this.#options.servers.withOAuth(tenantId, name), "MCP server with OAuth");
+  async #server({ tenantId }: Person, name: string, used?: Registration): Promise<OAuthServer> {
+    return found(await this.#options.servers.withOAuth(tenantId, name, used), "MCP server with OAuth");
   }
 
   async #clientFor(server: OAuthServer): Promise<OAuthClient> {

@@ -1,5 +1,7 @@
 import {
+  type AuthorizationServerMetadata,
   checkResourceAllowed,
+  discoverAuthorizationServerMetadata,
   discoverOAuthServerInfo,
   exchangeAuthorization,
   extractWWWAuthenticateParams,
@@ -32,6 +34,11 @@ const EARLY_MS = 60_000;
 const ENDED_GRANT = /^(?:invalid_(?:grant|request|scope|target|token)|access_denied|\w*refresh_token\w*)$/;
 const UNKNOWN_CLIENT = /^(?:invalid|unauthorized)_client$/;
 const ENTER_CLIENT = "An owner or admin has to register the gateway there, and enter the client ID for the server.";
+
+/** An MCP server names another authorization server than its own. The message is safe to show. */
+class OtherIssuerError extends Error {
+  override readonly name = "OtherIssuerError";
+}
 
 /**
  * The OAuth requests for one MCP server. It calls the steps of the library instead of its `auth`, which answers a failure of the network
@@ -79,7 +86,7 @@ export class OAuthClient {
     }
   }
 
-  /** Revokes a grant, if the authorization server has an endpoint for that (RFC 7009). */
+  /** Revokes a grant, if the authorization server has an endpoint for that (RFC 7009). @throws if the grant may still be valid */
   async revoke(registration: Registration, { access, refresh }: Tokens): Promise<void> {
     const { metadata } = registration;
     const url = "revocation_endpoint" in metadata ? String(metadata.revocation_endpoint) : "";
@@ -89,11 +96,13 @@ export class OAuthClient {
     const method = selectClientAuthMethod(clientInformation, metadata.token_endpoint_auth_methods_supported ?? []);
     const body = new URLSearchParams({ token: refresh ?? access, client_id, ...(method === "client_secret_post" && { client_secret }) });
     const headers = method === "client_secret_basic" ? { authorization: `Basic ${btoa(`${client_id}:${client_secret}`)}` } : {};
-    await this.#fetch(url, { method: "POST", headers, body, signal: AbortSignal.timeout(REVOKE_MS) });
+    const { ok, status } = await this.#fetch(url, { method: "POST", headers, body, signal: AbortSignal.timeout(REVOKE_MS) });
+    if (!ok) throw new Error(`Its authorization server answers with HTTP ${status}.`);
   }
 
   /** Describes the failure of a method. Quotes no response, because that can contain a secret of the request. */
   explain(error: unknown): string {
+    if (error instanceof OtherIssuerError) return error.message;
     if (error instanceof RegistrationRejectedError)
       return `Its authorization server rejects new clients (HTTP ${error.status}). ${ENTER_CLIENT}`;
     if (error instanceof OAuthError) {
@@ -110,14 +119,29 @@ export class OAuthClient {
     const headers = { "content-type": "application/json", accept: "application/json, text/event-stream" };
     const unsigned = await this.#fetch(url, { method: "POST", headers, body: JSON.stringify({ jsonrpc: "2.0", id: 0, method: "ping" }) });
     const challenge = extractWWWAuthenticateParams(unsigned);
-    const found = await discoverOAuthServerInfo(url, { ...challenge, fetchFn: this.#fetch });
-    const { authorizationServerUrl: issuer, authorizationServerMetadata: metadata, resourceMetadata } = found;
+    let lastResponse = unsigned;
+    const fetchFn: typeof fetch = async (...request) => {
+      lastResponse = await this.#fetch(...request);
+      return lastResponse.clone();
+    };
+    const found = await discoverOAuthServerInfo(url, { ...challenge, fetchFn });
+    const { authorizationServerUrl: first, authorizationServerMetadata: ofFirst, resourceMetadata } = found;
+    const issuer = resourceMetadata?.authorization_servers?.find((one) => one === oauth.issuer) ?? first;
+    const metadata = issuer === first ? ofFirst : await discoverAuthorizationServerMetadata(issuer, { fetchFn });
     if (metadata === undefined) throw new Error("It announces no OAuth sign-in. Check its URL, or give it a token in a header.");
     const resource = resourceMetadata?.resource;
     // Otherwise a server could obtain a token for another one.
     if (resource !== undefined && !checkResourceAllowed({ requestedResource: url, configuredResource: resource })) {
       throw new Error("It asks for a token for another address. Check its URL.");
     }
+    if (!isSecureUrl(metadata.issuer) || !/^[!-~]{1,2048}$/.test(metadata.issuer)) throw new Error("Its issuer is not a valid HTTPS URL.");
+    this.#checkIssuer(metadata);
+    if (!metadata.code_challenge_methods_supported?.includes("S256")) {
+      throw new Error("Its authorization server does not announce PKCE with S256, which MCP requires. Ask its provider to announce it.");
+    }
+    // The library drops this field from the metadata of OpenID Connect.
+    const { revocation_endpoint } = (await lastResponse.json()) as { revocation_endpoint?: unknown };
+    if (typeof revocation_endpoint === "string") Object.assign(metadata, { revocation_endpoint });
     const scopes = new Set((oauth.scope ?? challenge.scope)?.split(" ") ?? resourceMetadata?.scopes_supported);
     if (scopes.size > 0 && metadata.scopes_supported?.includes("offline_access")) scopes.add("offline_access");
     return { issuer, metadata, ...(resource !== undefined && { resource }), scope: [...scopes].join(" ") };
@@ -137,7 +161,19 @@ export class OAuthClient {
     return registerClient(issuer, { metadata, clientMetadata, ...(scope !== "" && { scope }), fetchFn: this.#fetch });
   }
 
+  /** @throws OtherIssuerError */
+  #checkIssuer({ issuer }: AuthorizationServerMetadata): void {
+    const pinned = this.#server.oauth.issuer ?? issuer;
+    if (issuer === pinned) return;
+    throw new OtherIssuerError(
+      `It names the authorization server ${issuer} instead of ${pinned}. If its provider confirms the change, an owner or admin can ` +
+        "enter the new issuer for the server under Settings, MCP servers (oauth.issuer in the API), and replace its client if it has one.",
+    );
+  }
+
+  /** Returns the options of every request that has the client's credentials. @throws OtherIssuerError */
   #optionsFor({ metadata, resource, client }: Registration) {
+    this.#checkIssuer(metadata);
     const { clientSecret } = this.#server.oauth;
     const clientInformation = clientSecret === undefined ? client : { ...client, client_secret: clientSecret };
     return { metadata, clientInformation, ...(resource !== undefined && { resource }), fetchFn: this.#fetch };

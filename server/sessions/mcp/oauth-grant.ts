@@ -1,5 +1,6 @@
 import type { AuthorizationServerMetadata, OAuthClientInformationMixed } from "@modelcontextprotocol/client";
 import type { McpConnection, McpOAuthConfig } from "../../../generated/gateway/types.ts";
+import type { JobType } from "../../core/jobs/job.ts";
 import type { Person } from "../../core/request/membership.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 
@@ -48,6 +49,8 @@ export interface Grant {
 export interface ServerSecrets<Value> {
   /** Returns null if there is none. `value` is null if it cannot be decrypted; `id` changes with each write. */
   read(person: Person, name: string): Promise<{ readonly id: string; readonly value: Value | null } | null>;
+  /** Returns the values of all members that can be decrypted, the least recently written first. */
+  readAll(tenantId: string, name: string): Promise<Value[]>;
   /** @param others run in the same transaction */
   write(person: Person, name: string, value: Value, others: readonly Statement[]): Promise<void>;
   /** Replaces a value. Returns false if it was replaced or deleted since it was read. */
@@ -60,6 +63,15 @@ export interface OAuthSecrets {
   readonly pending: ServerSecrets<PendingSignIn>;
   readonly grants: ServerSecrets<Grant>;
 }
+
+/** The grant of a removed member for the server `name`. Until it is revoked, it is stored under `holder`, which is no user's ID. */
+export interface EndedGrant {
+  readonly userId: string;
+  readonly holder: string;
+  readonly name: string;
+}
+
+export const REVOCATION_JOB: JobType<EndedGrant> = "member.revoke_mcp_connection";
 
 /** Returns the settings of a server to which a member consents. A grant is valid only while they stay the same. Pure. */
 export function bindingOf({ url, oauth: { clientId, scope } }: OAuthServer): string {

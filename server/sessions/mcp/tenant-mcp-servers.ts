@@ -15,12 +15,13 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { checkFields, checkServerFields } from "../../core/request/known-fields.ts";
 import { checkPreconditions, found, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
+import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { OutdateAgents } from "../directory/outdate-agents.ts";
 import { deleteServer, expectVersion, type McpServerStore, putServer, type SealedServer, TENANT } from "./mcp-server-store.ts";
-import { bindingOf, type OAuthSecrets, type OAuthServer } from "./oauth-grant.ts";
+import { bindingOf, type OAuthSecrets, type OAuthServer, type Registration } from "./oauth-grant.ts";
 
-const OAUTH_FIELDS: Record<keyof McpOAuthConfig, true> = { clientId: true, clientSecret: true, scope: true };
+const OAUTH_FIELDS: Record<keyof McpOAuthConfig, true> = { clientId: true, clientSecret: true, scope: true, issuer: true };
 
 export interface TenantMcpServersOptions extends OAuthSecrets {
   readonly store: McpServerStore;
@@ -71,7 +72,7 @@ export class TenantMcpServers {
     preconditions: Preconditions,
   ): Promise<VersionedServer & { isNew: boolean }> {
     const { store, networks, permitsCommands } = this.#options;
-    const { credentials = {}, oauth, ...config } = body;
+    const { credentials: _credentials, oauth, ...config } = body;
     checkServerFields(config, "");
     checkFields(oauth ?? {}, OAUTH_FIELDS, "/oauth");
     const [problem] = problemsOfTenantServer(body);
@@ -81,17 +82,19 @@ export class TenantMcpServers {
     else if (!(await permitsCommands())) {
       throw new GatewayError("FORBIDDEN", "An MCP server with a command requires a working sandbox. Use a URL, or ask the operator.");
     }
-    const sealed = await store.seal(tenantId, name, body);
-    const server = { ...sealed, summary: { ...sealed.summary, credentials, ...(oauth && { oauth: oauthView(oauth) }) } };
     return retryOnConflict(async () => {
       const all = await store.list(tenantId, TENANT);
-      const version = all.find((one) => one.name === name)?.id ?? null;
+      const stored = all.find((one) => one.name === name);
+      const version = stored?.id ?? null;
       checkPreconditions(preconditions, version, "MCP server");
       if (version === null && all.length >= LIMITS.mcpServers) {
         throw new GatewayError("INVALID_MESSAGE", `The maximum of ${LIMITS.mcpServers} MCP servers is reached. Remove one first.`);
       }
-      const former = await this.withOAuth(tenantId, name);
-      const isSame = former && oauth && bindingOf(former) === bindingOf({ url: config.url ?? "", oauth });
+      const former = await this.#openOAuth(tenantId, stored);
+      const pinned = former?.oauth.issuer ?? stored?.summary.oauth?.issuer;
+      const issuer = oauth?.issuer ?? (stored && keepsIssuer(stored, body) ? pinned : undefined);
+      const server = await this.#seal(tenantId, name, body, issuer);
+      const isSame = former && oauth && bindingOf(former) === bindingOf({ url: config.url ?? "", oauth }) && issuer === pinned;
       const statements = [expectVersion(TENANT, name, version), ...putServer(actor, TENANT, server)];
       await store.change(tenantId, isSame ? statements : [...statements, ...this.#disconnectAll(name)], conflict());
       await this.#changed(tenantId, name);
@@ -133,15 +136,47 @@ export class TenantMcpServers {
     return { config, secrets: values.map(([, value]) => value) };
   }
 
-  /** Returns null unless a server exists, has OAuth and can be decrypted. */
-  async withOAuth(tenantId: string, name: string): Promise<OAuthServer | null> {
+  /**
+   * Returns null unless a server exists, has OAuth and can be decrypted. Stores the issuer of its first connection, if it has none.
+   *
+   * @param used registration that is about to be used, and so may be the first connection
+   */
+  withOAuth(tenantId: string, name: string, used?: Registration): Promise<OAuthServer | null> {
     const { store } = this.#options;
-    const server = (await store.list(tenantId, TENANT)).find((one) => one.name === name);
-    if (server?.summary.oauth === undefined) return null;
-    return store.open(tenantId, server).then(
-      ({ url = "", oauth = {} }) => ({ url, oauth }),
+    return retryOnConflict(async () => {
+      const stored = (await store.list(tenantId, TENANT)).find((one) => one.name === name);
+      const server = await this.#openOAuth(tenantId, stored, used);
+      if (stored && server && server.oauth.issuer !== stored.summary.oauth?.issuer) {
+        const pinned = await this.#seal(tenantId, name, { ...server, credentials: toView(stored).credentials }, server.oauth.issuer);
+        await store.change(tenantId, [expectVersion(TENANT, name, stored.id), ...putServer(BY_GATEWAY, TENANT, pinned)], conflict());
+      }
+      return server;
+    });
+  }
+
+  /** Decrypts a server with OAuth. If it has no issuer, it gets that of its oldest grant, which an earlier version has stored, or of `used`. */
+  async #openOAuth(
+    tenantId: string,
+    stored: SealedServer | undefined,
+    used?: Registration,
+  ): Promise<(OAuthServer & McpServerConfig) | null> {
+    const { store, grants } = this.#options;
+    if (stored?.summary.oauth === undefined) return null;
+    const server = await store.open(tenantId, stored).then(
+      ({ url = "", oauth = {}, ...others }) => ({ ...others, url, oauth }),
       (error: unknown) => (error instanceof SealedSecretError ? null : Promise.reject(error)),
     );
+    if (server === null || server.oauth.issuer !== undefined) return server;
+    const registrations = [...(await grants.readAll(tenantId, stored.name)).map(({ registration }) => registration), used];
+    const first = registrations.find((one) => one?.binding === bindingOf(server));
+    return first === undefined ? server : { ...server, oauth: { ...server.oauth, issuer: first.metadata.issuer } };
+  }
+
+  async #seal(tenantId: string, name: string, body: TenantMcpServerConfig, issuer: string | undefined): Promise<SealedServer> {
+    const { credentials = {}, ...config } = body;
+    const oauth = config.oauth && { ...config.oauth, ...(issuer !== undefined && { issuer }) };
+    const sealed = await this.#options.store.seal(tenantId, name, { ...config, ...(oauth && { oauth }) });
+    return { ...sealed, summary: { ...sealed.summary, credentials, ...(oauth && { oauth: oauthView(oauth) }) } };
   }
 
   #disconnectAll(name: string): Statement[] {
@@ -156,6 +191,11 @@ export class TenantMcpServers {
 
 function conflict(): GatewayError {
   return new GatewayError("VERSION_CONFLICT", "The MCP server changed in the meantime.");
+}
+
+/** Whether a new configuration has the origin or the entered client of a stored server. Pure. */
+function keepsIssuer({ summary }: SealedServer, { url = "", oauth }: TenantMcpServerConfig): boolean {
+  return summary.origin === URL.parse(url)?.origin || (oauth?.clientId !== undefined && oauth.clientId === summary.oauth?.clientId);
 }
 
 function oauthView({ clientSecret, ...others }: McpOAuthConfig): McpOAuth {

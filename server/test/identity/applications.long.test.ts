@@ -46,6 +46,8 @@ test("the MCP library signs in below a path prefix, and a removed member's token
   const { sub, sid } = decodeJwt(kept.tokens.access_token);
   await expect.poll(async () => (await ada.audit()).at(-1)?.data).toMatchObject({ method: "application", signInId: sid });
 
+  const holdings = await fetch(`${url}/api/v1/members/${sub}/holdings`, { headers: { authorization: `Bearer ${await ada.token()}` } });
+  expect(await holdings.json()).toMatchObject({ items: [{ kind: "application", id: sid, name: "Editor", outcome: "deleted" }] });
   await fetch(`${url}/api/v1/members/${sub}`, { method: "DELETE", headers: { authorization: `Bearer ${await ada.token()}` } });
   expect((await ping()).ok).toBe(false);
   await expect.poll(async () => (await bob.auth("applications")).body).toEqual({ applications: [] });

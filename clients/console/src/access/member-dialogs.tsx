@@ -41,6 +41,7 @@ const HOLDING_EFFECTS: Partial<Record<string, (holdings: number) => string>> = {
   credential: (credentials) => `${counted(credentials, "personal credential is", "personal credentials are")} deleted.`,
   agentSignIn: (signIns) => `${counted(signIns, "sign-in of an agent is", "sign-ins of agents are")} deleted.`,
   mcpConnection: (servers) => `${counted(servers, "connection to an MCP server is", "connections to MCP servers are")} deleted.`,
+  application: (applications) => `${counted(applications, "application loses", "applications lose")} access.`,
   integration: (services) => `${counted(services, "integration stays", "integrations stay")} connected. Replace tokens that are theirs.`,
   strangers: (services) => `${counted(services, "integration rejects", "integrations reject")} people who are no members from now on.`,
   roomAgents: (rooms) => `The agents of ${counted(rooms, "room")} stop answering.`,

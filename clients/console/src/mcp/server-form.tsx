@@ -102,7 +102,7 @@ function OAuthFields({ name, oauth }: { name: string; oauth: TenantMcpServer["oa
   const hint = `Only if the provider requires a registered client. Its redirect URI is ${ROOT.href}settings/mcp-servers/${name}`;
   return (
     <>
-      {oauth !== undefined && <p class="soft">A change of the URL, the client ID or the scopes disconnects all members.</p>}
+      {oauth !== undefined && <p class="soft">A change of the URL, the client ID, the scopes or the issuer disconnects all members.</p>}
       <Field label="Client ID (optional)" hint={hint} name="clientId" defaultValue={oauth?.clientId} {...optional} />
       <Field label="Client secret (optional)" name="clientSecret" type="password" {...optional} autoComplete="new-password" />
       <Field
@@ -112,14 +112,21 @@ function OAuthFields({ name, oauth }: { name: string; oauth: TenantMcpServer["oa
         defaultValue={oauth?.scope}
         {...optional}
       />
+      <Field
+        label="Issuer (optional)"
+        hint="The only authorization server that may be used. By default that of the first connection."
+        name="issuer"
+        defaultValue={oauth?.issuer}
+        {...optional}
+      />
     </>
   );
 }
 
 /** @throws Error if the secret of the stored client would be lost */
 function oauthOf(fields: Readonly<Record<string, string>>, stored: TenantMcpServer | undefined): McpOAuthConfig {
-  const [clientId, clientSecret, scope] = ["clientId", "clientSecret", "scope"].map((field) => fields[field]?.trim());
+  const [clientId, clientSecret, scope, issuer] = ["clientId", "clientSecret", "scope", "issuer"].map((field) => fields[field]?.trim());
   if (stored?.oauth?.hasClientSecret && clientId === stored.oauth.clientId && !clientSecret)
     throw new Error("Enter the client secret again.");
-  return { ...(clientId && { clientId }), ...(clientSecret && { clientSecret }), ...(scope && { scope }) };
+  return { ...(clientId && { clientId }), ...(clientSecret && { clientSecret }), ...(scope && { scope }), ...(issuer && { issuer }) };
 }

@@ -4794,7 +4794,8 @@ export class McpConnectionsRest {
 
   /**
    * Starts the caller's sign-in at an MCP server, in place of an unfinished one. An existing connection stays until the sign-in is
-   * complete. Fails with `NOT_FOUND` unless the server has `oauth`, and with `CONFLICT` if its authorization server cannot be used.
+   * complete. Fails with `NOT_FOUND` unless the server has `oauth`, and with `CONFLICT` if its authorization server cannot be used,
+   * does not announce PKCE with `S256`, or is not the server's `issuer`.
    *
    * Requires `session:create`. `POST /api/v1/me/mcp-connections/{name}/authorize`.
    */
@@ -4804,7 +4805,8 @@ export class McpConnectionsRest {
 
   /**
    * Completes the caller's sign-in at an MCP server. Their sessions use the connection from the next turn. Fails with `NOT_FOUND` unless
-   * the caller has an unfinished sign-in with this `state`, and with `CONFLICT` if the authorization server issues no token.
+   * the caller has an unfinished sign-in with this `state`, and with `CONFLICT` if the authorization server issues no token or is not
+   * the server's `issuer`.
    *
    * Requires `session:create`. `POST /api/v1/me/mcp-connections/{name}/complete`.
    */

@@ -3609,7 +3609,7 @@ export interface Holding {
 }
 
 /** Kind of thing that acts in a member's name. */
-export type HoldingKind = string | "turn" | "terminal" | "automation" | "webhook" | "apiKey" | "invitation" | "credential" | "agentSignIn" | "mcpConnection" | "integration" | "strangers" | "roomAgents";
+export type HoldingKind = string | "turn" | "terminal" | "automation" | "webhook" | "apiKey" | "invitation" | "credential" | "agentSignIn" | "mcpConnection" | "application" | "integration" | "strangers" | "roomAgents";
 
 /** A page of what acts in a member's name, sorted by kind. */
 export interface HoldingPage {
@@ -4452,7 +4452,7 @@ export interface JournalData {
   "agent.deleted": {
     agentType: AgentType;
   };
-  /** An MCP server was added or replaced. */
+  /** An MCP server was added or replaced, or the gateway has stored the issuer of its first connection. */
   "mcp_server.changed": {
     name: McpServerName;
   };
@@ -4906,6 +4906,11 @@ export interface McpOAuth {
   clientId?: string;
   /** Scopes to request, separated by spaces. By default those that the server announces. `offline_access` is added if it is supported. */
   scope?: string;
+  /**
+   * Issuer identifier of the only authorization server at which members can sign in. By default that of the first connection. A request
+   * without this field keeps the stored issuer, unless it has another origin in `url` and does not repeat the stored `clientId`.
+   */
+  issuer?: string;
   /** Whether a secret is stored for the client. */
   hasClientSecret: boolean;
 }
@@ -4921,6 +4926,11 @@ export interface McpOAuthConfig {
   clientSecret?: string;
   /** Scopes to request, separated by spaces. By default those that the server announces. `offline_access` is added if it is supported. */
   scope?: string;
+  /**
+   * Issuer identifier of the only authorization server at which members can sign in. By default that of the first connection. A request
+   * without this field keeps the stored issuer, unless it has another origin in `url` and does not repeat the stored `clientId`.
+   */
+  issuer?: string;
 }
 
 /** A JSON-RPC request or notification of the Model Context Protocol. */
@@ -9012,7 +9022,8 @@ export interface TenantMcpServerConfig {
   credentials?: Record<string, CredentialName>;
   /**
    * Lets each member connect the server with their own account. Requires the transport `http`, and HTTPS except on loopback. A header
-   * `Authorization` is then only for sessions without a connection. A change of `url`, `clientId` or `scope` disconnects all members.
+   * `Authorization` is then only for sessions without a connection. A change of `url`, `clientId`, `scope` or `issuer` disconnects all
+   * members.
    */
   oauth?: McpOAuthConfig;
 }

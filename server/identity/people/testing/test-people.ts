@@ -51,6 +51,7 @@ export async function openPeople(hasAccounts = false) {
   };
   const accounts = {
     nameOf: async () => null,
+    applicationsOf: async () => [],
     erase: vi.fn(async (_tenantId: null, _userIds: readonly string[]) => undefined),
     command: vi.fn(async (_command: AccountCommand) => true),
     companiesChanged: vi.fn(),

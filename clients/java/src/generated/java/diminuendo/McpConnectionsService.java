@@ -38,7 +38,8 @@ public final class McpConnectionsService {
 
   /**
    * Starts the caller's sign-in at an MCP server, in place of an unfinished one. An existing connection stays until the sign-in is
-   * complete. Fails with {@code NOT_FOUND} unless the server has {@code oauth}, and with {@code CONFLICT} if its authorization server cannot be used.
+   * complete. Fails with {@code NOT_FOUND} unless the server has {@code oauth}, and with {@code CONFLICT} if its authorization server cannot be used,
+   * does not announce PKCE with {@code S256}, or is not the server's {@code issuer}.
    * <p><code>POST /api/v1/me/mcp-connections/{name}/authorize</code>. Requires {@code session:create}.
    */
   public McpAuthorization authorize(String name, CallOption... options) {
@@ -47,7 +48,8 @@ public final class McpConnectionsService {
 
   /**
    * Completes the caller's sign-in at an MCP server. Their sessions use the connection from the next turn. Fails with {@code NOT_FOUND} unless
-   * the caller has an unfinished sign-in with this {@code state}, and with {@code CONFLICT} if the authorization server issues no token.
+   * the caller has an unfinished sign-in with this {@code state}, and with {@code CONFLICT} if the authorization server issues no token or is not
+   * the server's {@code issuer}.
    * <p><code>POST /api/v1/me/mcp-connections/{name}/complete</code>. Requires {@code session:create}.
    */
   public McpConnection complete(String name, McpAuthorizationResponse body, CallOption... options) {

@@ -6913,7 +6913,8 @@ class McpServersOperations:
         - credentials: Further variables of the program, or headers of each request, each with the name of the tenant's credential that has its value. In the
           header `Authorization`, a value without a space follows `Bearer`. An agent cannot start if one of the credentials is missing.
         - oauth: Lets each member connect the server with their own account. Requires the transport `http`, and HTTPS except on loopback. A header
-          `Authorization` is then only for sessions without a connection. A change of `url`, `clientId` or `scope` disconnects all members.
+          `Authorization` is then only for sessions without a connection. A change of `url`, `clientId`, `scope` or `issuer` disconnects all
+          members.
         """
         request = Request(
             "PUT",
@@ -7038,7 +7039,8 @@ class McpConnectionsOperations:
         name: McpServerName,
     ) -> McpAuthorization:
         """Starts the caller's sign-in at an MCP server, in place of an unfinished one. An existing connection stays until the sign-in is
-        complete. Fails with `NOT_FOUND` unless the server has `oauth`, and with `CONFLICT` if its authorization server cannot be used.
+        complete. Fails with `NOT_FOUND` unless the server has `oauth`, and with `CONFLICT` if its authorization server cannot be used,
+        does not announce PKCE with `S256`, or is not the server's `issuer`.
 
         `POST /api/v1/me/mcp-connections/{name}/authorize`. Requires `session:create`.
         """
@@ -7062,7 +7064,8 @@ class McpConnectionsOperations:
         iss: Optional[str] = None,
     ) -> McpConnection:
         """Completes the caller's sign-in at an MCP server. Their sessions use the connection from the next turn. Fails with `NOT_FOUND` unless
-        the caller has an unfinished sign-in with this `state`, and with `CONFLICT` if the authorization server issues no token.
+        the caller has an unfinished sign-in with this `state`, and with `CONFLICT` if the authorization server issues no token or is not
+        the server's `issuer`.
 
         `POST /api/v1/me/mcp-connections/{name}/complete`. Requires `session:create`.
 

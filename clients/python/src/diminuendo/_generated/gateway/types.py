@@ -6213,6 +6213,7 @@ HoldingKind: TypeAlias = Union[
     Literal["credential"],
     Literal["agentSignIn"],
     Literal["mcpConnection"],
+    Literal["application"],
     Literal["integration"],
     Literal["strangers"],
     Literal["roomAgents"],
@@ -6949,6 +6950,10 @@ class McpOAuth(TypedDict):
     """
     scope: NotRequired[str]
     """Scopes to request, separated by spaces. By default those that the server announces. `offline_access` is added if it is supported."""
+    issuer: NotRequired[str]
+    """Issuer identifier of the only authorization server at which members can sign in. By default that of the first connection. A request
+    without this field keeps the stored issuer, unless it has another origin in `url` and does not repeat the stored `clientId`.
+    """
     hasClientSecret: bool
     """Whether a secret is stored for the client."""
 
@@ -6964,6 +6969,10 @@ class McpOAuthConfig(TypedDict):
     """Secret of the client. Only with `clientId`. It is stored encrypted and never returned."""
     scope: NotRequired[str]
     """Scopes to request, separated by spaces. By default those that the server announces. `offline_access` is added if it is supported."""
+    issuer: NotRequired[str]
+    """Issuer identifier of the only authorization server at which members can sign in. By default that of the first connection. A request
+    without this field keeps the stored issuer, unless it has another origin in `url` and does not repeat the stored `clientId`.
+    """
 
 
 class McpRequest(TypedDict):
@@ -10062,7 +10071,8 @@ class TenantMcpServerConfig(TypedDict):
     """
     oauth: NotRequired[McpOAuthConfig]
     """Lets each member connect the server with their own account. Requires the transport `http`, and HTTPS except on loopback. A header
-    `Authorization` is then only for sessions without a connection. A change of `url`, `clientId` or `scope` disconnects all members.
+    `Authorization` is then only for sessions without a connection. A change of `url`, `clientId`, `scope` or `issuer` disconnects all
+    members.
     """
 
 

@@ -13,6 +13,7 @@ public final class HoldingKind {
   public static final String CREDENTIAL = "credential";
   public static final String AGENT_SIGN_IN = "agentSignIn";
   public static final String MCP_CONNECTION = "mcpConnection";
+  public static final String APPLICATION = "application";
   public static final String INTEGRATION = "integration";
   public static final String STRANGERS = "strangers";
   public static final String ROOM_AGENTS = "roomAgents";

@@ -8,17 +8,21 @@ package diminuendo.model;
  * By default the gateway registers one for each sign-in. Optional.
  * @param clientSecret Secret of the client. Only with {@code clientId}. It is stored encrypted and never returned. Optional.
  * @param scope Scopes to request, separated by spaces. By default those that the server announces. {@code offline_access} is added if it is supported. Optional.
+ * @param issuer Issuer identifier of the only authorization server at which members can sign in. By default that of the first connection. A request
+ * without this field keeps the stored issuer, unless it has another origin in {@code url} and does not repeat the stored {@code clientId}. Optional.
  */
 public record McpOAuthConfig(
     String clientId,
     String clientSecret,
-    String scope) {
+    String scope,
+    String issuer) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
     private String clientId;
     private String clientSecret;
     private String scope;
+    private String issuer;
 
     private Builder() {}
 
@@ -31,7 +35,12 @@ public record McpOAuthConfig(
     public Builder clientSecret(String value) { this.clientSecret = value; return this; }
     /** Scopes to request, separated by spaces. By default those that the server announces. {@code offline_access} is added if it is supported. Optional. */
     public Builder scope(String value) { this.scope = value; return this; }
+    /**
+     * Issuer identifier of the only authorization server at which members can sign in. By default that of the first connection. A request
+     * without this field keeps the stored issuer, unless it has another origin in {@code url} and does not repeat the stored {@code clientId}. Optional.
+     */
+    public Builder issuer(String value) { this.issuer = value; return this; }
 
-    public McpOAuthConfig build() { return new McpOAuthConfig(clientId, clientSecret, scope); }
+    public McpOAuthConfig build() { return new McpOAuthConfig(clientId, clientSecret, scope, issuer); }
   }
 }

@@ -16,7 +16,8 @@ import java.util.Map;
  * @param credentials Further variables of the program, or headers of each request, each with the name of the tenant's credential that has its value. In the
  * header {@code Authorization}, a value without a space follows {@code Bearer}. An agent cannot start if one of the credentials is missing. Optional.
  * @param oauth Lets each member connect the server with their own account. Requires the transport {@code http}, and HTTPS except on loopback. A header
- * {@code Authorization} is then only for sessions without a connection. A change of {@code url}, {@code clientId} or {@code scope} disconnects all members. Optional.
+ * {@code Authorization} is then only for sessions without a connection. A change of {@code url}, {@code clientId}, {@code scope} or {@code issuer} disconnects all
+ * members. Optional.
  */
 public record TenantMcpServerConfig(
     String command,
@@ -60,7 +61,8 @@ public record TenantMcpServerConfig(
     public Builder credentials(Map<String, String> value) { this.credentials = value; return this; }
     /**
      * Lets each member connect the server with their own account. Requires the transport {@code http}, and HTTPS except on loopback. A header
-     * {@code Authorization} is then only for sessions without a connection. A change of {@code url}, {@code clientId} or {@code scope} disconnects all members. Optional.
+     * {@code Authorization} is then only for sessions without a connection. A change of {@code url}, {@code clientId}, {@code scope} or {@code issuer} disconnects all
+     * members. Optional.
      */
     public Builder oauth(McpOAuthConfig value) { this.oauth = value; return this; }
 
