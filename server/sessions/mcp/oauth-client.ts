@@ -136,8 +136,10 @@ export class OAuthClient {
     }
     if (!isSecureUrl(metadata.issuer) || !/^[!-~]{1,2048}$/.test(metadata.issuer)) throw new Error("Its issuer is not a valid HTTPS URL.");
     this.#checkIssuer(metadata);
-    if (!metadata.code_challenge_methods_supported?.includes("S256")) {
-      throw new Error("Its authorization server does not announce PKCE with S256, which MCP requires. Ask its provider to announce it.");
+    // Some providers without self-registration support PKCE but list no methods. An administrator who enters a client vouches for them.
+    const methods = metadata.code_challenge_methods_supported ?? (oauth.clientId === undefined ? [] : ["S256"]);
+    if (!methods.includes("S256")) {
+      throw new Error("Its authorization server does not announce PKCE with S256, which MCP requires. Ask its provider to announce it, or enter a client.");
     }
     // The library drops this field from the metadata of OpenID Connect.
     const { revocation_endpoint } = (await lastResponse.json()) as { revocation_endpoint?: unknown };
