@@ -4,6 +4,8 @@ import type { AgentContext, AgentMemory } from "../runtime/agent-runtime.ts";
 const State = z.object({
   /** Hashes of the permissions that users gave for the session, oldest first. */
   allowed: z.array(z.string()).optional(),
+  /** Hashes of the launch notices that the session has shown, and that still applied at the last start. */
+  notices: z.array(z.string()).optional(),
   /** Summary of the conversation up to an event of the session. */
   summary: z.object({ text: z.string(), seq: z.int().min(0) }).optional(),
   /** Content that a model has rejected. Each kind is omitted from the turns that began before the event with this `seq`. */

@@ -4,6 +4,7 @@ import { whenNotHeld } from "../../core/util/work-guard.ts";
 import { DocumentReader } from "../../files/documents/document-reader.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
 import type { AgentContext, AgentInstance, TurnInput, TurnOutput } from "../runtime/agent-runtime.ts";
+import { unshownNotices } from "../runtime/launch-notices.ts";
 import type { TurnFailure, TurnOutcome } from "../runtime/turn-outcome.ts";
 import type { AgentState } from "./agent-state.ts";
 import { createTools, TOOL_GROUPS } from "./create-tools.ts";
@@ -134,6 +135,10 @@ export class EnsembleInstance implements AgentInstance {
   async #run(turn: TurnLoop, input: TurnInput, output: TurnOutput, selected: SelectedModel, recorder: TurnRecorder): Promise<TurnOutcome> {
     const { context, root, state, selection } = this.#options;
     const { endpoint } = selected;
+    const shown = state.fields.notices ?? [];
+    const { unshown, hashes } = unshownNotices(context.launchSettings.notices ?? [], shown);
+    for (const notice of unshown) output.emit(notice);
+    if (hashes.join() !== shown.join()) await state.change({ notices: hashes });
     const contextTokens = await Promise.race([selection.contextOf(selected), turn.cancelled]);
     if (contextTokens === null) return { kind: "cancelled" };
     this.#contextTokens = contextTokens;

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
 import { testContext } from "../acp/testing/start-test-agent.ts";
-import type { TurnInput } from "../runtime/agent-runtime.ts";
+import { NO_LAUNCH_SETTINGS, type TurnInput } from "../runtime/agent-runtime.ts";
 import { RecordingOutput } from "../testing/recording-output.ts";
 import { EnsembleRuntime } from "./ensemble-runtime.ts";
 import { ModelClient } from "./requests/model-client.ts";
@@ -39,4 +39,21 @@ test("an agent without access to the workspace does not receive AGENTS.md", asyn
   const { workspace, ask } = await start({ tools: [] });
   await writeFile(join(workspace, "AGENTS.md"), "Use tabs.");
   expect(await ask()).not.toContain("Use tabs.");
+});
+
+test("a notice about the start is shown once, also after a restart", async () => {
+  const { url } = await startEndpoint("openai", () => ({ steps: [{ text: "Done." }] }));
+  const models = new ModelClient();
+  onTestFinished(() => models.close());
+  const runtime = new EnsembleRuntime({ runtime: "ensemble", api: "openai", url, model: "m" }, models);
+  const { context } = await testContext();
+  const output = new RecordingOutput();
+  const notice = (title: string) => ({ type: "agent.notice", severity: "warning", code: "LEFT_OUT", title }) as const;
+  const [first, second] = [notice("First"), notice("Second")];
+  for (const notices of [[first], [first, second]]) {
+    const agent = await runtime.start({ ...context, launchSettings: { ...NO_LAUNCH_SETTINGS, notices } });
+    for (const text of ["Hello", "Again"]) await agent.prompt({ text, attachments: [] }, output);
+    await agent.close();
+  }
+  expect(output.of("agent.notice")).toEqual([first, second]);
 });

@@ -1,8 +1,9 @@
-import { hash, randomUUID } from "node:crypto";
+import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { parsedRecord } from "../../../core/util/json.ts";
 import { isRecord, omitUndefined, textField } from "../../../core/util/objects.ts";
 import type { AgentContext, AgentCopies, AgentEvent, AgentMemory } from "../../runtime/agent-runtime.ts";
+import { unshownNotices } from "../../runtime/launch-notices.ts";
 import type { FormerCost } from "../updates/cost-counter.ts";
 
 /** Session of an agent, stored for its next process. */
@@ -118,10 +119,9 @@ export class SessionWriter {
   /** Stores the notices of this start. Returns those that are new. */
   replaceNotices(events: readonly AgentEvent[]): AgentEvent[] {
     const shown = this.#session.notices ?? [];
-    const byHash = new Map(events.map((event) => [hash("sha256", JSON.stringify(event), "base64url"), event]));
-    const notices = [...byHash.keys()];
+    const { unshown, hashes: notices } = unshownNotices(events, shown);
     if (!isDeepStrictEqual(notices, shown)) this.#write({ ...this.#session, notices });
-    return [...byHash].flatMap(([key, event]) => (shown.includes(key) ? [] : [event]));
+    return unshown;
   }
 
   /** Stores the total cost. No-op if it is undefined or unchanged. */
