@@ -1,7 +1,8 @@
 import { type Fields, fieldsAt, fieldsOf } from "../../core/util/objects.ts";
 import type { AgentLaunchSettings } from "../runtime/agent-runtime.ts";
-import { merge, parseConfig, valueAt } from "../sandbox/keys/config-fields.ts";
-import { mainFolderOf, type Project, type ProjectPlaces } from "./project.ts";
+import { merge, parseConfig } from "../sandbox/keys/config-fields.ts";
+import type { Project, ProjectPlaces } from "./project.ts";
+import { TRUST_RECORDS } from "./recorded-trust.ts";
 
 /** The adapter's variable for the mode of a session that has not chosen one. */
 const MODE_VARIABLE = "INITIAL_AGENT_MODE";
@@ -25,9 +26,8 @@ export async function provideCodexMode({ folder, environment }: Project, places:
   const file = await places.read(".codex/config.toml");
   const given = (await parseConfig(environment["CODEX_CONFIG"] || "{}")) ?? {};
   const profile = fieldsAt(merge(file, given), "profiles", String(given["profile"] ?? file["profile"]));
-  const roots = folder === undefined ? [] : [folder, mainFolderOf(folder)];
-  const trust = roots.map((root) => valueAt(file, ["projects", root, "trust_level"])).find(Boolean);
-  const defaults = trust === "untrusted" ? { approval_policy: "untrusted" } : {};
+  const isUntrusted = folder !== undefined && (await TRUST_RECORDS.codex(folder, places)) === false;
+  const defaults = isUntrusted ? { approval_policy: "untrusted" } : {};
   const { modeId, lost } = closestMode([defaults, file, profile, given].reduce<Fields>(merge, {}));
   const title = "Codex has no mode for your permissions.";
   const description = `Its adapter cannot follow ${lost.join(", ")} of your config.toml. Unless a mode is chosen, it starts in "${modeId}".`;

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, readFile, realpath, symlink, utimes, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { filesBelow } from "../home/home-sources.ts";
 import { folderWith } from "../home/testing/folder-with.ts";
 import { mainFolderOf, type Project } from "./project.ts";
@@ -131,11 +131,39 @@ test.each([
 
 test.each([
   [{ "%/code/other": "TRUST_PARENT" }, "true"],
-  [{ "%/code": "TRUST_FOLDER", "%/code/shop": "DO_NOT_TRUST" }, undefined],
-  [{}, undefined],
+  [{ "%/code": "TRUST_FOLDER", "%/code/shop": "DO_NOT_TRUST" }, "false"],
+  [{ "%/code": "DO_NOT_TRUST", "%/code/other": "TRUST_PARENT" }, "true"],
+  [{}, "true"],
 ])("Gemini CLI with the rules %j trusts the clone: %s", async (rules, value) => {
   const { provide } = await machineWith({ ".gemini/trustedFolders.json": rules });
   expect((await provide("gemini")).environment?.["GEMINI_CLI_TRUST_WORKSPACE"]).toBe(value);
+});
+
+test("Gemini CLI trusts a workspace without a folder only if it is a clone", async () => {
+  const { provide } = await machineWith({});
+  expect((await provide("gemini", { folder: undefined })).environment).toEqual({});
+  expect((await provide("gemini", { folder: undefined, isClone: true })).environment).toEqual({ GEMINI_CLI_TRUST_WORKSPACE: "true" });
+});
+
+test("distrust of an editor's folder overrides the trust that Gemini CLI gets for hooks, also from a moved file", async () => {
+  const { userHome, folder, provide } = await machineWith({ "moved.json": { "%/code": "DO_NOT_TRUST" } }, true);
+  vi.stubEnv("GEMINI_CLI_TRUSTED_FOLDERS_PATH", join(userHome, "moved.json"));
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { environment } = await provide("gemini", { workspace: folder, environment: { GEMINI_CLI_TRUST_WORKSPACE: "true" } });
+  expect(environment).toEqual({ GEMINI_CLI_TRUST_WORKSPACE: "false" });
+});
+
+test.each([
+  ["subfolder", "code", { "code/.git/HEAD": "" }],
+  ["worktree", "main", { "code/shop/.git": "gitdir: %/main/.git/worktrees/a", "main/.git/worktrees/a/gitdir": "%/code/shop/.git" }],
+])("an editor's %s of a repository that Codex distrusts stays untrusted in a sandbox", async (_, root, files) => {
+  const { folder, provide } = await machineWith(
+    { ...files, ".codex/config.toml": `[projects."%/${root}"]\ntrust_level = "untrusted"` },
+    true,
+  );
+  const { environment } = await provide("codex", { workspace: folder, environment: { CODEX_CONFIG: '{"model":"a"}' } });
+  const config = { model: "a", projects: { [folder]: { trust_level: "untrusted" } } };
+  expect(environment).toEqual({ CODEX_CONFIG: JSON.stringify(config), INITIAL_AGENT_MODE: "read-only" });
 });
 
 test("a worktree belongs to the project that lists it", async () => {

@@ -35,8 +35,10 @@ export async function provideProjectSetup(entry: AgentConfig, project: Project):
 }
 
 /** Codex skips the hooks of a project unless the user has trusted them at that path. Its adapter trusts the project itself. */
-async function provideCodexProject({ folder, workspace, environment, isSandboxed }: Project, places: ProjectPlaces): Promise<Provided> {
-  if (folder === undefined || folder === workspace) return {};
+async function provideCodexProject(project: Project, places: ProjectPlaces): Promise<Provided> {
+  const { folder, workspace, environment, isSandboxed } = project;
+  if (folder === undefined) return {};
+  if (folder === workspace) return isSandboxed ? keepCodexDistrust(project, places) : {};
   const states = Object.entries(fieldsAt(await places.read(".codex/config.toml"), "hooks", "state"));
   const moved = [mainFolderOf(folder), folder].flatMap((root) =>
     states.flatMap(([key, state]) => (key.startsWith(`${root}/.codex/`) ? [[workspace + key.slice(root.length), state]] : [])),
@@ -49,9 +51,21 @@ async function provideCodexProject({ folder, workspace, environment, isSandboxed
   return { environment: { CODEX_CONFIG: JSON.stringify(config) } };
 }
 
-/** Gemini CLI ignores the settings, skills and MCP servers of a folder that it does not trust. The user's distrust overrides all else. */
-async function provideGeminiProject({ folder, environment }: Project, places: ProjectPlaces): Promise<Provided> {
-  const trust = folder === undefined ? undefined : await TRUST_RECORDS.gemini(folder, places);
-  if (trust === undefined || (trust && "GEMINI_CLI_TRUST_WORKSPACE" in environment)) return {};
-  return { environment: { GEMINI_CLI_TRUST_WORKSPACE: String(trust) } };
+/** A sandbox hides the repository of a subfolder or a worktree, so Codex would not find the user's distrust of it. */
+async function keepCodexDistrust({ workspace, environment }: Project, places: ProjectPlaces): Promise<Provided> {
+  const isListed = "trust_level" in fieldsAt(await places.read(".codex/config.toml"), "projects", workspace);
+  if (isListed || (await TRUST_RECORDS.codex(workspace, places)) !== false) return {};
+  const given = (await parseConfig(environment["CODEX_CONFIG"] || "{}")) ?? {};
+  return { environment: { CODEX_CONFIG: JSON.stringify(merge(given, { projects: { [workspace]: { trust_level: "untrusted" } } })) } };
+}
+
+/**
+ * In a folder that it does not trust, Gemini CLI ignores the project's instructions and the user's hooks too. A clone has only accepted
+ * settings, and an editor's folder counts as accepted, so both are trusted. The user's distrust overrides all else.
+ */
+async function provideGeminiProject({ folder, isClone, environment }: Project, places: ProjectPlaces): Promise<Provided> {
+  if (folder === undefined && !isClone) return {};
+  const isTrusted = folder === undefined || (await TRUST_RECORDS.gemini(folder, places)) !== false;
+  if (isTrusted && "GEMINI_CLI_TRUST_WORKSPACE" in environment) return {};
+  return { environment: { GEMINI_CLI_TRUST_WORKSPACE: String(isTrusted) } };
 }

@@ -16,6 +16,8 @@ const MAX_PATH_BYTES = 4096;
 export interface Project {
   /** Real path of the user's folder. It is the workspace if the session works in place, and undefined if the session has none. */
   readonly folder: string | undefined;
+  /** Whether the workspace is a clone, which has only the settings that somebody has accepted. */
+  readonly isClone?: boolean;
   /** Real path of the workspace. */
   readonly workspace: string;
   /** See `Layout.session`. */

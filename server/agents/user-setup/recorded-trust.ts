@@ -1,10 +1,14 @@
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
+import { dirname, join } from "node:path";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import { fieldsAt } from "../../core/util/objects.ts";
-import { isWithin } from "../../files/workspace/workspace-path.ts";
+import { isWithin, nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import { namedFolders, ownFolders } from "../home/home-plan.ts";
 import { homeFactsOf } from "../known-agents.ts";
 import { userEnvironment } from "../process/process-environment.ts";
+import { parseConfig } from "../sandbox/keys/config-fields.ts";
 import { resolvePath } from "../sandbox/mounts/resolve-path.ts";
 import { mainFolderOf, ProjectPlaces } from "./project.ts";
 
@@ -19,20 +23,28 @@ export const TRUST_RECORDS: Readonly<Record<"claude" | "codex" | "gemini", Trust
 
   async codex(folder, places) {
     const config = await places.read(".codex/config.toml");
-    const level = [folder, mainFolderOf(folder)].map((path) => fieldsAt(config, "projects", path)["trust_level"]).find(Boolean);
+    const root = gitRootOf(folder) ?? folder;
+    const level = [folder, root, mainFolderOf(root)].map((path) => fieldsAt(config, "projects", path)["trust_level"]).find(Boolean);
     return level === undefined ? undefined : level === "trusted";
   },
 
   // The longest rule decides.
   async gemini(folder, places) {
-    const rules = Object.entries(await places.read(".gemini/trustedFolders.json")).toSorted(
-      ([left], [right]) => right.length - left.length,
-    );
+    const moved = (userEnvironment(process.env) ?? process.env)["GEMINI_CLI_TRUSTED_FOLDERS_PATH"];
+    const file = moved
+      ? await parseConfig((await readFile(moved, "utf8").catch(nullIfMissing)) ?? "")
+      : await places.read(".gemini/trustedFolders.json");
+    const rules = Object.entries(file ?? {}).toSorted(([left], [right]) => right.length - left.length);
     const covers = (path: string) => isWithin(resolvePath(path)?.real ?? path, folder);
     const [, level] = rules.find(([path, one]) => covers(one === "TRUST_PARENT" ? path.replace(/\/[^/]+\/?$/, "") : path)) ?? [];
     return level === undefined ? undefined : level === "TRUST_FOLDER" || level === "TRUST_PARENT";
   },
 };
+
+function gitRootOf(folder: string): string | undefined {
+  if (existsSync(join(folder, ".git"))) return folder;
+  return dirname(folder) === folder ? undefined : gitRootOf(dirname(folder));
+}
 
 /**
  * Returns the decisions about a folder that the gateway's user has recorded in the agents that an entry may run: true for trust, false for

@@ -131,6 +131,7 @@ export class SessionHomes {
     if (entry?.runtime !== "acp") return {};
     return provideProjectSetup(entry, {
       folder: projectFolder(starting, earlier),
+      isClone: session.source !== null && !isUntrusted(session),
       workspace: resolvePath(workspace)?.real ?? workspace,
       sessionFolder: layout.session(session.id),
       userHome: this.#gatewayHome,
