@@ -7,6 +7,7 @@ import { MCP_CHECKS } from "./mcp.ts";
 import { JOURNEY_CHECKS } from "./scenarios.ts";
 import { SETTINGS_CHECKS } from "./settings.ts";
 import { SIGN_IN_CHECKS } from "./sign-in.ts";
+import { TRUST_CHECKS } from "./trust.ts";
 import { REPORT_CHECKS, TURN_CHECKS } from "./turns.ts";
 
 /** The checks of a complete run. */
@@ -19,6 +20,7 @@ export const ALL_CHECKS: Checks = {
   ...ABILITY_CHECKS,
   ...MCP_CHECKS,
   ...CONFIGURATION_CHECKS,
+  ...TRUST_CHECKS,
   ...SIGN_IN_CHECKS,
   ...JOURNEY_CHECKS,
 };

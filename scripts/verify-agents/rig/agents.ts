@@ -47,6 +47,8 @@ export const AGENTS: Readonly<Record<AgentName, (modelUrl: string) => AgentSetup
         OPENCODE_CONFIG_CONTENT: openCodeConfig(),
         OPENCODE_DISABLE_MODELS_FETCH: "1",
         OPENCODE_DISABLE_AUTOUPDATE: "1",
+        // Before it loads a plugin, it would retry the registry for more than a minute.
+        npm_config_offline: "true",
       },
     },
   }),

@@ -98,6 +98,11 @@ export class Rig {
     return this.#agent;
   }
 
+  /** The home folder of the gateway's user. */
+  get home(): string {
+    return join(dirname(this.gateway.dataDir), "home");
+  }
+
   get rest(): RestClient {
     return new RestClient({ url: this.gateway.url });
   }
@@ -118,6 +123,11 @@ export class Rig {
     const commit = "git init -q -b main; git add -A; git -c user.name=Test -c user.email=test@example.com commit -qm First";
     execFileSync("sh", ["-ec", `${script}; ${commit}`], { cwd: location });
     return { repositoryId: (await this.rest.repositories.create({ body: { kind: "folder", location, testCommand } })).body.id };
+  }
+
+  /** Creates a session with a clone of a repository. */
+  async createSessionOn(source: { repositoryId: string; pullRequest?: number }): Promise<ScriptedSession> {
+    return this.#join((await this.client.createSession({ agentType: this.#agent, source })).session.id);
   }
 
   /** Creates a session as an editor does, for a new folder beside the gateway's data. */
