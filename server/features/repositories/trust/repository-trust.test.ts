@@ -70,6 +70,18 @@ test("the session's own uncommitted settings stay, and those that came from the 
   expect(await session.turn(`cat ${SETTINGS}`)).toBe(hook("edited"));
 });
 
+test("settings that an agent has pulled do not count as its own edit, although attributes make git call them modified", async () => {
+  const folder = await createRepository();
+  const { start, patch } = await startTrust(folder, { isTrusted: false });
+  const session = await start();
+  await session.turn("true");
+  await commitFiles(folder, { ".mcp.json": '{"mcpServers":\r\n{"docs": {"command": "docs"}}\n}' });
+  await sh(folder, "echo '*.json text eol=crlf' > .gitattributes; git add .gitattributes; git commit -qm Attributes");
+  expect(await session.turn("git pull -q --ff-only origin main; touch .mcp.json; git status --short")).toContain("M .mcp.json");
+  await patch({ acceptedVersions: ["0".repeat(64)] });
+  expect(await session.turn(LIST)).toBe("");
+});
+
 test.each<[string, (folder: string) => string, boolean, string]>([
   [".claude.json", (folder) => JSON.stringify({ projects: { [folder]: { hasTrustDialogAccepted: true } } }), false, SETTINGS],
   [".claude.json", (folder) => JSON.stringify({ projects: { [folder]: { hasTrustDialogAccepted: false } } }), true, SETTINGS],

@@ -45,12 +45,18 @@ export async function reviewWorkspace(place: GitPlace, rules: ReviewRules, signa
   const folders = new Set([...entries.map((entry) => entry.replace(/^\//, "")), ...tracked.map((path) => path.split("/", 1)[0] ?? "")]);
   const copied = folder?.isTrusted === false ? folder.files.filter((path) => !files.index.has(path)) : [];
   const uncommitted = new Set([...(folders.size === 0 ? [] : await files.uncommitted(folders)), ...copied].filter(base.concerns));
-  const isOwn = (path: string) => edited.has(path) && uncommitted.has(path) && files.index.get(path)?.id !== "";
+  const own = new Set<string>();
+  for (const path of uncommitted.intersection(edited)) {
+    const [content, committed] = [await contentOf(path), await files.checkedOut(path)];
+    // A file with a conflict has a stranger's lines, and so can one that was too large to compare.
+    const isWritten = committed === null || content === undefined || content?.equals(committed) === false;
+    if (isWritten && files.index.get(path)?.id !== "") own.add(path);
+  }
 
   const [differing, redirecting, identity] = [new Map<string, string[]>(), [] as string[], [] as string[]];
   for (const path of [...new Set([...tracked, ...uncommitted, ...base.files.keys()])].sort()) {
     const [entry, trusted] = [files.index.get(path), base.files.get(path)];
-    if (isOwn(path) || (!uncommitted.has(path) && entry?.id === trusted?.id && entry?.mode === trusted?.mode)) continue;
+    if (own.has(path) || (!uncommitted.has(path) && entry?.id === trusted?.id && entry?.mode === trusted?.mode)) continue;
     const content = entry !== undefined || uncommitted.has(path) ? await contentOf(path) : undefined;
     const lines = content === undefined ? null : await programsIn(path, content);
     const before = trusted === undefined ? null : await programsIn(path, trusted.mode === LINK_MODE ? null : trusted.content);
@@ -70,7 +76,7 @@ export async function reviewWorkspace(place: GitPlace, rules: ReviewRules, signa
   // The author of a fork can push further commits, and agents load changed settings while they run.
   const frozen = pullRequest?.isFork ? entries : [];
   const withholds = withheld.size > 0 || frozen.length > 0;
-  const paths = tracked.filter((path) => isAmong(frozen, path) && !isOwn(path) && !withheld.has(path));
+  const paths = tracked.filter((path) => isAmong(frozen, path) && !own.has(path) && !withheld.has(path));
   if (withholds) await files.withhold(withheld, uncommitted, { entries: frozen, paths });
   const pending = new Map(isAccepted ? [] : [...differing].filter(([path]) => !redirecting.includes(path)));
   return { pending, version, redirecting, hasChanged: wasWithheld || withholds };

@@ -2,6 +2,7 @@ import { rename, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { exactPattern, excludeFiles } from "../../../files/workspace/git-exclusions.ts";
+import { removeFile } from "../../../files/workspace/versions/staged-restore.ts";
 import { listFolder, removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { readInside, withEntry } from "../../../files/workspace/workspace-path.ts";
 import { type Git, GitError } from "../../../sessions/git/git.ts";
@@ -79,6 +80,12 @@ export class WithheldFiles {
     return fields(await this.#git.bytes(args, { signal: this.#signal })).map((path) => toText(path).replace(/\/$/, ""));
   }
 
+  /** Returns the bytes that git writes for a file of the index; null if it has none. Attributes can make git call even these modified. */
+  async checkedOut(path: string): Promise<Buffer | null> {
+    const { exitCode, output } = await this.#git.run(["cat-file", "--filters", `:0:${path}`], { signal: this.#signal });
+    return exitCode === 0 ? output : null;
+  }
+
   /**
    * Undoes `withhold`. Returns whether there was anything to undo.
    *
@@ -145,7 +152,7 @@ export class WithheldFiles {
       // A folder is a submodule.
       if (uncommitted.has(path) || (facts.isDirectory() && this.index.has(path)))
         await this.#move(path, `${ASIDE}/${encodeURIComponent(path)}`);
-      else await removeTreeInside(workspace, path);
+      else await removeFile(workspace, path);
     }
     await excludeFiles(
       workspace,
