@@ -23,6 +23,7 @@ const FILES = await Promise.all([
   import("./commands/comparisons/compare.ts"),
   import("./commands/integrations/repositories.ts"),
   import("./commands/integrations/repository-setup.ts"),
+  import("./commands/integrations/repository-trust.ts"),
   import("./commands/integrations/pull-requests.ts"),
   import("./commands/sessions/projects.ts"),
   import("./commands/sessions/files.ts"),

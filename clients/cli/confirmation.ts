@@ -1,5 +1,18 @@
+import { hash } from "node:crypto";
 import { createInterface } from "node:readline/promises";
 import { UsageError } from "./errors.ts";
+
+/** Number of hexadecimal digits of a code for `--accept`. */
+const CODE_LENGTH = 16;
+
+/** Returns the code by which `--accept` names exactly the value that was shown. Pure. */
+export function acceptanceCode(shown: unknown): string {
+  return hash("sha256", JSON.stringify(shown)).slice(0, CODE_LENGTH);
+}
+
+export function hasTerminal(): boolean {
+  return process.stdin.isTTY && process.stderr.isTTY;
+}
 
 /** Asks a question in the terminal. Returns whether the answer is yes. @throws UsageError without a terminal */
 export async function isConfirmed(question: string): Promise<boolean> {
@@ -17,8 +30,7 @@ export function isYes(answer: string): boolean {
  * @throws UsageError without a terminal
  */
 export async function askToConfirm(question: string, option: string): Promise<string> {
-  if (!process.stdin.isTTY || !process.stderr.isTTY)
-    throw new UsageError(`Nobody can be asked without a terminal. Confirm with ${option}.`);
+  if (!hasTerminal()) throw new UsageError(`Nobody can be asked without a terminal. Confirm with ${option}.`);
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   try {
     return (await terminal.question(`${question} `)).trim();

@@ -1,10 +1,11 @@
 import { resolve } from "node:path";
 import type { NewRepository, Repository, RepositoryPatch, RestClient } from "#sdk";
+import { trustStateText } from "../../../shared/repository-trust.ts";
 import { autoReviewText } from "../../../shared/review-terms.ts";
 import { parseLabels } from "../../../shared/worker-labels.ts";
 import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
-import { UsageError } from "../../errors.ts";
+import { CommandError, UsageError } from "../../errors.ts";
 import { findRepository } from "../../options/repository-options.ts";
 import { COMMON } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
@@ -79,13 +80,14 @@ export const COMMANDS = [
     arguments: [{ name: "LOCATION" }],
     options: {
       kind: { type: "string", value: "KIND", about: "folder, git, github, gitlab or gitea (default: by the location)", choices: KINDS },
+      untrusted: { type: "boolean", about: "leave out its hooks, MCP servers and similar settings until somebody accepts them" },
       ...SETTINGS,
       ...COMMON,
     },
     async run({ args: [given], options, rest }) {
-      const { kind = kindOf(given), name, credential, setup, copy, run, test } = options;
+      const { kind = kindOf(given), name, credential, setup, copy, run, test, untrusted } = options;
       const { "test-path": testPaths, "test-time-limit": limit, "branch-pattern": branchPattern, "worker-labels": labels } = options;
-      const { body } = await rest.repositories.create({
+      const creation = rest.repositories.create({
         body: {
           kind,
           location: kind === "folder" ? resolve(given) : given,
@@ -99,8 +101,10 @@ export const COMMANDS = [
           ...(limit !== undefined && { testTimeLimitMs: timeLimitOf(limit) }),
           ...(branchPattern !== undefined && { branchPattern }),
           ...(labels !== undefined && { workerLabels: parseLabels(labels) }),
+          ...(untrusted && { isTrusted: false }),
         },
       });
+      const { body } = await (untrusted ? creation : creation.catch((error: Error) => failWithTrustHint(rest, error)));
       return {
         json: body,
         note: `Registered ${line(body.name)}. See its state with: diminuendo repositories show ${body.id}`,
@@ -193,6 +197,13 @@ export const COMMANDS = [
   }),
 ];
 
+/** Throws the error of a registration. If the location is registered without trust, adds the command that gives it. */
+async function failWithTrustHint(rest: RestClient, error: Error & { readonly code?: string }): Promise<never> {
+  const all = error.code === "CONFLICT" ? await Array.fromAsync(rest.repositories.list()) : [];
+  const known = all.find(({ id, isTrusted }) => isTrusted === false && error.message.includes(id));
+  throw known === undefined ? error : new CommandError(`${error.message}\nTo trust it, run: diminuendo repositories trust ${known.id}`);
+}
+
 /** Returns the change of the automatic reviews. Settings without an option keep their values. @throws UsageError */
 async function autoReviewPatch(
   rest: RestClient,
@@ -232,6 +243,7 @@ function details(repository: Repository): Result {
     Location: repository.location,
     State: stateText(repository),
     Problem: repository.message,
+    Trust: trustStateText(repository),
     Branch: repository.defaultBranch,
     Uncommitted: repository.uncommittedFiles,
     Credential: repository.credential,

@@ -1,15 +1,14 @@
-import { createHash } from "node:crypto";
-import type { RepositorySetup, SetupProposal } from "#sdk";
+import type { Repository, RepositorySetup, SetupProposal } from "#sdk";
 import { markUnseen } from "../../../../packages/text-files/unseen-characters.ts";
 import { setupPatch, setupRows } from "../../../shared/repository-setup.ts";
+import { trustStateText } from "../../../shared/repository-trust.ts";
 import { command } from "../../command.ts";
+import { acceptanceCode } from "../../confirmation.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { findRepository } from "../../options/repository-options.ts";
 import { COMMON } from "../../options/shared-options.ts";
 
 const LABEL_WIDTH = 17;
-/** Number of hexadecimal digits of the code that accepts a proposal. */
-const CODE_LENGTH = 16;
 
 export const COMMANDS = [
   command({
@@ -33,10 +32,7 @@ export const COMMANDS = [
       const { body: proposal } = await rest.repositorySetups.propose({ repositoryId, ...(ref !== undefined && { ref }) });
       const settings = name === undefined ? proposal.settings : proposal.choices.find((choice) => choice.name === name)?.settings;
       if (settings === undefined) throw new UsageError(`--package: the proposal has no package ${name}. Omit the option to list them.`);
-      const code = createHash("sha256")
-        .update(JSON.stringify([proposal.hash, settings]))
-        .digest("hex")
-        .slice(0, CODE_LENGTH);
+      const code = acceptanceCode([proposal.hash, settings]);
       if (accept === undefined && !dismiss) {
         const text = describe(proposal, settings, (await rest.repositories.read({ repositoryId })).body);
         return { json: { ...proposal, settings, code }, text, footer: `To save these settings, repeat the command with: --accept ${code}` };
@@ -65,7 +61,7 @@ export const COMMANDS = [
   }),
 ];
 
-function describe({ file, problem, notes, choices }: SetupProposal, settings: RepositorySetup, saved: RepositorySetup): string {
+function describe({ file, problem, notes, choices, consent }: SetupProposal, settings: RepositorySetup, saved: Repository): string {
   const row = (label: string, text: string) => label.padEnd(LABEL_WIDTH) + text.replaceAll("\n", `\n${" ".repeat(LABEL_WIDTH)}`);
   const rows = setupRows(settings, saved).flatMap(({ label, value, before }) => [
     row(label, value || "(none)"),
@@ -77,6 +73,8 @@ function describe({ file, problem, notes, choices }: SetupProposal, settings: Re
     ...rows,
     ...(choices.length === 0 ? [] : [row("Packages", choices.map(({ name }) => name).join(", "))]),
     ...notes.map((note) => row("Note", note)),
+    row("Trust", trustStateText(saved)),
+    ...(consent === undefined ? [] : [row("", `To see and accept its programs, run: diminuendo repositories trust ${saved.id}`)]),
   ];
   return markUnseen(lines.join("\n"));
 }

@@ -36,7 +36,7 @@ const OUTPUT_LENGTH = 2000;
 /** Events that are reported without a terminal, too. */
 const IMPORTANT: readonly string[] = ["agent.retrying", "mcp_server.failed", "sandbox.limit_exceeded"];
 /** Codes of the notices that are reported without a terminal, too. */
-const IMPORTANT_NOTICES: readonly unknown[] = ["HOST_NOT_PERMITTED", "NOT_IN_SANDBOX"];
+const IMPORTANT_NOTICES: readonly unknown[] = ["HOST_NOT_PERMITTED", "NOT_IN_SANDBOX", "LEFT_OUT"];
 
 const TURN_OUTCOMES = { turn_complete: "complete", turn_stopped: "stopped", turn_error: "failed" } as const;
 

@@ -94,4 +94,7 @@ test("a turn is quiet if its agent was asked to report, and has nothing", () => 
   expect(isQuiet(turn(RULE, "The disk is full."))).toBe(false);
   expect(isQuiet(turn("Say it.", "NOTHING_TO_REPORT"))).toBe(false);
   expect(isQuiet(turn(RULE, "NOTHING_TO_REPORT", "turn_stopped"))).toBe(false);
+  const quiet = turn(RULE, "NOTHING_TO_REPORT");
+  const notice = { type: "note", key: "note 1", event: { type: "agent.notice", consent: {} } } as unknown as TurnView["items"][number];
+  expect(isQuiet({ ...quiet, items: [notice, ...quiet.items] })).toBe(false);
 });

@@ -149,9 +149,10 @@ function parentToolCallId(item: TurnItem): string | undefined {
   return "parentId" in item ? item.parentId : undefined;
 }
 
-/** Whether an automation has looked in, and the agent had nothing to report. Pure. */
+/** Whether an automation has looked in, and neither the agent nor a request for consent needs attention. Pure. */
 export function isQuiet({ start, end, items }: Pick<TurnView, "start" | "end" | "items">): boolean {
   if (end?.type !== "turn_complete" || start?.text.includes(NOTHING_TO_REPORT) !== true) return false;
+  if (items.some((item) => item.type === "note" && item.event.type === "agent.notice" && item.event.consent !== undefined)) return false;
   const answer = items.findLast((item) => item.type === "text");
   return answer?.type === "text" && /^\W*NOTHING_TO_REPORT\W*$/.test(answer.text.trimEnd().split("\n").at(-1) ?? "");
 }

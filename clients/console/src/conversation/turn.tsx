@@ -23,6 +23,7 @@ import { approvalText } from "../requests/outcome.ts";
 import { Button } from "../ui/button.tsx";
 import { ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Icon } from "../ui/icon.tsx";
+import { lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
 import { memo } from "../ui/memo.ts";
 import { Dot } from "../ui/status.tsx";
@@ -31,6 +32,8 @@ import { Run } from "./run.tsx";
 import type { CallScope } from "./tool.tsx";
 import { TurnActions } from "./turn-actions.tsx";
 import { isQuiet, type TurnBlock, type TurnPart, turnBlocks, turnParts } from "./turn-parts.ts";
+
+const TrustOffer = lazy(async () => (await import("../repositories/trust.tsx")).TrustOffer, true);
 
 const ENDINGS = {
   end_turn: "Done",
@@ -228,6 +231,17 @@ function Note({ event }: { event: NoteEvent }): JSX.Element | null {
         <div>
           {visibleText(event.title)}
           <HostOffer sessionId={event.sessionId} host={event.host} />
+        </div>
+      </div>
+    );
+  }
+  if (event.type === "agent.notice" && event.consent !== undefined) {
+    return (
+      <div class="note left-out">
+        <Icon name="permission" />
+        <div>
+          <strong>{visibleText(event.title)}</strong>
+          <TrustOffer request={event.consent} description={event.description ?? ""} />
         </div>
       </div>
     );

@@ -186,7 +186,7 @@ function NewTask(): JSX.Element {
       )}
       <WorkplaceNote isSandboxed={chosen?.sandbox?.state === "active"} />
       {chosen !== undefined && <TaskSandboxNote agent={chosen} />}
-      <RepositorySetupCard />
+      {agents.value !== null && <RepositorySetupCard agentType={chosen?.agentType} />}
       {chosen !== undefined && <TaskSettings agent={chosen} />}
       {isChoosingMcp && chosen !== undefined && (
         <Lazy

@@ -1,11 +1,13 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Repository, RepositorySetup, SetupProposal } from "#sdk";
+import type { Repository, RepositorySetup, SetupProposal, TrustRequest } from "#sdk";
+import { scopeText } from "../../../../packages/project-setup/trust-text.ts";
 import { SETUP_LABELS, setupPatch, setupRows } from "../../../shared/repository-setup.ts";
 import { visibleText } from "../content/visible-text.tsx";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { saveFile } from "../page/save-file.ts";
+import { stored } from "../page/stored.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
@@ -15,17 +17,25 @@ import { requested } from "../ui/requested.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { SetupFields, setupInForm } from "./setup-fields.tsx";
 import { choice, chosen, reloadOffered } from "./source-choice.ts";
+import { Programs, TrustSetting } from "./trust.tsx";
 
-/** Proposes the set-up of the repository that is chosen for a new task, if it is new or its file has changed. */
-export function RepositorySetupCard(): JSX.Element | null {
+/** IDs of the repositories whose programs the person has dismissed in this browser. Their sessions still offer them. */
+const dismissed = stored("console.dismissedPrograms", (json): unknown[] => (Array.isArray(json) ? json : []));
+
+/** Proposes the set-up of the repository that is chosen for a new task, and asks for consent to the programs that the agent would run. */
+export function RepositorySetupCard({ agentType }: { agentType: string | undefined }): JSX.Element | null {
   const [repository, { ref }] = [chosen.value, choice.value];
   const isAsked = repository !== undefined && repository.state !== "failed" && may("integration:manage");
   const { value } = useLoaded(async () => {
     if (!isAsked || (repository.kind !== "folder" && repository.state !== "ready")) return null;
-    const { body } = await rest.repositorySetups.propose({ repositoryId: repository.id, ...(ref !== undefined && { ref }) });
+    const query = { ...(ref !== undefined && { ref }), ...(agentType !== undefined && { agentType }) };
+    const { body } = await rest.repositorySetups.propose({ repositoryId: repository.id, ...query });
     return { id: repository.id, proposal: body };
-  }, [repository, ref, isAsked]);
-  if (repository === undefined || value?.id !== repository.id || !value.proposal.needsReview) return null;
+  }, [repository, ref, isAsked, agentType]);
+  if (repository === undefined || value?.id !== repository.id) return null;
+  const { proposal } = value;
+  const consent = dismissed.current.value.includes(repository.id) ? undefined : proposal.consent;
+  if (!proposal.needsReview && consent === undefined) return null;
   return (
     <section class="card repository-setup" aria-label={`Set-up of ${repository.name}`}>
       <header>
@@ -33,7 +43,13 @@ export function RepositorySetupCard(): JSX.Element | null {
         <h2 class="cut">Set up {repository.name}</h2>
       </header>
       {/* With the key, a click that has begun on one proposal cannot accept another. */}
-      <SetupForm key={JSON.stringify(value)} repository={repository} proposal={value.proposal} onDone={() => void reloadOffered()} />
+      <SetupForm
+        key={JSON.stringify(value)}
+        repository={repository}
+        proposal={proposal}
+        consent={consent}
+        onDone={() => void reloadOffered()}
+      />
     </section>
   );
 }
@@ -62,6 +78,7 @@ export function SetupDialog({ repository, onDone, onClose }: SetupDialogProps): 
           </Button>
         )}
       </SetupForm>
+      <TrustSetting repositoryId={repository.id} />
     </Dialog>
   );
 }
@@ -76,43 +93,52 @@ interface SetupFormProps {
   readonly repository: Repository;
   /** Null to edit the saved settings. */
   readonly proposal: SetupProposal | null;
+  /** Programs to accept, too. With them, a proposal that needs no review is neither shown nor saved. */
+  readonly consent?: TrustRequest | undefined;
   readonly onDone: () => void;
   /** Introduction to the saved settings. */
   readonly children?: ComponentChildren;
 }
 
-/** Saves exactly the settings that it shows. */
-function SetupForm({ repository, proposal, onDone, children }: SetupFormProps): JSX.Element {
+/** Saves exactly the settings, and accepts exactly the programs, that it shows. */
+function SetupForm({ repository, proposal, consent, onDone, children }: SetupFormProps): JSX.Element {
   const { id: repositoryId, kind } = repository;
   const [isEditing, setEditing] = useState(proposal === null);
   const [name, setName] = useState("");
-  const [stored, setStored] = useState<string | null>(null);
+  const [outcome, setOutcome] = useState<string | null>(null);
   const { run, isBusy, problem } = useAction();
   const settings = proposal?.choices.find((each) => each.name === name)?.settings ?? proposal?.settings ?? repository;
+  const hasSettings = consent === undefined || proposal?.needsReview === true;
   const save = (accepted?: RepositorySetup) => {
-    const body = { ...(accepted && setupPatch(accepted)), ...(proposal && { reviewedSetup: proposal.hash }) };
+    const reviewed = { ...(accepted && setupPatch(accepted)), ...(proposal && { reviewedSetup: proposal.hash }) };
+    const body = { ...(hasSettings && reviewed), ...(accepted && consent?.acceptance) };
     return requested(() => rest.repositories.update({ repositoryId, body }), SETUP_LABELS);
+  };
+  const dismiss = async () => {
+    if (hasSettings) await save();
+    if (consent !== undefined) dismissed.set([...dismissed.current.value, repositoryId]);
+    onDone();
   };
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
     const form = new FormData(event.currentTarget as HTMLFormElement);
     run(async () => {
       await save(isEditing ? setupInForm(form) : settings);
-      if (form.has("inFile")) setStored(await storeInFile(repositoryId));
+      if (form.has("inFile")) setOutcome(await storeInFile(repositoryId));
       else onDone();
     });
   };
-  if (stored !== null) {
+  if (outcome !== null) {
     return (
       <div class="setup-body">
-        <p role="status">{stored}</p>
+        <p role="status">{outcome}</p>
         <Button onClick={onDone}>Done</Button>
       </div>
     );
   }
   const isInvalid = proposal?.problem !== undefined;
-  return (
-    <form class="setup-body" onSubmit={submit}>
+  const shownSettings = (
+    <>
       {proposal === null ? children : <Origin proposal={proposal} />}
       {proposal !== null && proposal.choices.length > 0 && (
         <Choice
@@ -137,14 +163,25 @@ function SetupForm({ repository, proposal, onDone, children }: SetupFormProps): 
           {kind === "folder" ? "Also store in diminuendo.json, for my team" : "Also download as diminuendo.json, for my team"}
         </Checkbox>
       )}
+    </>
+  );
+  return (
+    <form class="setup-body" onSubmit={submit}>
+      {hasSettings && shownSettings}
+      {consent !== undefined && (
+        <div class="trust">
+          <Programs request={consent} />
+          <p class="soft">Until you accept, the agent works without them. {scopeText(consent.acceptance)}</p>
+        </div>
+      )}
       <Problem message={problem} />
       <div class="list-actions">
         <Button type="submit" variant="primary" disabled={isBusy}>
-          {isEditing ? "Save" : "Accept"}
+          {isEditing ? `Save${consent === undefined ? "" : " and accept"}` : "Accept"}
         </Button>
-        {!isEditing && <Button onClick={() => setEditing(true)}>Edit</Button>}
+        {!isEditing && hasSettings && <Button onClick={() => setEditing(true)}>Edit</Button>}
         {proposal !== null && (
-          <Button variant="quiet" disabled={isBusy} onClick={() => run(() => save().then(onDone))}>
+          <Button variant="quiet" disabled={isBusy} onClick={() => run(dismiss)}>
             Dismiss
           </Button>
         )}

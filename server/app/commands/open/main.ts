@@ -11,9 +11,11 @@ import type {
   Readiness,
   Repository,
   SessionActivity,
+  SetupProposal,
 } from "../../../../generated/gateway/types.ts";
 import { directFetch } from "../../../../packages/network/fetch.ts";
 import { isOwnPort, readSocketTable } from "../../../../packages/network/tcp-sockets.ts";
+import { trustText } from "../../../../packages/project-setup/trust-text.ts";
 import { PROGRAMS } from "../../../agents/agent-programs.ts";
 import type { Env } from "../../../core/config/variables.ts";
 import { isFolderLocked } from "../../../core/storage/data-folder/folder-lock.ts";
@@ -35,6 +37,7 @@ import {
   wouldIsolate,
 } from "./sandbox-switch.ts";
 import { withoutProject } from "./shell-environment.ts";
+import { isAnsweredYes } from "./terminal-question.ts";
 
 const REQUEST_MS = 60_000;
 const PROGRESS_MS = 1_000;
@@ -76,17 +79,34 @@ async function openRepository(folder: string, dataDir: string, flag: SandboxSwit
   } else if (agents.every(({ runtime }) => runtime === "demo")) {
     print("Only demo agents were found. Set up an agent in the browser.");
   }
-  const page = `${url}/?repository=${(await register(`${url}/api/v1/repositories`, folder)).id}`;
+  const repository = await register(`${url}/api/v1/repositories`, folder);
+  const page = `${url}/?repository=${repository.id}`;
   // In WSL the browser runs on Windows, where the gateway cannot see its user.
   const isWsl = process.env["WSL_DISTRO_NAME"] || /microsoft/i.test(release());
   const link = isWsl ? `${page}&key=${await ownerKey(new Layout(dataDir))}` : page;
   print(`Open ${link}`);
   openBrowser(link, process.env);
-  const program = PROGRAMS.find(({ vendorCommand }) => agents.some(({ agentType, isDefault }) => isDefault && agentType === vendorCommand));
+  const agentType = agents.find(({ isDefault }) => isDefault)?.agentType;
   // In the user's own catalogue, the name can mean another program.
-  if (program === undefined || hasOwnCatalogue) return;
-  // A session tries again, so the command succeeds in any case.
-  await installProgram(`${url}/api/v1/agent-programs`, program.id).catch((error: unknown) => print(explain(error)));
+  const program = hasOwnCatalogue ? undefined : PROGRAMS.find(({ vendorCommand }) => vendorCommand === agentType);
+  // A session installs and asks again, so the command succeeds in any case.
+  const report = (error: unknown) => void print(explain(error));
+  const showProgress = program && (await startInstallation(`${url}/api/v1/agent-programs`, program.id).catch(report));
+  if (repository.isTrusted === false) await askForTrust(`${url}/api/v1/repositories/${repository.id}`, agentType).catch(report);
+  await showProgress?.().catch(report);
+}
+
+/** Shows the programs of a repository that an agent would run, and asks for consent in a terminal. */
+async function askForTrust(url: string, agentType: string | undefined): Promise<void> {
+  const { consent } = await request<SetupProposal>(`${url}/setup?${new URLSearchParams(agentType === undefined ? {} : { agentType })}`);
+  if (consent === undefined) return;
+  print(`\n${trustText(consent)}`);
+  const isYes = process.stdin.isTTY && process.stdout.isTTY && (await isAnsweredYes("Accept? You can also answer in the browser."));
+  // No leaves an acceptance in the browser as it is.
+  const { isTrusted } = await request<Repository>(url, isYes ? withJson("PATCH", consent.acceptance) : {});
+  print(
+    isTrusted ? "The repository is trusted." : "The agent works without these files. To accept them later: diminuendo repositories trust .",
+  );
 }
 
 /** Reports why a running gateway cannot work, for example because an update has replaced its files. */
@@ -108,13 +128,17 @@ async function checkNamedSettings(url: string): Promise<void> {
   }
 }
 
-/** Installs a program unless the gateway has it, while the user writes the first prompt. */
-async function installProgram(url: string, programId: string): Promise<void> {
+/** Starts to install a program, and returns the function that shows the progress until the end; undefined if the gateway has it. */
+async function startInstallation(url: string, programId: string): Promise<(() => Promise<void>) | undefined> {
   const read = async () => (await listAll<AgentProgram>(url)).find(({ id }) => id === programId);
   const program = await read();
-  if (program === undefined || program.usesOwnCommand !== false || program.installedVersion !== undefined) return;
-  const init = { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify({ version: program.version }) };
-  let installation: ProgramInstallation | undefined = await request<ProgramInstallation>(`${url}/${programId}/install`, init);
+  if (program === undefined || program.usesOwnCommand !== false || program.installedVersion !== undefined) return undefined;
+  const started = await request<ProgramInstallation>(`${url}/${programId}/install`, withJson("POST", { version: program.version }));
+  return () => followInstallation(started, read);
+}
+
+async function followInstallation(started: ProgramInstallation, read: () => Promise<AgentProgram | undefined>): Promise<void> {
+  let installation: ProgramInstallation | undefined = started;
   print("The agent is installed once. After Ctrl-C, that continues in the background.");
   while (installation?.state === "running") {
     if (process.stdout.isTTY) process.stdout.write(`${installation.message.slice(0, (process.stdout.columns || 80) - 1)}\r`);
@@ -165,8 +189,8 @@ function sandboxStates(agents: readonly Agent[]): AgentSandbox[] {
 
 async function register(url: string, location: string): Promise<Repository> {
   try {
-    const body = JSON.stringify({ kind: "folder", location });
-    return await request<Repository>(url, { method: "POST", headers: { "content-type": "application/json" }, body });
+    // Running the command in a folder is no consent to its programs.
+    return await request<Repository>(url, withJson("POST", { kind: "folder", location, isTrusted: false }));
   } catch (error) {
     const known = (await listAll<Repository>(url).catch(() => [])).find((repository) => repository.location === location);
     if (known === undefined) throw error;
@@ -178,6 +202,10 @@ async function listAll<Item>(url: string, cursor?: string): Promise<Item[]> {
   const query = cursor === undefined ? "" : `?${new URLSearchParams({ cursor })}`;
   const { items, nextCursor } = await request<{ items: Item[]; nextCursor?: string | null }>(url + query);
   return nextCursor ? [...items, ...(await listAll<Item>(url, nextCursor))] : items;
+}
+
+function withJson(method: string, body: unknown): RequestInit {
+  return { method, headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
 }
 
 async function send(url: string, init?: RequestInit): Promise<Response> {
