@@ -67,6 +67,7 @@ export function SetupDialog({ repository, onDone, onClose }: SetupDialogProps): 
   const proposal = value?.body;
   return (
     <Dialog title={`Set-up of ${repository.name}`} class="large repository-setup" isForm onClose={onClose}>
+      <TrustSetting repositoryId={repository.id} />
       <SetupForm key={shown?.hash} repository={repository} proposal={shown} onDone={onDone}>
         <p class="soft">
           New sessions use these saved settings. {problem?.message}
@@ -78,7 +79,6 @@ export function SetupDialog({ repository, onDone, onClose }: SetupDialogProps): 
           </Button>
         )}
       </SetupForm>
-      <TrustSetting repositoryId={repository.id} />
     </Dialog>
   );
 }

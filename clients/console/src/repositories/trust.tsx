@@ -75,7 +75,7 @@ export function TrustSetting({ repositoryId }: { repositoryId: string }): JSX.El
       {request !== undefined && <Programs request={request} />}
       {!isTrusted && <p class="soft">{scopeText({ isTrusted: true })}</p>}
       <div class="list-actions">
-        {!isTrusted && <TrustButton label="Accept" repositoryId={repositoryId} body={{ isTrusted: true }} />}
+        {!isTrusted && <TrustButton label="Accept and trust" repositoryId={repositoryId} body={{ isTrusted: true }} />}
         {(isTrusted || repository.acceptedVersions !== undefined) && (
           <TrustButton label="Withdraw trust" repositoryId={repositoryId} body={{ isTrusted: false }} />
         )}

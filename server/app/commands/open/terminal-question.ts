@@ -7,7 +7,12 @@ export async function isAnsweredYes(question: string): Promise<boolean> {
   const close = () => input.close();
   process.once("SIGINT", close);
   process.stdout.write(`${question} [y/N] `);
-  const answer = await new Promise<string | undefined>((resolve) => input.once("line", resolve).once("close", resolve).on("error", close));
+  const answer = await new Promise<string | undefined>((resolve) => {
+    input
+      .once("line", resolve)
+      .once("close", () => resolve(undefined))
+      .on("error", close);
+  });
   process.off("SIGINT", close);
   close();
   if (answer === undefined) process.stdout.write("\n");
