@@ -201,6 +201,11 @@ export class Checkpoints {
     );
   }
 
+  /** Runs work in the sandbox of git while no checkpoint is taken, which could see it half done. See `GitSandboxes.reuse`. */
+  between<Result>(tenantId: string, record: SessionRecord, work: (place: GitPlace) => Promise<Result>): Promise<Result> {
+    return this.#work.run(record.id, () => this.#options.sandboxes.reuse(tenantId, record, work));
+  }
+
   /** Copies the first checkpoint of a fork to the store of its original, which has its history. Appends no event. @throws GitError */
   copyFromFork(tenantId: string, original: SessionRecord, forkId: string, { id, head }: Pick<Checkpoint, "id" | "head">): Promise<void> {
     const { layout, files } = this.#options.storage;

@@ -6,8 +6,8 @@ import { AgentError, type AgentEvent } from "../../../agents/runtime/agent-runti
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { reportedFiles } from "../../../files/workspace/versions/newest-versions.ts";
 import type { LaunchSettingsSource, StartingSession } from "../../../sessions/agent/launch-settings.ts";
+import type { Checkpoints } from "../../../sessions/git/checkpoints.ts";
 import { GitError } from "../../../sessions/git/git.ts";
-import type { GitSandboxes } from "../../../sessions/git/git-sandboxes.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { findAgentFiles } from "../clones/agent-files.ts";
 import { nullIfGitFails } from "../failures.ts";
@@ -26,7 +26,7 @@ import { withheldPatterns } from "./withheld-files.ts";
 export interface RepositoryTrustOptions extends Pick<ModuleContext, "storage"> {
   readonly store: Pick<RepositoryStore, "read">;
   readonly remotes: Pick<Remotes, "of">;
-  readonly sandboxes: Pick<GitSandboxes, "reuse">;
+  readonly checkpoints: Pick<Checkpoints, "between">;
   readonly catalogues: Catalogues;
 }
 
@@ -120,7 +120,7 @@ export class RepositoryTrust {
   }
 
   async #review({ tenantId, session, signal }: StartingSession, standing: Standing): Promise<Review> {
-    const { storage, sandboxes } = this.#options;
+    const { storage, checkpoints } = this.#options;
     const { source, repository, remote, consent } = standing;
     const entries = isRestricted(standing) ? standing.entries : [];
     const acceptedVersions = (consent !== "denied" && repository?.acceptedVersions) || [];
@@ -132,7 +132,7 @@ export class RepositoryTrust {
       reportedFiles(storage, session.id),
     ]);
     const folder = remote === null ? undefined : { path: remote.location, files, isTrusted };
-    return sandboxes.reuse(tenantId, session, (place) =>
+    return checkpoints.between(tenantId, session, (place) =>
       reviewWorkspace(place, { entries, base, pullRequest, folder, edited: new Set(edited) }, signal),
     );
   }
