@@ -4515,7 +4515,7 @@ export interface McpConnectionsOperations<Call> {
   /**
    * Starts the caller's sign-in at an MCP server, in place of an unfinished one. An existing connection stays until the sign-in is
    * complete. Fails with `NOT_FOUND` unless the server has `oauth`, and with `CONFLICT` if its authorization server cannot be used,
-   * does not announce PKCE with `S256`, or is not the server's `issuer`.
+   * does not support PKCE with `S256`, or is not the server's `issuer`.
    */
   readonly authorize: (input: McpConnectionsAuthorizeInput, call: Call) => Promise<McpConnectionsAuthorizeResult>;
 

@@ -42,7 +42,10 @@ test.each([[undefined], [[]], [["plain"]]])("no client registers at an issuer wh
 });
 
 test("an entered client uses PKCE at an issuer that lists no methods, and is rejected by one that lists only others", async () => {
-  const [silent, plain] = [await stage({ code_challenge_methods_supported: undefined }), await stage({ code_challenge_methods_supported: ["plain"] })];
+  const [silent, plain] = [
+    await stage({ code_challenge_methods_supported: undefined }),
+    await stage({ code_challenge_methods_supported: ["plain"] }),
+  ];
   expect(JSON.stringify(await silent.clientWith({ clientId: "entered" }).begin(silent.origin))).toContain("code_challenge_method=S256");
   await expect(plain.clientWith({ clientId: "entered" }).begin(plain.origin)).rejects.toThrow("does not announce PKCE");
 });

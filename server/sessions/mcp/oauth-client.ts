@@ -139,7 +139,9 @@ export class OAuthClient {
     // Some providers without self-registration support PKCE but list no methods. An administrator who enters a client vouches for them.
     const methods = metadata.code_challenge_methods_supported ?? (oauth.clientId === undefined ? [] : ["S256"]);
     if (!methods.includes("S256")) {
-      throw new Error("Its authorization server does not announce PKCE with S256, which MCP requires. Ask its provider to announce it, or enter a client.");
+      throw new Error(
+        "Its authorization server does not announce PKCE with S256, which MCP requires. Ask its provider to announce it, or enter a client.",
+      );
     }
     // The library drops this field from the metadata of OpenID Connect.
     const { revocation_endpoint } = (await lastResponse.json()) as { revocation_endpoint?: unknown };

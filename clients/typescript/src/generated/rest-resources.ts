@@ -4795,7 +4795,7 @@ export class McpConnectionsRest {
   /**
    * Starts the caller's sign-in at an MCP server, in place of an unfinished one. An existing connection stays until the sign-in is
    * complete. Fails with `NOT_FOUND` unless the server has `oauth`, and with `CONFLICT` if its authorization server cannot be used,
-   * does not announce PKCE with `S256`, or is not the server's `issuer`.
+   * does not support PKCE with `S256`, or is not the server's `issuer`.
    *
    * Requires `session:create`. `POST /api/v1/me/mcp-connections/{name}/authorize`.
    */

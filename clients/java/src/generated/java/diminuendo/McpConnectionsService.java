@@ -39,7 +39,7 @@ public final class McpConnectionsService {
   /**
    * Starts the caller's sign-in at an MCP server, in place of an unfinished one. An existing connection stays until the sign-in is
    * complete. Fails with {@code NOT_FOUND} unless the server has {@code oauth}, and with {@code CONFLICT} if its authorization server cannot be used,
-   * does not announce PKCE with {@code S256}, or is not the server's {@code issuer}.
+   * does not support PKCE with {@code S256}, or is not the server's {@code issuer}.
    * <p><code>POST /api/v1/me/mcp-connections/{name}/authorize</code>. Requires {@code session:create}.
    */
   public McpAuthorization authorize(String name, CallOption... options) {
