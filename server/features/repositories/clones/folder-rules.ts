@@ -6,10 +6,10 @@ import { prependExclusions } from "../../../files/workspace/git-exclusions.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside } from "../../../files/workspace/workspace-path.ts";
 import { nullIfGitFails } from "../failures.ts";
+import { type Folder, hasConsent } from "../folders/consent.ts";
+import { settingsOf, unacceptedHooks } from "../folders/folder-programs.ts";
 import { folderHooksPath, type Setting, settingPath, userGit, workingPath } from "../folders/user-git.ts";
 import { readConfig, textOrNull } from "../git-commands.ts";
-import { hasConsent } from "../trust/consent.ts";
-import { type Folder, settingsOf, unacceptedHooks } from "../trust/folder-programs.ts";
 import { addSections, CONVENTIONS, writeConventions } from "./clone-config.ts";
 import { type ConventionsTarget, copyHooks } from "./folder-hooks.ts";
 

@@ -8,11 +8,11 @@ import { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.
 import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
+import { expectAccepted } from "../folders/folder-programs.ts";
 import { type Author, folderAuthor } from "../folders/user-git.ts";
 import type { BranchNames } from "../remotes/branch-names.ts";
 import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
-import { expectAccepted } from "../trust/folder-programs.ts";
 import { CommitDelivery } from "./commit-delivery.ts";
 import { Committer } from "./committer.ts";
 import type { GitConventions } from "./git-conventions.ts";

@@ -2,8 +2,8 @@ import { resolve } from "node:path";
 import { startTimeout } from "../../../../packages/async/timeout.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { configVariables, type Git, GitError, NO_HOOKS } from "../../../sessions/git/git.ts";
-import { hasConsent } from "../trust/consent.ts";
-import { type Folder, HOW_TO_ACCEPT, settingsOf } from "../trust/folder-programs.ts";
+import { type Folder, hasConsent } from "./consent.ts";
+import { HOW_TO_ACCEPT, settingsOf } from "./folder-programs.ts";
 import { folderSettings, type Setting, settingValue } from "./user-git.ts";
 import { gitWithUserLogins } from "./user-logins.ts";
 

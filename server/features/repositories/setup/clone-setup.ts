@@ -3,7 +3,8 @@ import { join, resolve } from "node:path";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside } from "../../../files/workspace/workspace-path.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
-import { readFiles, withLocalFiles } from "./repository-files.ts";
+import { readFiles } from "../folders/read-files.ts";
+import { withLocalFiles } from "./repository-files.ts";
 import { type FileSetup, isUnreviewed, parseSetup, type SavedSetup, SETUP_FILES, setupOf, TOOL_FILES } from "./setup-file.ts";
 
 /**

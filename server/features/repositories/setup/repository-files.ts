@@ -3,14 +3,13 @@ import { join } from "node:path";
 import { detectSetup, isManifest, isProjectFile } from "../../../../packages/project-setup/detect-setup.ts";
 import { encodingOf } from "../../../../packages/text-files/decode-text.ts";
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
-import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
-import { readInside } from "../../../files/workspace/workspace-path.ts";
 import { Git } from "../../../sessions/git/git.ts";
 import { readObjects } from "../../../sessions/git/read-objects.ts";
 import { folderGit } from "../folders/folder-git.ts";
+import { type FileContents, MAX_FILE_BYTES, readFiles } from "../folders/read-files.ts";
 import type { Remote } from "../remotes/remote.ts";
 import { committedTree, listRecords, workingPaths } from "../remotes/remote-paths.ts";
-import { type FileContents, MAX_FILE_BYTES, parseSetup, SETUP_FILES } from "./setup-file.ts";
+import { parseSetup, SETUP_FILES } from "./setup-file.ts";
 import { type Findings, isLocalFile } from "./setup-proposal.ts";
 
 /** Maximum number of project files that count, and of the manifests among them that are read. Those of outer folders come first. */
@@ -65,16 +64,6 @@ export async function examine(remote: Remote, ref?: string): Promise<Findings> {
 export async function withLocalFiles(files: FileContents, folder: string | null): Promise<FileContents> {
   const missing = SETUP_FILES.filter((path) => !files.has(path));
   return folder === null ? files : new Map([...files, ...(await readFiles(folder, missing))]);
-}
-
-/** Reads those of some files that a folder has. A link is not read, because it could lead to a secret. */
-export async function readFiles(folder: string, paths: readonly string[]): Promise<FileContents> {
-  const contents = new Map<string, Buffer | null>();
-  for (const path of paths) {
-    const facts = await statWorkspaceEntry(folder, path).catch(() => null);
-    if (facts !== null) contents.set(path, facts.isFile() ? await readInside(folder, path, MAX_FILE_BYTES).catch(() => null) : null);
-  }
-  return contents;
 }
 
 async function committedFiles(remote: Remote, ref: string | undefined): Promise<Files> {

@@ -8,6 +8,7 @@ import { fieldOffsets, lineAndColumn, syntaxErrorOffset } from "../../../../pack
 import { blankComments } from "../../../../packages/text-files/json-with-comments.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 import { isBranchPattern } from "../../../sessions/git/session-branch.ts";
+import { type FileContents, MAX_FILE_BYTES } from "../folders/read-files.ts";
 import type { RepositoryFields } from "../remotes/repository-store.ts";
 import { fromConductor, fromPaseo, patternsIn, type ToolSetup } from "./other-tools.ts";
 
@@ -18,16 +19,11 @@ const INCLUDE_FILE = ".worktreeinclude";
 export const TOOL_FILES: readonly string[] = [...CONDUCTOR_FILES, "conductor.json", "paseo.json"];
 /** The files with a set-up, in the order of precedence. */
 export const SETUP_FILES: readonly string[] = [OWN_FILE, ...TOOL_FILES, INCLUDE_FILE];
-/** Maximum size of a file that is read. */
-export const MAX_FILE_BYTES = 64 * 1024;
 
 const COMMANDS = ["setupCommand", "runCommand", "testCommand"] as const;
 const FIELDS = ["setupCommand", "copyFiles", "runCommand", "testCommand", "testPaths", "testTimeLimitMs", "branchPattern"] as const;
 /** Maximum number of unused fields that are named. */
 const MAX_NAMED = 20;
-
-/** Contents of files by path; null for a link, or a file that is too large. */
-export type FileContents = ReadonlyMap<string, Buffer | null>;
 
 /** The set-up that the files of a repository describe. */
 export interface FileSetup {

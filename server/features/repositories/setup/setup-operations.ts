@@ -1,5 +1,5 @@
 import type * as rest from "../../../../generated/gateway/operations.ts";
-import type { RepositoryFile } from "../../../../generated/gateway/types.ts";
+import type { RepositoryFile, TrustRequest } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Call } from "../../../core/request/call.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
@@ -7,9 +7,9 @@ import { found, retryOnConflict } from "../../../core/request/resource.ts";
 import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
+import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import { type RepositoryStore, withReview } from "../remotes/repository-store.ts";
-import type { RepositoryTrust } from "../trust/repository-trust.ts";
 import { examine, workingFolderOf } from "./repository-files.ts";
 import { hashOf, isUnreviewed, OWN_FILE, setupOf } from "./setup-file.ts";
 import { proposeSetup } from "./setup-proposal.ts";
@@ -17,7 +17,8 @@ import { proposeSetup } from "./setup-proposal.ts";
 export interface SetupOperationsOptions extends Pick<ModuleContext, "config"> {
   readonly store: Pick<RepositoryStore, "read" | "update">;
   readonly remotes: Pick<Remotes, "of" | "checked">;
-  readonly trust: Pick<RepositoryTrust, "requestFor">;
+  /** See `RepositoryTrust`. */
+  readonly trust: { requestFor(remote: Remote, ref: string | undefined, agentType: string | undefined): Promise<TrustRequest | null> };
   readonly mirrors: Pick<Mirrors, "refreshBriefly" | "expectPresent" | "catchUp">;
 }
 

@@ -5,12 +5,10 @@ import { homeFactsOf, KNOWN_HOMES, knownAgentOf } from "../../../agents/known-ag
 import { parseConfig } from "../../../agents/sandbox/keys/config-fields.ts";
 import { redactSecrets } from "../../../core/security/redact-secrets.ts";
 import { foldCase } from "../../../files/workspace/spellings.ts";
-import { readFiles } from "../setup/repository-files.ts";
+import type { Programs } from "../folders/folder-programs.ts";
+import { readFiles } from "../folders/read-files.ts";
 
 /* Recognizes the files of a repository by which agents start programs, skip questions or use another model. In doubt, a file does. */
-
-/** The reasons why a file needs consent, by its path. */
-export type Programs = ReadonlyMap<string, readonly string[]>;
 
 /** Entries of Cursor, which is no known agent. */
 const OTHER_ENTRIES = ["/.cursor/hooks.json", "/.cursor/mcp.json"];

@@ -9,15 +9,16 @@ import type { LaunchSettingsSource, StartingSession } from "../../../sessions/ag
 import type { Checkpoints } from "../../../sessions/git/checkpoints.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
-import { findAgentFiles } from "../clones/agent-files.ts";
 import { nullIfGitFails } from "../failures.ts";
+import { findAgentFiles } from "../folders/agent-files.ts";
+import { type Consent, consentFor } from "../folders/consent.ts";
+import { HOW_TO_ACCEPT, type Programs, withheldOfGit } from "../folders/folder-programs.ts";
+import { readFiles } from "../folders/read-files.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
 import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import type { RepositoryFields, RepositoryStore } from "../remotes/repository-store.ts";
-import { filesOf, filtered, readFiles } from "../setup/repository-files.ts";
-import { type Consent, consentFor } from "./consent.ts";
-import { gitNotices, withheldOfGit } from "./folder-programs.ts";
+import { filesOf, filtered } from "../setup/repository-files.ts";
 import { entriesOf, isAmong, programsIn, shownFiles } from "./program-files.ts";
 import { type Review, reviewWorkspace } from "./review-workspace.ts";
 import { emptyBase, readBase } from "./trusted-base.ts";
@@ -194,6 +195,15 @@ function noticesOf(sessionId: string, { source, repository, consent }: Standing,
     ...notices,
     { ...notice(`Programs of ${subject} were left out, because nobody has accepted it.`, description.join(" ")), ...request },
   ];
+}
+
+/** Returns a notice about the result of `withheldOfGit`, if there is anything in it. Pure. */
+export function gitNotices(repositoryId: string, programs: Programs): AgentEvent[] {
+  if (programs.size === 0) return [];
+  const title = "Git settings and hooks of the folder were left out, because nobody has accepted them.";
+  const description = `Not used: ${abbreviatedPaths([...programs.keys()])}. ${HOW_TO_ACCEPT}`;
+  const consent = { repositoryId, ...shownFiles(programs), commands: [], acceptance: { isTrusted: true } };
+  return [{ type: "agent.notice", severity: "warning", code: "LEFT_OUT", title, description, consent }];
 }
 
 function instructionsOf({ source, entries }: Standing, { pending, redirecting, commands }: LeftOut): string {

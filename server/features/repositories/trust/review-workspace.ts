@@ -1,8 +1,10 @@
 import { hash } from "node:crypto";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
-import { filtered, readFiles } from "../setup/repository-files.ts";
-import { ALL_ENTRIES, isAmong, isSettings, type Programs, programsIn, redirectsKey } from "./program-files.ts";
+import type { Programs } from "../folders/folder-programs.ts";
+import { readFiles } from "../folders/read-files.ts";
+import { filtered } from "../setup/repository-files.ts";
+import { ALL_ENTRIES, isAmong, isSettings, programsIn, redirectsKey } from "./program-files.ts";
 import type { TrustedBase } from "./trusted-base.ts";
 import { LINK_MODE, type Substitute, WithheldFiles } from "./withheld-files.ts";
 

@@ -1,10 +1,11 @@
 import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
 import { configVariables, Git, GitError, OUTSIDE } from "../../../../sessions/git/git.ts";
+import type { Folder } from "../../folders/consent.ts";
+import { settingsOf } from "../../folders/folder-programs.ts";
 import { withoutFolder } from "../../folders/folder-servers.ts";
 import { asUser, runScript, type Setting, settingValue } from "../../folders/user-git.ts";
 import { isSameRepository, serverLocation, withoutEnding } from "../../remotes/git-address.ts";
 import type { OwnLogin } from "../../remotes/remote.ts";
-import { type Folder, settingsOf } from "../../trust/folder-programs.ts";
 
 /** Time in which a program has to answer, in ms. */
 const ANSWER_MS = 15_000;

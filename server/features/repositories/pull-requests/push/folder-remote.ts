@@ -3,13 +3,13 @@ import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import type { BaseRemotes } from "../../../../sessions/changes/branch-bases.ts";
 import type { Git } from "../../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../../sessions/session-record.ts";
+import { type Folder, hasConsent } from "../../folders/consent.ts";
+import { expectAccepted } from "../../folders/folder-programs.ts";
 import { folderServers, gitForServers, reachesServers, transportVariables } from "../../folders/folder-servers.ts";
 import { folderSettings } from "../../folders/user-git.ts";
 import { gitWithUserLogins } from "../../folders/user-logins.ts";
 import { addressOf } from "../../remotes/git-address.ts";
 import type { Remote } from "../../remotes/remote.ts";
-import { hasConsent } from "../../trust/consent.ts";
-import { expectAccepted, type Folder } from "../../trust/folder-programs.ts";
 import { webAddress } from "../hosts/own-login.ts";
 import type { PushRemote } from "./remote-branches.ts";
 

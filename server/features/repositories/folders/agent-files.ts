@@ -5,8 +5,8 @@ import { excludeFiles } from "../../../files/workspace/git-exclusions.ts";
 import { PERMISSIONS, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside } from "../../../files/workspace/workspace-path.ts";
 import { splitRecords } from "../../../sessions/git/git.ts";
-import { folderGit } from "../folders/folder-git.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
+import { folderGit } from "./folder-git.ts";
 
 /** Folders of a project in which agents find their set-up. */
 const FOLDERS = [".claude", ".codex", ".agents", ".gemini", ".opencode"];

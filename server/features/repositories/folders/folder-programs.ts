@@ -1,23 +1,20 @@
 import { readdir, readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join, relative, resolve } from "node:path";
-import type { AgentEvent } from "../../../agents/runtime/agent-runtime.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { redactSecrets } from "../../../core/security/redact-secrets.ts";
 import { nullIfGitFails } from "../failures.ts";
-import { folderSettings, type Setting, settingValue, userGit } from "../folders/user-git.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
-import type { Remote } from "../remotes/remote.ts";
-import { readFiles } from "../setup/repository-files.ts";
-import { hasConsent } from "./consent.ts";
+import { type Folder, hasConsent } from "./consent.ts";
 import { isPassive } from "./passive-settings.ts";
-import { type Programs, shownFiles } from "./program-files.ts";
+import { readFiles } from "./read-files.ts";
+import { folderSettings, type Setting, settingValue, userGit } from "./user-git.ts";
 
 /* Finds the settings and hooks in the `.git` of a folder that stay unused without consent. The user's global settings always apply. */
 
-/** A user's folder, with the facts that decide on consent. */
-export type Folder = Pick<Remote, "location" | "isOwn" | "isTrusted">;
+/** The reasons why a file needs consent, by its path. */
+export type Programs = ReadonlyMap<string, readonly string[]>;
 
 /** The settings that the user's git has in a folder. */
 export interface FolderSettings {
@@ -65,7 +62,7 @@ export async function unacceptedHooks(folder: Folder, { usable: settings }: Fold
 }
 
 /** Returns the files of a repository's `.git` that wait for consent. There are none if git cannot read them. */
-export async function withheldOfGit(remote: Remote | null): Promise<Programs> {
+export async function withheldOfGit(remote: (Folder & { readonly kind: string }) | null): Promise<Programs> {
   if (remote?.kind !== "folder" || (await hasConsent(remote))) return new Map();
   const settings = await settingsOf(remote).catch(nullIfGitFails);
   // A team's server never copies hooks.
@@ -81,15 +78,6 @@ export async function withheldOfGit(remote: Remote | null): Promise<Programs> {
 function shownSetting({ key, value }: Setting): string {
   const line = `${key} = ${value}`;
   return DATA_KEY.test(key) && !line.includes("::") ? redactSecrets(line) : line.replace(/(?<=password=)[\w-]+/g, "[redacted]");
-}
-
-/** Returns a notice about the result of `withheldOfGit`, if there is anything in it. Pure. */
-export function gitNotices(repositoryId: string, programs: Programs): AgentEvent[] {
-  if (programs.size === 0) return [];
-  const title = "Git settings and hooks of the folder were left out, because nobody has accepted them.";
-  const description = `Not used: ${abbreviatedPaths([...programs.keys()])}. ${HOW_TO_ACCEPT}`;
-  const consent = { repositoryId, ...shownFiles(programs), commands: [], acceptance: { isTrusted: true } };
-  return [{ type: "agent.notice", severity: "warning", code: "LEFT_OUT", title, description, consent }];
 }
 
 /** Returns the message for an action that needs some settings or hooks. The remedy comes first, because it may be truncated. Pure. */

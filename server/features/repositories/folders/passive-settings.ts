@@ -1,6 +1,6 @@
 import { isAbsolute, resolve } from "node:path";
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
-import { type Setting, workingPath } from "../folders/user-git.ts";
+import { type Setting, workingPath } from "./user-git.ts";
 
 /* Recognizes the settings of git that neither start a program nor redirect a login. In doubt, a setting does. */
 

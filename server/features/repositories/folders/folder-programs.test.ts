@@ -7,13 +7,14 @@ import { copyConventions, copyHooksPath, copyIgnoreRules } from "../clones/folde
 import { remoteOf } from "../clones/testing/clone-records.ts";
 import { startClones } from "../clones/testing/test-clones.ts";
 import { sh } from "../deliveries/testing/test-review.ts";
-import { checkRepositoryFolder } from "../folders/folder-check.ts";
-import { listUncommitted } from "../folders/folder-git.ts";
-import { folderServers, listServer } from "../folders/folder-servers.ts";
 import { readToken, webAddress } from "../pull-requests/hosts/own-login.ts";
 import { folderRemote } from "../pull-requests/push/folder-remote.ts";
 import { pushBranch } from "../pull-requests/push/remote-branches.ts";
-import { gitNotices, withheldOfGit } from "./folder-programs.ts";
+import { gitNotices } from "../trust/repository-trust.ts";
+import { checkRepositoryFolder } from "./folder-check.ts";
+import { listUncommitted } from "./folder-git.ts";
+import { withheldOfGit } from "./folder-programs.ts";
+import { folderServers, listServer } from "./folder-servers.ts";
 import { isPassive } from "./passive-settings.ts";
 
 const { signal } = new AbortController();
