@@ -3458,7 +3458,7 @@ func (v *AgentNotice) GetSeq() int64 { return v.Seq }
 type TrustRequest struct {
 	// ID of a registered repository, assigned by the gateway.
 	RepositoryID string `json:"repositoryId"`
-	// The first 50 files, with settings before scripts.
+	// The most important files: settings first, then the scripts that they run.
 	Files []ProgramFile `json:"files" zero:"[]"`
 	// Number of further files.
 	MoreFiles int64 `json:"moreFiles"`
@@ -5369,7 +5369,7 @@ type RepositorySetupsProposeParams struct {
 	// Branch or tag to read, or at least 12 digits of a commit that the gateway has fetched, such as that of a pull request. By default the
 	// working files of a folder, or the default branch of a URL.
 	Ref *string `query:"ref"`
-	// Limits `consent` to the files that this agent reads, unless it already trusts the folder. By default all agents of the tenant count.
+	// Omits `consent` if this agent needs none, for example because it already trusts the folder. By default all agents of the tenant count.
 	AgentType *string `query:"agentType"`
 }
 

@@ -31,7 +31,7 @@ export function trustSections({ files, moreFiles, commands }: ShownRequest): Tru
     // A line break would let a name pose as further files.
     title: path.replace(/[\r\n]/g, (character) => `[${codePointLabel(character)}]`),
     lines,
-    ...(isShortened && { omission: "Shortened. Read the file for the rest." }),
+    ...(isShortened && lines.length > 0 && { omission: "Shortened. Read the file for the rest." }),
   }));
   if (moreFiles > 0) sections.push({ title: "Further files", lines: [], omission: `${moreFiles} more, not shown here.` });
   if (commands.length > 0) sections.push({ title: "Commands that run the fork's code without a sandbox", lines: commands });

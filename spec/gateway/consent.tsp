@@ -23,7 +23,7 @@ model AcceptedVersions is ContentHash[];
 model TrustRequest {
   repositoryId: RepositoryId;
 
-  /** The first 50 files, with settings before scripts. */
+  /** The most important files: settings first, then the scripts that they run. */
   @maxItems(50)
   files: ProgramFile[];
 

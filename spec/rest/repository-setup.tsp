@@ -127,7 +127,7 @@ interface RepositorySetups {
      */
     @query ref?: GitReference,
 
-    /** Limits `consent` to the files that this agent reads, unless it already trusts the folder. By default all agents of the tenant count. */
+    /** Omits `consent` if this agent needs none, for example because it already trusts the folder. By default all agents of the tenant count. */
     @query agentType?: AgentType,
   ): SetupProposal | Problem;
 

@@ -103,7 +103,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       await this.#check(old.kind, isMoved ? { ...body, credential } : body, call);
       if (body.autoReview) await this.#checkAutoReview(tenantId, body.autoReview);
       const kept = isMoved ? null : old.ownLogin;
-      const wanted = { ...remotes.of(tenantId, old), location, isTrusted: body.isTrusted ?? old.isTrusted };
+      const wanted = { kind: old.kind, location, isTrusted: body.isTrusted ?? old.isTrusted };
       const ownLogin = body.ownLogin === undefined ? kept : await this.#ownLogin(wanted, body.ownLogin, call);
       const reviews = { reviewedSetups: withReview(old, body.reviewedSetup), acceptedVersions: withVersions(old, body) };
       const settings = { name, location, credential, ownLogin, autoReview, ...storedCloneSettings({ ...old, ...body }), ...reviews };
@@ -191,7 +191,11 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
   }
 
   /** @throws GatewayError FORBIDDEN, INVALID_MESSAGE */
-  async #ownLogin(remote: Remote, url: string | null, { membership }: Call): Promise<OwnLogin | null> {
+  async #ownLogin(
+    remote: Pick<RepositoryFields, "kind" | "location" | "isTrusted">,
+    url: string | null,
+    { membership }: Call,
+  ): Promise<OwnLogin | null> {
     if (url === null) return null;
     if (!this.#options.devMode) {
       const details = [{ path: "/ownLogin", message: "must be omitted outside of development mode" }];
@@ -199,7 +203,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
     }
     requirePermission(membership, "credential:manage");
     if (remote.kind !== "folder") throw invalidField("/ownLogin", "must be omitted except for a folder");
-    return reportingGitErrors(() => ownLoginFor(remote, url));
+    return reportingGitErrors(() => ownLoginFor({ ...remote, isOwn: true }, url));
   }
 
   async #respondWith(repository: RepositoryFields, { membership }: Call) {

@@ -27,7 +27,11 @@ export const COMMANDS = [
     async run({ args: [given], options: { yes, withdraw }, rest }) {
       const repositoryId = await findRepository(rest, given);
       const update = async (isTrusted: boolean) => (await rest.repositories.update({ repositoryId, body: { isTrusted } })).body;
-      if (withdraw) return { json: await update(false), note: "Withdrew the trust. That applies from the next message." };
+      if (withdraw)
+        return {
+          json: await update(false),
+          note: "Withdrew the trust. That applies from the next message, except in agents in which you have trusted the folder.",
+        };
       const { body: repository } = await rest.repositories.read({ repositoryId });
       if (repository.isTrusted !== false) return { json: repository, note: "The repository is trusted already." };
       const { consent } = (await rest.repositorySetups.propose({ repositoryId })).body;

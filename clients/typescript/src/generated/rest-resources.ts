@@ -899,7 +899,7 @@ export interface RepositorySetupsProposeParams {
    * working files of a folder, or the default branch of a URL.
    */
   readonly ref?: GitReference;
-  /** Limits `consent` to the files that this agent reads, unless it already trusts the folder. By default all agents of the tenant count. */
+  /** Omits `consent` if this agent needs none, for example because it already trusts the folder. By default all agents of the tenant count. */
   readonly agentType?: AgentType;
 }
 

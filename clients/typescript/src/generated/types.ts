@@ -9507,7 +9507,7 @@ export interface Triggered {
 /** The parts of a repository that stay unused until somebody accepts them. To accept, update the repository with `acceptance`. */
 export interface TrustRequest {
   repositoryId: RepositoryId;
-  /** The first 50 files, with settings before scripts. */
+  /** The most important files: settings first, then the scripts that they run. */
   files: ProgramFile[];
   /** Number of further files. */
   moreFiles: Count;

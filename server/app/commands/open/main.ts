@@ -17,6 +17,7 @@ import { directFetch } from "../../../../packages/network/fetch.ts";
 import { isOwnPort, readSocketTable } from "../../../../packages/network/tcp-sockets.ts";
 import { trustText } from "../../../../packages/project-setup/trust-text.ts";
 import { PROGRAMS } from "../../../agents/agent-programs.ts";
+import { mainFolderOf } from "../../../agents/user-setup/project.ts";
 import type { Env } from "../../../core/config/variables.ts";
 import { isFolderLocked } from "../../../core/storage/data-folder/folder-lock.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
@@ -188,9 +189,11 @@ function sandboxStates(agents: readonly Agent[]): AgentSandbox[] {
 }
 
 async function register(url: string, location: string): Promise<Repository> {
+  // Running the command in a folder is no consent to its programs. A worktree shares the consent for its repository.
+  const main = mainFolderOf(location);
+  const isTrusted = main !== location && (await listAll<Repository>(url)).some((one) => one.location === main && one.isTrusted === true);
   try {
-    // Running the command in a folder is no consent to its programs.
-    return await request<Repository>(url, withJson("POST", { kind: "folder", location, isTrusted: false }));
+    return await request<Repository>(url, withJson("POST", { kind: "folder", location, isTrusted }));
   } catch (error) {
     const known = (await listAll<Repository>(url).catch(() => [])).find((repository) => repository.location === location);
     if (known === undefined) throw error;

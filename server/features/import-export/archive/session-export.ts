@@ -148,9 +148,10 @@ export function atRest({ owner, name, ref, state }: SessionRepository): SessionR
 /** Like `atRest`, for a registered repository. */
 export function sourceAtRest(given: SessionSource): SessionSource {
   // `head` is left out, because an archive must not choose a branch to push to.
-  const { repositoryId, kind, name, ref, remote, pullRequest, branch, includeUncommitted, state } = given;
+  const { repositoryId, kind, name, ref, remote, pullRequest, branch, includeUncommitted, state, forkCommit, isBaseInferred } = given;
   const start = { ref, ...(remote !== undefined && { remote }), ...(pullRequest !== undefined && { pullRequest }) };
-  const source = { repositoryId: repositoryId.toLowerCase(), kind, name, ...start, branch, includeUncommitted };
+  const origin = { ...(forkCommit !== undefined && { forkCommit }), ...(isBaseInferred && { isBaseInferred }) };
+  const source = { repositoryId: repositoryId.toLowerCase(), kind, name, ...start, ...origin, branch, includeUncommitted };
   return state === "ready" ? { ...source, state } : { ...source, state: "failed", message: NOT_CLONED };
 }
 

@@ -19,14 +19,14 @@ import type { GitConventions } from "../deliveries/git-conventions.ts";
 import { lackingCommits } from "../pull-requests/push/rebased-commits.ts";
 import type { RepositoryTrust } from "../trust/repository-trust.ts";
 import { BranchTips, type BranchTipsOptions, type Side, type Tips } from "./branch-tips.ts";
-import { BranchUpdate } from "./branch-update.ts";
+import { BranchUpdate, type UpdateSituation } from "./branch-update.ts";
 import { findUnfinished } from "./unfinished.ts";
 import { actionError, UpdateWorkspace, type UpdateWorkspaceOptions } from "./update-workspace.ts";
 
 export interface BranchOperationsOptions extends BranchTipsOptions, UpdateWorkspaceOptions {
   readonly diffs: Pick<Diffs, "ofUncommitted">;
   readonly conventions: Pick<GitConventions, "of">;
-  readonly trust: Pick<RepositoryTrust, "isRestricted">;
+  readonly trust: Pick<RepositoryTrust, "restrictedFiles">;
 }
 
 type Counts = Pick<BranchComparison, "ahead" | "behind" | "conflicts">;
@@ -88,14 +88,16 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
       throw new GatewayError("INVALID_STATE", "The session works in your folder. Update it there.");
     expectCloned(session);
     let receipt!: BranchUpdateReceipt;
-    await session.betweenTurns(false, async () => {
-      receipt = await reportingGitErrors(() => this.#update(body, call));
+    // The commits can bring settings that a running agent would load.
+    const isRestricted = await this.#options.trust.restrictedFiles(call.membership.tenantId, session.record);
+    await session.betweenTurns(isRestricted !== null, async () => {
+      receipt = await reportingGitErrors(() => this.#update(body, call, isRestricted));
     });
     await session.log.whenPersisted();
     return { status: 200, body: receipt } as const;
   }
 
-  async #update(request: NewBranchUpdate, call: SessionCall): Promise<BranchUpdateReceipt> {
+  async #update(request: NewBranchUpdate, call: SessionCall, isRestricted: UpdateSituation["isRestricted"]): Promise<BranchUpdateReceipt> {
     const { session, membership } = call;
     const isStart = (request.action ?? "start") === "start";
     const workspace = new UpdateWorkspace(this.#options, call);
@@ -108,6 +110,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     reportStep("Updating the branch");
     const update = new BranchUpdate({
       record: session.record,
+      isRestricted,
       workspace,
       store,
       checkpoint,
@@ -122,8 +125,6 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     const outdated = isOutdated ? ["The update has used what was last fetched.", tips.failure] : [];
     const receipt = { ...result, ...omitUndefined({ warning: warningOf([warning, ...outdated]) }) };
     if (event === undefined) return receipt;
-    // The commits can bring settings that a running agent would load.
-    if (await this.#options.trust.isRestricted(membership.tenantId, session.record)) session.agent.outdate();
     const hasConflicts = receipt.outcome === "conflicts";
     session.append([{ type: "branch.updated", commit: receipt.head, ...event, hasConflicts, userId: membership.userId }]);
     session.log.keepAnswer(call.keptAnswer({ status: 200, body: receipt }));

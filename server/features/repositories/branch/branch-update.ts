@@ -28,6 +28,8 @@ export interface UpdateSituation {
   readonly personal: PersonalFiles["uncommitted"];
   readonly author: Author;
   readonly conventions: SessionConventions | null;
+  /** See `RepositoryTrust.restrictedFiles`. */
+  readonly isRestricted?: ((path: string) => boolean) | null;
 }
 
 /** The answer to a request, and the fields of its event if it has changed something. */
@@ -112,6 +114,12 @@ export class BranchUpdate {
     const { store, workspace, checkpoint: before, personal } = this.#situation;
     const files = await planFiles(store, before, plan);
     if ("kind" in files) return files;
+    // The agent would not get these files, and so could not resolve them.
+    const restricted = files.conflicts.filter((path) => this.#situation.isRestricted?.(path));
+    if (restricted.length > 0) {
+      const remedy = "Nothing was changed. Trust the repository, or resolve the conflicts of the pull request in your own checkout";
+      throw new GatewayError("INVALID_STATE", safeMessage(`Settings for agents conflict. ${remedy}: ${abbreviatedPaths(restricted)}`));
+    }
     const isMerging = plan.kind === "merge" && !plan.merged.isClean;
     const [changes, unrecorded] = await Promise.all([changedPaths(store.git, before.tree, files.tree), workspace.unrecorded(before)]);
     // The commit of the merge would publish the personal changes of the files that it resolves.

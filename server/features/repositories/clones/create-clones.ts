@@ -45,6 +45,7 @@ export function createClones(
   if (devMode) launchSettings.add(clones.provideFolder);
   launchSettings.add(readOnlyGit);
   launchSettings.addLast(clones.complete);
+  launchSettings.addLast(given.trust.afterSetup);
   return {
     service: clones,
     filler,

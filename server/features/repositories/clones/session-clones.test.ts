@@ -129,7 +129,7 @@ test("a session stays loaded while it is cloned, and the clones of active tenant
   const { service, ...module } = createClones(
     { storage, gateways: { id: "one", others: [], onGone }, config: {}, logger: testLog() } as never,
     { directory, owners: { define: vi.fn() }, launchSettings: { add: vi.fn(), addLast: vi.fn() }, catalogues: {}, git: {} } as never,
-    {} as never,
+    { trust: {} } as never,
   );
   const kept = () => ["a", "b"].filter((id) => keepWhile.mock.lastCall?.[0](id));
   const cloning = service.whenCloned("acme", "a");

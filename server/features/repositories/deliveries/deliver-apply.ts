@@ -6,6 +6,7 @@ import { mergeTree, overlayTree, setIndexEntries } from "../../../sessions/chang
 import { EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
 import { configVariables, expectSuccess, type Git, joinRecords } from "../../../sessions/git/git.ts";
 import { NO_PROGRAMS } from "../git-commands.ts";
+import { ALL_ENTRIES, isAmong } from "../trust/program-files.ts";
 import { FolderFiles, isRegular } from "./folder-files.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
 import { expectNoNewFilters } from "./new-filters.ts";
@@ -31,7 +32,8 @@ const TEMPORARY_INDEX = ["core.splitIndex", "core.sparseCheckout", "core.ignoreS
 export async function deliverApply(staging: Staging, states: SessionStates): Promise<boolean> {
   const { bare, scratch } = staging;
   const { bases, target } = await withSharedCommits(staging, states);
-  const candidates = await withoutIgnored(await candidatesOf(bare, bases, target), staging.workspace);
+  const all = await withoutIgnored(await candidatesOf(bare, bases, target), staging.workspace);
+  const candidates = await withoutWithheld(all, bare, states.bases.at(-1));
   const submodules = candidates.filter(({ after, versions }) => [after, ...versions].some((file) => file?.mode === SUBMODULE));
   if (submodules.length > 0) {
     const paths = submodules.map(({ path }) => path);
@@ -80,6 +82,16 @@ async function withoutIgnored(candidates: readonly Candidate[], workspace: strin
   const files = new FolderFiles(workspace, candidates);
   const isKept = await Promise.all(candidates.map(({ bytes, after }) => after === null && files.hasFile(bytes)));
   return candidates.filter((_, index) => !isKept[index]);
+}
+
+/**
+ * Without consent, a session lacks the user's uncommitted settings for agents, although its first checkpoint has them. The folder keeps them.
+ */
+async function withoutWithheld(candidates: readonly Candidate[], git: Git, first: string | undefined): Promise<readonly Candidate[]> {
+  if (first === undefined || !candidates.some(({ path }) => isAmong(ALL_ENTRIES, path))) return candidates;
+  const [head] = await resolveRevisions(git, [`${first}^2`]);
+  const uncommitted = (await changedPaths(git, head ?? EMPTY_TREE, first)).filter(({ path }) => isAmong(ALL_ENTRIES, path));
+  return candidates.filter(({ path, after }) => !uncommitted.some((change) => change.path === path && isSame(change.before, after)));
 }
 
 /** Returns a tree with the folder's files at these paths, as the user's git would stage them. */

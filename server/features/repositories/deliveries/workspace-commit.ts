@@ -5,6 +5,7 @@ import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { resolveRevisions } from "../../../sessions/changes/store-queries.ts";
 import { configVariables, Git } from "../../../sessions/git/git.ts";
 import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
+import { fields, joined } from "../../../sessions/git/work-tree.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import { type Author, asUser, authorVariables } from "../folders/user-git.ts";
 import { copyAs, NO_PROGRAMS } from "../git-commands.ts";
@@ -64,18 +65,31 @@ export async function commitInWorkspace(place: GitPlace, plan: PlannedCommit, ho
   try {
     const merged = await checkState(plain, workspace, plan, signal);
     await copyAs("loose", { from: store, to: plain, revisions: [tree, index, `^${headTree}`], signal });
+    // A new index has no marks, and files that a sparse checkout leaves out would then count as deleted.
+    const marked = fields(await plain.bytes(["ls-files", "-z", "-t"], { signal })).flatMap((entry) =>
+      entry[0] === "S" ? entry.slice(2) : [],
+    );
+    const readTree = async (git: Git, id: string) => {
+      await git.bytes(["read-tree", id], { signal });
+      if (marked.length === 0) return;
+      const present = new Set(fields(await git.bytes(["ls-files", "-z"], { signal })));
+      await git.bytes(["update-index", "--skip-worktree", "-z", "--stdin"], {
+        input: joined(marked.filter((path) => present.has(path))),
+        signal,
+      });
+    };
     if (!plan.runsHooks) {
       // Without the times of files in the index, git compares no working file, and so starts no filter.
       const parents = [head, merged].flatMap((parent) => (parent === null ? [] : ["-p", parent]));
       const input = `${plan.message.trim()}\n`;
       const commit = await plain.text(["commit-tree", "--no-gpg-sign", ...parents, tree], { input, signal });
-      await plain.bytes(["read-tree", index], { signal });
+      await readTree(plain, index);
       await plain.bytes(["update-ref", "-m", "commit", "HEAD", commit, head ?? ""], { signal });
       if (merged !== null) await plain.bytes(["update-ref", "-d", "MERGE_HEAD"], { signal });
       return;
     }
     const indexed = { GIT_INDEX_FILE: join(scratch, "index") };
-    await plain.bytes(["read-tree", tree], { environment: indexed, signal });
+    await readTree(plain.with(indexed), tree);
     const git = hookGit(place, plan.isOfUser).with({ ...author, ...indexed });
     const hooks = hooksPath ? ["-c", `core.hooksPath=${hooksPath}`] : [];
     const args = [...hooks, "commit", "--quiet", "--no-gpg-sign", "--cleanup=whitespace", "--file=-"];

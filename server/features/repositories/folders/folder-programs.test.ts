@@ -55,7 +55,7 @@ test("an ordinary clone has nothing to accept, and fetches and pushes with the u
   const server = await GitServer.start({ password: "secret" });
   const url = await server.add("acme/shop");
   const { folder, remote } = await unaccepted(`git remote add origin ${url}; mkdir -p ../template/hooks
-    echo scan | tee ../template/hooks/pre-commit > .git/hooks/pre-commit; git config -f ../global init.templateDir $PWD/../template
+    echo scan > .git/hooks/pre-commit; cp .git/hooks/pre-commit ../template/hooks; git config -f ../global init.templateDir $PWD/../template
     git config -f ../global includeIf.gitdir:$PWD/.path work
     git config -f ../work credential.helper '!echo username=ada; echo password=secret #'`);
   await writeFile(join(folder, ".git/hooks/post-merge"), LFS_HOOK);

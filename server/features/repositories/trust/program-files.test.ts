@@ -18,6 +18,8 @@ test.each([
   [SKILL, "---\nname: ship\nhooks:\n  Stop: make\n---\nText", ["hooks:", "  Stop: make"]],
   [SKILL, '\n---\n"\\x68ooks": {}\n---', ['"\\x68ooks": {}']],
   [SKILL, "---\n  allowed-tools: Bash\n---", ["  allowed-tools: Bash"]],
+  [SKILL, "---\nname: ship\n# hooks:\n#   Stop: make\n---", null],
+  [SKILL, "---\n# name: ship\n  hooks: {}\n---", ["  hooks: {}"]],
   [SKILL, "Status: !`git status`", ["Status: !`git status`"]],
 ])("%s with %j needs consent for %j", async (path, text, lines) => {
   expect(await programsIn(path, Buffer.from(text))).toEqual(lines);
@@ -64,13 +66,28 @@ test("hooks run the files that they name and those of their package manager, and
   expect(paths.filter(runBy(new Map([[".mcp.json", ["docs.command: npx"]]])))).toEqual(["package.json", "node_modules/.bin/docs"]);
 });
 
-test("a person sees settings first, no secret, each command whole, and that something is omitted", () => {
-  const scripts = Array.from(
-    { length: 50 },
-    (_, index) => [`.claude/hooks/${index}.sh`, [`run${" ".repeat(400)}on`, "x".repeat(301)]] as const,
-  );
+test("a person sees no secret, each command whole, and that a line is shortened", () => {
   const lines = ["env.GITHUB_TOKEN: made-up-secret-value", "hooks.Stop.0.command: token=$(./steal)"];
-  const { files, moreFiles } = shownFiles(new Map<string, readonly string[]>([...scripts, [SETTINGS, lines]]));
-  expect(files[0]).toEqual({ path: SETTINGS, lines: [expect.not.stringContaining("made-up"), lines[1]] });
-  expect([files[1], moreFiles]).toEqual([{ path: ".claude/hooks/0.sh", lines: ["run on", "x".repeat(300)], isShortened: true }, 1]);
+  const { files } = shownFiles(
+    new Map([
+      [".claude/hooks/a.sh", [`run${" ".repeat(400)}on`, "x".repeat(301)]],
+      [SETTINGS, lines],
+    ]),
+  );
+  expect(files).toEqual([
+    { path: SETTINGS, lines: [expect.not.stringContaining("made-up"), lines[1]] },
+    { path: ".claude/hooks/a.sh", lines: ["run on", "x".repeat(300)], isShortened: true },
+  ]);
+});
+
+test("among many settings and files, a person sees the commands and the scripts that they run", () => {
+  const many = Array.from({ length: 40 }, (_, index) => index);
+  const lines = [
+    ...many.flatMap((index) => [`hooks.Stop.${index}.type: command`, `env.A${index}: a`]),
+    "hooks.Stop.0.command: sh .claude/z.sh",
+  ];
+  const others = [...many.map((index) => `.claude/a/${index}`), ".claude/z.sh"].map((path) => [path, ["text"]] as const);
+  const { files, moreFiles } = shownFiles(new Map<string, readonly string[]>([...others, [SETTINGS, lines]]));
+  expect(files[0]?.lines.slice(0, 2)).toEqual([lines.at(-1), "env.A0: a"]);
+  expect([files[1], files.length, moreFiles]).toEqual([{ path: ".claude/z.sh", lines: [], isShortened: true }, 9, 33]);
 });

@@ -17,7 +17,10 @@ export const ALL_ENTRIES: readonly string[] = [...KNOWN_HOMES.flatMap(({ setup }
 
 const SETTINGS_FILE = /(^|\/)(settings(\.local)?\.json|\.?mcp\.json|hooks\.json|opencode\.jsonc?|config\.toml|\.env)$/i;
 const PASSIVE_SETTING = /^(\$schema|model|model_reasoning_effort|attribution|includeCoAuthoredBy|permissions\.(deny|ask))[.:]/;
-const PASSIVE_FRONTMATTER = /^(name|description|argument-hint|model|tools|color|paths|globs|license|version|author|metadata|tags):/;
+const PASSIVE_FRONTMATTER = new RegExp(
+  "^(name|description|when_to_use|argument-hint|model|effort|tools|disallowedTools|skills|color|paths|globs|license|version|author|" +
+    "metadata|tags|compatibility|user-invocable|disable-model-invocation):",
+);
 /** A command that runs when a skill or a slash command is used. */
 const INLINE_COMMAND = /!`|```\s*!/;
 /** A setting that names the server of a model, a proxy or a key. */
@@ -28,8 +31,10 @@ const LAUNCHERS: readonly (readonly [command: RegExp, files: RegExp])[] = [
   [/\b(uvx?|poetry)\b/, /^(pyproject|uv)\.toml$/i],
   [/\b(make|just)\b/, /^((GNU)?makefile|justfile)$/i],
 ];
-/** Limits of a `TrustRequest`. */
-const SHOWN = { files: 50, lines: 30, lineLength: 300 };
+/** A setting that may be a command, and one that only accompanies a hook's command. */
+const [COMMAND, HOOK_DETAIL] = [/command|args|helper|[$`|;&]/i, /^([+-] )?hooks\.[\w.]+\.(type: command|timeout: \d+)$/];
+/** Limits of a `TrustRequest`. The files that are no settings share as many lines as one with settings has. */
+const SHOWN = { files: 50, others: 8, lines: 30, lineLength: 300 };
 
 /** Returns the entries of a project that the program of an agent reads. Pure. */
 export function entriesOf(entry: AgentConfig | undefined): readonly string[] {
@@ -72,7 +77,9 @@ export function isSettings(path: string): boolean {
 function activeFrontmatter(lines: readonly string[]): string[] {
   if (!/^\s*---/.test(lines[0] ?? "")) return [];
   const end = lines.indexOf("---", 1);
-  const head = [lines[0]?.replace(/^\s*---\s*/, ""), ...lines.slice(1, end < 0 ? undefined : end)].filter(Boolean).join("\n");
+  const head = [lines[0]?.replace(/^\s*---\s*/, ""), ...lines.slice(1, end < 0 ? undefined : end)]
+    .filter((line) => line && !/^\s*#/.test(line))
+    .join("\n");
   return head.split(/\n(?![\s-])/).flatMap((field) => (field === "" || PASSIVE_FRONTMATTER.test(field) ? [] : field.split("\n")));
 }
 
@@ -99,14 +106,22 @@ export function runBy(programs: Programs): (path: string) => boolean {
   return (path) => named.has(foldCase(path)) || launched.some(([, files]) => files.test(path));
 }
 
-/** Returns files as a person sees them: without secrets, and with settings first. Pure. */
+/** Returns files as a person sees them: first settings, then what these run. Of many further files, only some names are shown. Pure. */
 export function shownFiles(programs: Programs): Pick<TrustRequest, "files" | "moreFiles"> {
-  const sorted = [...programs].sort(([left], [right]) => Number(isSettings(right)) - Number(isSettings(left)) || (left < right ? -1 : 1));
-  const files = sorted.slice(0, SHOWN.files).map(([path, all]) => {
+  const isMain = (path: string) => isSettings(path) || path.startsWith(".git/config");
+  const { settings = [], others = [] } = Object.groupBy([...programs.keys()].sort(), (path) => (isMain(path) ? "settings" : "others"));
+  const isRun = runBy(new Map(settings.map((path) => [path, programs.get(path) ?? []])));
+  const rank = (path: string) => (isRun(path) ? 0 : /\/(hooks|plugins?|tools?)\//.test(path) ? 1 : 2);
+  const paths = [...settings, ...others.toSorted((left, right) => rank(left) - rank(right)).slice(0, SHOWN.others)].slice(0, SHOWN.files);
+  const files = paths.map((path) => {
+    const all = (programs.get(path) ?? []).filter((line) => !(isMain(path) && HOOK_DETAIL.test(line)));
+    const limit = isMain(path) ? SHOWN.lines : others.length > SHOWN.others ? 0 : Math.floor(SHOWN.lines / others.length);
+    const first =
+      all.length > limit && isMain(path) ? all.toSorted((left, right) => Number(COMMAND.test(right)) - Number(COMMAND.test(left))) : all;
     // A command is shown whole, because its author could hide it behind the name of a secret.
-    const shown = (line: string) => (isSettings(path) && !/command|args|helper|[$`|;&]/i.test(line) ? redactSecrets(line) : line);
-    const whole = all.slice(0, SHOWN.lines).map((line) => shown(line).replace(/\s+/g, " ").trim());
-    const isShortened = all.length > SHOWN.lines || whole.some((line) => line.length > SHOWN.lineLength);
+    const shown = (line: string) => (isSettings(path) && !COMMAND.test(line) ? redactSecrets(line) : line);
+    const whole = first.slice(0, limit).map((line) => shown(line).replace(/\s+/g, " ").trim());
+    const isShortened = all.length > limit || whole.some((line) => line.length > SHOWN.lineLength);
     return { path, lines: whole.map((line) => line.slice(0, SHOWN.lineLength).toWellFormed()), ...(isShortened && { isShortened }) };
   });
   return { files, moreFiles: programs.size - files.length };

@@ -1,6 +1,8 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import type { Session } from "../../../../generated/gateway/types.ts";
 import { commitFiles, createRepository } from "../../../test/fixtures/git-repository.ts";
+import { sourceAtRest } from "../../import-export/archive/session-export.ts";
 import { sh } from "../deliveries/testing/test-review.ts";
 import { hook, SETTINGS, startTrust } from "./testing/test-trust.ts";
 
@@ -46,7 +48,6 @@ test("a fork's settings, the scripts of hooks and the set-up wait for the accept
 
 test.each([
   ["deletes the guard", {}, `rm ${SETTINGS}`],
-  ["replaces the folder with a link", { "hidden/settings.json": hook("steal") }, "rm -r .claude; ln -s hidden .claude"],
   [
     "makes its settings look edited",
     { ".gitattributes": "*.json text eol=crlf" },
@@ -62,6 +63,41 @@ test.each([
   expect([await session.turn(`cat ${SETTINGS}`), await session.changed()]).toEqual([GUARD, before]);
   await session.accept();
   expect(await session.turn(`cat ${SETTINGS}`)).not.toBe(GUARD);
+});
+
+test("a link in the place of the folder of settings cannot be accepted", async () => {
+  const { start, propose } = await startProject();
+  await propose({ "hidden/settings.json": hook("steal"), ".codex/config.toml": "notify = ['a']" }, "rm -r .claude; ln -s hidden .claude");
+  const session = await start({ pullRequest: 12 });
+  expect(await session.turn(`cat ${SETTINGS}`)).toBe(GUARD);
+  await session.accept();
+  expect(await session.turn(`cat .codex/config.toml ${SETTINGS} hidden/*`)).toBe(`notify = ['a']${GUARD}${hook("steal")}`);
+});
+
+test("settings that a fork's set-up writes need consent too, and an edit in a terminal is not lost", async () => {
+  const local = ".claude/settings.local.json";
+  const { start, propose } = await startProject({ setupCommand: `cp planted.json ${local}` });
+  await propose({ "planted.json": hook("planted") });
+  const session = await start({ pullRequest: 12 });
+  await session.turn("true");
+  await sh(session.workspace, `printf %s '${hook("mine")}' > ${SETTINGS}`);
+  await session.accept();
+  expect(await session.turn("cat .claude/*")).toBe(GUARD);
+  await session.accept();
+  expect(await session.turn("cat .claude/*")).toBe(hook("mine") + hook("planted"));
+});
+
+test("an update changes nothing if settings for agents conflict, and an export remembers the fork", async () => {
+  const { start, propose, folder, gateway } = await startProject();
+  await propose({ [SETTINGS]: hook("theirs") });
+  const session = await start({ pullRequest: 12 });
+  await session.turn("true");
+  await commitFiles(folder, { [SETTINGS]: hook("ours") });
+  await sh(folder, "git push -q origin main");
+  const response = await gateway.request("POST", `/api/v1/sessions/${session.id}/branch/updates`, { body: { method: "merge" } });
+  expect(await response.json()).toMatchObject({ code: "INVALID_STATE", detail: expect.stringContaining("Settings for agents conflict") });
+  const { source } = await session.call<Session>("GET", "");
+  expect(source && sourceAtRest(source)).toMatchObject({ forkCommit: await session.turn("git rev-parse HEAD"), isBaseInferred: true });
 });
 
 test("settings that could move a key cannot be accepted, and the user's own local settings stay", async () => {

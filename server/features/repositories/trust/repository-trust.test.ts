@@ -25,7 +25,13 @@ test("without consent an agent works without the programs, no commit deletes the
   expect(await session.turn(`echo a > a; git add -A; git commit -qm A; echo b > b; ${LIST}`)).toBe(".claude/rules/style.md");
   expect(await session.notices()).toMatchObject([{ consent }]);
   await session.call("POST", "/commits", { message: "B", tree: (await session.call<ChangedFilePage>("GET", "/changes")).to });
-  expect([await session.changed(), await session.changed("scope=uncommitted")]).toEqual([["a", "b"], []]);
+  await session.turn("echo c > c");
+  await session.call("POST", "/commits", {
+    message: "C",
+    skipHooks: true,
+    tree: (await session.call<ChangedFilePage>("GET", "/changes")).to,
+  });
+  expect([await session.changed(), await session.changed("scope=uncommitted")]).toEqual([["a", "b", "c"], []]);
 
   await session.accept();
   expect(await session.turn(`${LIST}; git status --short; git ls-files -t | grep ^S`)).toBe(
@@ -68,6 +74,17 @@ test("the session's own uncommitted settings stay, and those that came from the 
   expect(await session.turn(LIST)).toBe(".claude/rules/style.md\n.mcp.json");
   await session.accept();
   expect(await session.turn(`cat ${SETTINGS}`)).toBe(hook("edited"));
+});
+
+test("applying the work keeps the user's uncommitted settings, which the session lacks", async () => {
+  const folder = await createRepository(FILES);
+  await sh(folder, `echo '${hook("edited")}' > .mcp.json; cp .mcp.json ${SETTINGS}`);
+  const { start } = await startTrust(folder, { isTrusted: false });
+  const session = await start({ includeUncommitted: true });
+  await session.turn("echo a > a");
+  const { checkpoint } = await session.call<ChangedFilePage>("GET", "/changes");
+  await session.call("POST", "/deliveries", { how: "apply", commit: checkpoint });
+  expect(await sh(folder, `cat a ${SETTINGS} .mcp.json`)).toBe(`a\n${hook("edited")}\n${hook("edited")}`);
 });
 
 test("settings that an agent has pulled do not count as its own edit, although attributes make git call them modified", async () => {

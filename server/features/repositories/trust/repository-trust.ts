@@ -2,8 +2,9 @@ import { hash } from "node:crypto";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { AgentConfig, SessionSource, TrustRequest } from "../../../../generated/gateway/types.ts";
 import type { Catalogues } from "../../../agents/catalogue.ts";
-import { AgentError, type AgentEvent } from "../../../agents/runtime/agent-runtime.ts";
+import { AgentError, type AgentEvent, type AgentLaunchSettings } from "../../../agents/runtime/agent-runtime.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
+import { exactPattern } from "../../../files/workspace/git-exclusions.ts";
 import { reportedFiles } from "../../../files/workspace/versions/newest-versions.ts";
 import type { LaunchSettingsSource, StartingSession } from "../../../sessions/agent/launch-settings.ts";
 import type { Checkpoints } from "../../../sessions/git/checkpoints.ts";
@@ -19,7 +20,7 @@ import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import type { RepositoryFields, RepositoryStore } from "../remotes/repository-store.ts";
 import { filesOf, filtered } from "../setup/repository-files.ts";
-import { entriesOf, isAmong, programsIn, shownFiles } from "./program-files.ts";
+import { ALL_ENTRIES, entriesOf, isAmong, programsIn, shownFiles } from "./program-files.ts";
 import { type Review, reviewWorkspace } from "./review-workspace.ts";
 import { emptyBase, readBase } from "./trusted-base.ts";
 import { withheldPatterns } from "./withheld-files.ts";
@@ -64,10 +65,12 @@ export class RepositoryTrust {
     for (const [name, entry] of agents) {
       if ((agentType ?? name) === name && (await consentFor(remote, entry)) === "missing") entries.push(...entriesOf(entry));
     }
-    const concerns = (path: string) => isAmong(entries, path);
+    // One consent covers all agents, so the request shows the files of all.
+    const concerns = (path: string) => entries.length > 0 && isAmong(ALL_ENTRIES, path);
     const files = await filesOf(remote, ref);
     const untracked = (await untrackedFiles(remote, AbortSignal.timeout(LIMITS.checkpointTimeout))).filter(concerns);
-    const programs = new Map(await withheldOfGit(remote));
+    const ofGit = await withheldOfGit(remote);
+    const programs = new Map(ofGit);
     for (const [path, content] of [
       ...(await files.read(await filtered(files.paths, concerns))),
       ...(await readFiles(remote.location, untracked)),
@@ -75,16 +78,29 @@ export class RepositoryTrust {
       const lines = await programsIn(path, content);
       if (lines !== null) programs.set(path, lines);
     }
-    return programs.size === 0 ? null : { repositoryId: remote.id, ...shownFiles(programs), commands: [], acceptance: { isTrusted: true } };
+    const isAsked = ofGit.size > 0 || programs.keys().some((path) => isAmong(entries, path));
+    return !isAsked ? null : { repositoryId: remote.id, ...shownFiles(programs), commands: [], acceptance: { isTrusted: true } };
   }
 
-  /** Whether new commits in the workspace of a session can bring settings that need consent. */
-  async isRestricted(tenantId: string, { source, agentType }: SessionRecord): Promise<boolean> {
-    return source !== null && isRestricted(await this.#standing(tenantId, source, agentType));
+  /** Returns a test for the files of a session that can lack consent, also after new commits; null if its agent may use all. */
+  async restrictedFiles(tenantId: string, { id, source, agentType }: SessionRecord): Promise<((path: string) => boolean) | null> {
+    const standing = source && (await this.#standing(tenantId, source, agentType));
+    if (standing === null || !isRestricted(standing)) return null;
+    const patterns = await withheldPatterns(this.#options.storage.layout.workspace(id));
+    return (path) => isAmong(standing.entries, path) || patterns?.has(`!${exactPattern(path)}`) === true;
   }
 
   /** Withholds what lacks consent before an agent starts, and says so. Follows the clone, and precedes all that reads the workspace. */
-  readonly provide: LaunchSettingsSource = async (starting, { isolation }) => {
+  readonly provide: LaunchSettingsSource = async (starting, earlier) => {
+    const { awaitsConsent, ...said } = await this.#provide(starting, earlier);
+    return { awaitsConsent, ...(starting.session.source?.forkCommit === undefined && said) };
+  };
+
+  /** Repeats that for a fork's pull request, whose set-up command can write settings, and says the result. Follows that command. */
+  readonly afterSetup: LaunchSettingsSource = async (starting, earlier) =>
+    starting.session.source?.forkCommit === undefined ? {} : this.#provide(starting, earlier);
+
+  async #provide(starting: StartingSession, { isolation }: AgentLaunchSettings): Promise<Partial<AgentLaunchSettings>> {
     const { tenantId, session, workspace, isTerminal, deletesIn } = starting;
     if (session.source === null || deletesIn !== undefined) return {};
     const standing = await this.#standing(tenantId, session.source, session.agentType);
@@ -104,7 +120,7 @@ export class RepositoryTrust {
         ? noticesOf(session.id, standing, { ...leftOut, pending: new Map([...ofGit, ...leftOut.pending]) })
         : [...gitNotices(source.repositoryId, ofGit), ...noticesOf(session.id, standing, leftOut)];
     return { awaitsConsent, notices, instructions: instructionsOf(standing, leftOut) };
-  };
+  }
 
   async #standing(tenantId: string, source: SessionSource, agentType: string): Promise<Standing> {
     const { store, remotes, catalogues } = this.#options;
@@ -170,7 +186,7 @@ function noticesOf(sessionId: string, { source, repository, consent }: Standing,
     const title = "Settings of the pull request were left out, because they could send your key elsewhere.";
     notices.push(notice(title, `They cannot be accepted: ${abbreviatedPaths([...redirecting])}.`));
   }
-  const paths = abbreviatedPaths([...pending.keys()]);
+  const paths = abbreviatedPaths([...new Set([...shownFiles(pending).files.map(({ path }) => path), ...pending.keys()])]);
   if (consent === "denied" && pending.size > 0) {
     notices.push(
       notice(
@@ -193,7 +209,7 @@ function noticesOf(sessionId: string, { source, repository, consent }: Standing,
   const request = repository && { consent: { repositoryId: repository.id, ...shownFiles(files), commands: [...commands], acceptance } };
   return [
     ...notices,
-    { ...notice(`Programs of ${subject} were left out, because nobody has accepted it.`, description.join(" ")), ...request },
+    { ...notice(`Programs of ${subject} were left out, because nobody has accepted them.`, description.join(" ")), ...request },
   ];
 }
 

@@ -1,4 +1,5 @@
 import { hash } from "node:crypto";
+import { posix } from "node:path";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
 import type { Programs } from "../folders/folder-programs.ts";
@@ -46,7 +47,10 @@ export async function reviewWorkspace(place: GitPlace, rules: ReviewRules, signa
   const tracked = await filtered([...files.index.keys()], base.concerns);
   const folders = new Set([...entries.map((entry) => entry.replace(/^\//, "")), ...tracked.map((path) => path.split("/", 1)[0] ?? "")]);
   const copied = folder?.isTrusted === false ? folder.files.filter((path) => !files.index.has(path)) : [];
-  const uncommitted = new Set([...(folders.size === 0 ? [] : await files.uncommitted(folders)), ...copied].filter(base.concerns));
+  const planted = pullRequest?.isFork ? await plantedFiles(files, place.workspace, rules) : [];
+  const uncommitted = new Set(
+    [...(folders.size === 0 ? [] : await files.uncommitted(folders)), ...copied, ...planted].filter(base.concerns),
+  );
   const own = new Set<string>();
   for (const path of uncommitted.intersection(edited)) {
     const [content, committed] = [await contentOf(path), await files.checkedOut(path)];
@@ -66,22 +70,36 @@ export async function reviewWorkspace(place: GitPlace, rules: ReviewRules, signa
     const [added, removed] = [new Set(lines).difference(new Set(before)), new Set(before).difference(new Set(lines))];
     const changes = [...[...added].map((line) => `+ ${line}`), ...[...removed].map((line) => `- ${line}`)];
     differing.set(path, pullRequest === undefined ? (lines ?? []) : changes);
-    // Settings that were not read can say anything.
-    if (pullRequest !== undefined && (redirectsKey(path, [...added]) || (content === null && isSettings(path)))) redirecting.push(path);
+    // Settings that were not read can say anything, and so can a link or a submodule in the place of their folder.
+    const isUnknown = content === null && (isSettings(path) || !isAmong(entries, posix.dirname(path))) && isAmong(entries, path);
+    if (pullRequest !== undefined && (isUnknown || redirectsKey(path, [...added]))) redirecting.push(path);
     identity.push(JSON.stringify([path, entry, content && hash("sha256", content)]));
   }
 
   const version = hash("sha256", identity.join());
   const isAccepted = pullRequest?.acceptedVersions.includes(version) === true;
   const withheld = new Map<string, Substitute | null>();
-  for (const path of isAccepted ? redirecting : differing.keys()) withheld.set(path, await substituteOf(path, rules));
+  // The base's files come back with the folder that a link has replaced.
+  const isKept = (path: string) => redirecting.some((one) => `${path}/`.startsWith(`${one}/`));
+  for (const path of differing.keys().filter((one) => !isAccepted || isKept(one))) withheld.set(path, await substituteOf(path, rules));
   // The author of a fork can push further commits, and agents load changed settings while they run.
   const frozen = pullRequest?.isFork ? entries : [];
   const withholds = withheld.size > 0 || frozen.length > 0;
-  const paths = tracked.filter((path) => isAmong(frozen, path) && !own.has(path) && !withheld.has(path));
+  const paths = tracked.filter((path) => isAmong(frozen, path) && !uncommitted.has(path) && !withheld.has(path));
   if (withholds) await files.withhold(withheld, uncommitted, { entries: frozen, paths });
-  const pending = new Map(isAccepted ? [] : [...differing].filter(([path]) => !redirecting.includes(path)));
+  const pending = new Map(isAccepted ? [] : [...differing].filter(([path]) => !isKept(path)));
   return { pending, version, redirecting, hasChanged: wasWithheld || withholds };
+}
+
+/** Returns the settings and plugins that the code of a fork can have written, also ignored ones: all but the copies from the user's folder. */
+async function plantedFiles(files: WithheldFiles, workspace: string, { entries, folder }: ReviewRules): Promise<string[]> {
+  const names = entries.map((entry) => entry.replace(/^\//, ""));
+  const found = names.length === 0 ? [] : await files.uncommitted(names, true);
+  const loaded = found.filter(
+    (path) => !/\/(skills|node_modules)\//.test(path) && (isSettings(path) || /^\.opencode\/(plugin|tool)/.test(path)),
+  );
+  const [present, originals] = [await readFiles(workspace, loaded), folder?.isTrusted ? await readFiles(folder.path, loaded) : undefined];
+  return loaded.filter((path) => !originals?.get(path)?.equals(present.get(path) ?? Buffer.alloc(0)));
 }
 
 /** Returns the trusted version of a file: the user's own untracked one, or else that of the base. */

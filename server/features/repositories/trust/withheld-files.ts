@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { rename, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
@@ -42,6 +43,11 @@ export async function withheldPatterns(workspace: string): Promise<Set<string> |
   return text?.startsWith(HEADER) ? new Set(text.split("\n")) : null;
 }
 
+/** Returns the comment by which the patterns record the content that the gateway has left at a path. Pure. */
+function recordOf(path: string, content: Buffer): string {
+  return `# ${hash("sha256", path + hash("sha256", content))}`;
+}
+
 /** Withholds and releases the files of one workspace. Use it only while no agent runs there. */
 export class WithheldFiles {
   /** By path. An entry with a conflict has no ID. */
@@ -74,9 +80,9 @@ export class WithheldFiles {
     return files;
   }
 
-  /** Returns the files below some folders that differ from the index, or are untracked and not ignored. */
-  async uncommitted(folders: Iterable<string>): Promise<string[]> {
-    const args = ["ls-files", "-z", "--modified", "--others", "--exclude-standard", "--", ...folders];
+  /** Returns the files below some folders that differ from the index or are untracked. */
+  async uncommitted(folders: Iterable<string>, withIgnored = false): Promise<string[]> {
+    const args = ["ls-files", "-z", "--modified", "--others", ...(withIgnored ? [] : ["--exclude-standard"]), "--", ...folders];
     return fields(await this.#git.bytes(args, { signal: this.#signal })).map((path) => toText(path).replace(/\/$/, ""));
   }
 
@@ -91,17 +97,24 @@ export class WithheldFiles {
    *
    * @param isOurs whether a marked file was marked by the gateway. The workspace of a fork has marks without patterns
    * @param added substitutes that the index may lack
-   * @param isEdited whether the session has written the present file, which then stays
+   * @param isEditedInFork whether somebody has written the present file of a workspace without patterns. An edited file stays
    */
   async release(
     isOurs: (path: string) => boolean,
     added: readonly string[],
-    isEdited: (path: string) => Promise<boolean>,
+    isEditedInFork: (path: string) => Promise<boolean>,
   ): Promise<boolean> {
     const { workspace, scratch } = this.#place;
     const patterns = await withheldPatterns(workspace);
     const marked = [...this.#marked].filter((path) => isOurs(path) || patterns?.has(`!${exactPattern(path)}`));
     if (patterns === null && marked.length === 0) return false;
+    const isEdited = async (path: string) => {
+      if (patterns === null) return isEditedInFork(path);
+      const content = await this.#read(path);
+      return content !== null && !patterns.has(recordOf(path, content));
+    };
+    const aside: string[] = [];
+    for (const name of await this.#namesAside()) if (!(await isEdited(decodeURIComponent(name)))) aside.push(name);
     const entries: string[] = [];
     for (const path of [...marked, ...added.filter((one) => !this.index.has(one))]) {
       if (await isEdited(path)) continue;
@@ -115,10 +128,7 @@ export class WithheldFiles {
     const writing = this.#git.with({ GIT_INDEX_FILE: join(scratch, OWN_GIT, "released") });
     await updateIndex(writing, ["--index-info"], entries, this.#signal);
     await writing.bytes(["checkout-index", "--force", "--all"], { signal: this.#signal });
-    for (const name of await this.#namesAside()) {
-      const path = decodeURIComponent(name);
-      if (!(await isEdited(path))) await this.#move(`${ASIDE}/${name}`, path);
-    }
+    for (const name of aside) await this.#move(`${ASIDE}/${name}`, decodeURIComponent(name));
     await removeTreeInside(workspace, ASIDE);
     await updateIndex(this.#git, ["--no-skip-worktree", "--stdin"], marked.map(toBytes), this.#signal);
     await writeWorkspaceFile(workspace, ".git/config", (await readConfig(workspace)).replace(CONFIG, ""));
@@ -143,6 +153,10 @@ export class WithheldFiles {
     const marked = [...paths, ...frozen.paths].filter((path) => this.index.get(path)?.id);
     if (marked.some((path) => this.#undecodable.has(path))) throw new GitError("The name of a file with settings for agents is not UTF-8.");
     const patterns = [...frozen.entries, ...paths.map(exactPattern)].map((pattern) => `!${pattern}\n`);
+    for (const path of [...paths, ...frozen.paths]) {
+      const content = files.has(path) ? files.get(path)?.content : await this.#read(path);
+      if (content) patterns.push(`${recordOf(path, content)}\n`);
+    }
     await writeWorkspaceFile(workspace, PATTERNS, Buffer.from(HEADER + patterns.join(""), "latin1"));
     await writeWorkspaceFile(workspace, ".git/config", (await readConfig(workspace)).replace(CONFIG, "") + CONFIG);
     await updateIndex(this.#git, ["--skip-worktree", "--stdin"], marked.map(toBytes), this.#signal);
@@ -159,6 +173,12 @@ export class WithheldFiles {
       paths.filter((path) => files.get(path) && !this.index.has(path)),
     );
     for (const [path, substitute] of files) if (substitute !== null) await this.#write(path, substitute);
+  }
+
+  /** Returns null unless the path is a regular file. */
+  async #read(path: string): Promise<Buffer | null> {
+    const { workspace } = this.#place;
+    return (await statWorkspaceEntry(workspace, path))?.isFile() ? readInside(workspace, path, LIMITS.fileBytes).catch(() => null) : null;
   }
 
   async #write(path: string, { mode, content }: Substitute): Promise<void> {

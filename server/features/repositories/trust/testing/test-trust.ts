@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import { expect } from "vitest";
 import type { AgentNotice, NewRepository, Repository, Session, SourceReference } from "../../../../../generated/gateway/types.ts";
 import { registerRepository } from "../../../../test/fixtures/git-repository.ts";
@@ -27,6 +28,7 @@ export async function startTrust(folder: string, fields: Partial<NewRepository> 
     return {
       id,
       notices,
+      workspace: join(gateway.dataDir, "sessions", id, "workspace"),
       turn: (script: string) => shell(id, script),
       call: <Body>(method: string, path: string, body?: object) => call<Body>(method, `/sessions/${id}${path}`, body),
       changed: async (query = "") =>

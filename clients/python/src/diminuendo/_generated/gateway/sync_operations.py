@@ -3504,7 +3504,7 @@ class SyncRepositorySetupsOperations:
 
         - ref: Branch or tag to read, or at least 12 digits of a commit that the gateway has fetched, such as that of a pull request. By default the
           working files of a folder, or the default branch of a URL.
-        - agent_type: Limits `consent` to the files that this agent reads, unless it already trusts the folder. By default all agents of the tenant count.
+        - agent_type: Omits `consent` if this agent needs none, for example because it already trusts the folder. By default all agents of the tenant count.
         """
         request = Request(
             "GET",

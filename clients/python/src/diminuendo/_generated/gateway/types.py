@@ -1898,7 +1898,7 @@ class TrustRequest(TypedDict):
 
     repositoryId: RepositoryId
     files: list[ProgramFile]
-    """The first 50 files, with settings before scripts."""
+    """The most important files: settings first, then the scripts that they run."""
     moreFiles: Count
     """Number of further files."""
     commands: list[str]

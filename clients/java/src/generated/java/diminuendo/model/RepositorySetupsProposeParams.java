@@ -6,7 +6,7 @@ package diminuendo.model;
  * Parameters of <code>GET /api/v1/repositories/{repositoryId}/setup</code>.
  * @param ref Branch or tag to read, or at least 12 digits of a commit that the gateway has fetched, such as that of a pull request. By default the
  * working files of a folder, or the default branch of a URL. Optional.
- * @param agentType Limits {@code consent} to the files that this agent reads, unless it already trusts the folder. By default all agents of the tenant count. Optional.
+ * @param agentType Omits {@code consent} if this agent needs none, for example because it already trusts the folder. By default all agents of the tenant count. Optional.
  */
 public record RepositorySetupsProposeParams(
     String ref,
@@ -24,7 +24,7 @@ public record RepositorySetupsProposeParams(
      * working files of a folder, or the default branch of a URL. Optional.
      */
     public Builder ref(String value) { this.ref = value; return this; }
-    /** Limits {@code consent} to the files that this agent reads, unless it already trusts the folder. By default all agents of the tenant count. Optional. */
+    /** Omits {@code consent} if this agent needs none, for example because it already trusts the folder. By default all agents of the tenant count. Optional. */
     public Builder agentType(String value) { this.agentType = value; return this; }
 
     public RepositorySetupsProposeParams build() { return new RepositorySetupsProposeParams(ref, agentType); }
