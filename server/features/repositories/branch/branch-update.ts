@@ -29,7 +29,7 @@ export interface UpdateSituation {
   readonly author: Author;
   readonly conventions: SessionConventions | null;
   /** See `RepositoryTrust.restrictedFiles`. */
-  readonly isRestricted?: ((path: string) => boolean) | null;
+  readonly isRestricted: ((path: string) => boolean) | null;
 }
 
 /** The answer to a request, and the fields of its event if it has changed something. */
