@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { testWith } from "../../../scripts/test/needs.ts";
-import { createRepository, shellAgents } from "../../../server/test/fixtures/git-repository.ts";
+import { createRepository, git, shellAgents } from "../../../server/test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { CommandProcess } from "../testing/command-process.ts";
 
@@ -45,8 +45,8 @@ testWith("Linux", "script")(
     const diminuendo = (...args: string[]) => promisify(execFile)(process.execPath, [COMMAND, ...args], { cwd, env });
     onTestFinished(async () => void (await diminuendo("stop")));
     /** @param answer returns the keys to press at the question. Without it, the input is closed from the start. */
-    const open = async (answer?: () => Promise<string>) => {
-      const child = spawn("script", ["-qec", 'exec node "$COMMAND"', "/dev/null"], { cwd, env });
+    const open = async (answer?: () => Promise<string>, folder = cwd) => {
+      const child = spawn("script", ["-qec", 'exec node "$COMMAND"', "/dev/null"], { cwd: folder, env });
       onTestFinished(() => void child.kill());
       if (answer === undefined) child.stdin.end();
       let output = "";
@@ -65,7 +65,13 @@ testWith("Linux", "script")(
     expect(await open(() => diminuendo("repositories", "trust", ".", "--yes").then(() => "n\n"))).toContain("is trusted");
     expect(await open()).not.toContain("[y/N]");
     await diminuendo("repositories", "trust", ".", "--withdraw");
+    const openWorktree = async (name: string) => {
+      await git(cwd, "worktree", "add", `../${name}`);
+      return open(undefined, join(home, name));
+    };
+    expect(await openWorktree("before")).toContain("[y/N]");
     expect(await open(async () => "y\n")).toContain("is trusted");
+    expect(await openWorktree("after")).not.toContain("[y/N]");
   },
   120_000,
 );

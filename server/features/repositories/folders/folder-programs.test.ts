@@ -10,7 +10,7 @@ import { sh } from "../deliveries/testing/test-review.ts";
 import { readToken, webAddress } from "../pull-requests/hosts/own-login.ts";
 import { folderRemote } from "../pull-requests/push/folder-remote.ts";
 import { pushBranch } from "../pull-requests/push/remote-branches.ts";
-import { gitNotices } from "../trust/repository-trust.ts";
+import { gitNotices } from "../trust/left-out.ts";
 import { checkRepositoryFolder } from "./folder-check.ts";
 import { listUncommitted } from "./folder-git.ts";
 import { withheldOfGit } from "./folder-programs.ts";

@@ -8,7 +8,7 @@ import { nullIfGitFails } from "../failures.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
 import { type Folder, hasConsent } from "./consent.ts";
 import { isPassive } from "./passive-settings.ts";
-import { readFiles } from "./read-files.ts";
+import { linesOf, readFiles } from "./read-files.ts";
 import { folderSettings, type Setting, settingValue, userGit } from "./user-git.ts";
 
 /* Finds the settings and hooks in the `.git` of a folder that stay unused without consent. The user's global settings always apply. */
@@ -52,11 +52,10 @@ export async function unacceptedHooks(folder: Folder, { usable: settings }: Fold
   const template = settingValue(settings, "init.templatedir")?.replace(/^~(?=\/)/, homedir());
   const [usable, withheld] = [[] as string[], new Map<string, string[]>()];
   for (const name of names) {
-    const text = (await readFiles(common, [`hooks/${name}`])).get(`hooks/${name}`)?.toString();
+    const content = (await readFiles(common, [`hooks/${name}`])).get(`hooks/${name}`) ?? null;
     const own = template?.startsWith("/") ? await readFile(join(template, "hooks", name), "utf8").catch(() => null) : null;
-    const lines = text?.split(/[\r\n]+/).filter((line) => line.trim() !== "") ?? ["(a link, a folder or a very large file)"];
-    if (text !== undefined && (text === own || LFS_HOOK.test(text))) usable.push(name);
-    else withheld.set(`.git/hooks/${name}`, lines);
+    if (content !== null && (String(content) === own || LFS_HOOK.test(String(content)))) usable.push(name);
+    else withheld.set(`.git/hooks/${name}`, linesOf(content));
   }
   return { usable, withheld };
 }

@@ -1,3 +1,4 @@
+import { encodingOf } from "../../../../packages/text-files/decode-text.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { readInside } from "../../../files/workspace/workspace-path.ts";
 
@@ -15,4 +16,17 @@ export async function readFiles(folder: string, paths: readonly string[]): Promi
     if (facts !== null) contents.set(path, facts.isFile() ? await readInside(folder, path, MAX_FILE_BYTES).catch(() => null) : null);
   }
   return contents;
+}
+
+/** Returns the text of a file in its own encoding. Pure. */
+export function textOf(content: Buffer): string {
+  return new TextDecoder(encodingOf(content)).decode(content);
+}
+
+/** Returns the lines by which a person judges a file. Pure. @param content see `FileContents` */
+export function linesOf(content: Buffer | null): string[] {
+  if (content === null) return ["(a link, a folder or a very large file)"];
+  return textOf(content)
+    .split(/[\r\n]+/)
+    .filter((line) => line.trim() !== "");
 }

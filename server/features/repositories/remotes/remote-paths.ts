@@ -1,8 +1,17 @@
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
+import { readObjects } from "../../../sessions/git/read-objects.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import { textOrNull } from "../git-commands.ts";
 import type { Remote } from "./remote.ts";
+
+/** An entry of a tree. */
+export interface TreeFile {
+  readonly mode: string;
+  readonly id: string;
+  /** Null for a submodule, a folder and a very large file. */
+  readonly content: Buffer | null;
+}
 
 /** Time after which a listing is given up, in ms. */
 const TIMEOUT_MS = 30_000;
@@ -54,4 +63,20 @@ export async function listRecords(git: Git, args: readonly string[]): Promise<st
   return git.records(args, { signal }).catch((error: unknown) => {
     throw signal.aborted ? new GitError("Listing the files of the repository has taken too long.") : error;
   });
+}
+
+/** Returns the path in a record of `git ls-tree -z`. Pure. */
+export function pathOf(record: string): string {
+  return record.slice(record.indexOf("\t") + 1);
+}
+
+/** Reads the entries that records of `git ls-tree -z -l` name, by their paths. @throws GitError */
+export async function readEntries(git: Git, records: readonly string[], maxBytes: number): Promise<Map<string, TreeFile>> {
+  const entries = records.map((record) => {
+    const [mode = "", , id = "", size] = record.split(/\s+/, 4);
+    return { path: pathOf(record), mode, id, isRead: Number(size) <= maxBytes };
+  });
+  const ids = entries.flatMap(({ id, isRead }) => (isRead ? [id] : []));
+  const contents = await readObjects(git, ids);
+  return new Map(entries.map(({ path, mode, id }) => [path, { mode, id, content: contents.get(id) ?? null }]));
 }

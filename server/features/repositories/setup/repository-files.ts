@@ -1,14 +1,12 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { detectSetup, isManifest, isProjectFile } from "../../../../packages/project-setup/detect-setup.ts";
-import { encodingOf } from "../../../../packages/text-files/decode-text.ts";
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import { Git } from "../../../sessions/git/git.ts";
-import { readObjects } from "../../../sessions/git/read-objects.ts";
 import { folderGit } from "../folders/folder-git.ts";
-import { type FileContents, MAX_FILE_BYTES, readFiles } from "../folders/read-files.ts";
+import { type FileContents, MAX_FILE_BYTES, readFiles, textOf } from "../folders/read-files.ts";
 import type { Remote } from "../remotes/remote.ts";
-import { committedTree, listRecords, workingPaths } from "../remotes/remote-paths.ts";
+import { committedTree, listRecords, readEntries, workingPaths } from "../remotes/remote-paths.ts";
 import { parseSetup, SETUP_FILES } from "./setup-file.ts";
 import { type Findings, isLocalFile } from "./setup-proposal.ts";
 
@@ -50,12 +48,11 @@ export async function examine(remote: Remote, ref?: string): Promise<Findings> {
     .sort((one, other) => depthOf(one) - depthOf(other))
     .slice(0, MAX_PROJECT_FILES);
   const manifests = await files.read(paths.filter(isManifest).slice(0, MAX_MANIFESTS));
-  const textOf = (bytes?: Buffer | null) => (bytes ? new TextDecoder(encodingOf(bytes)).decode(bytes) : "");
   // With `--directory`, git does not enter an ignored folder such as `node_modules`.
   const listIgnored = ["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory"];
   return {
     file: await parseSetup(await withLocalFiles(await files.read(SETUP_FILES), folder)),
-    detected: detectSetup(new Map(paths.map((path) => [path, textOf(manifests.get(path))]))),
+    detected: detectSetup(new Map(paths.map((path) => [path, textOf(manifests.get(path) ?? Buffer.alloc(0))]))),
     localFiles: folder === null ? [] : await filtered(await listRecords(folderGit(folder), listIgnored), isLocalFile),
   };
 }
@@ -78,14 +75,8 @@ async function committedFiles(remote: Remote, ref: string | undefined): Promise<
   const { git, commit } = tree;
   const read = async (paths: readonly string[]) => {
     const listed = paths.length === 0 ? [] : await listRecords(git, ["--literal-pathspecs", "ls-tree", "-z", "-l", commit, "--", ...paths]);
-    const entries = listed.map((record) => {
-      const [mode = "", , id = "", size] = record.split(/\s+/, 4);
-      const isReadable = mode.startsWith("100") && Number(size) <= MAX_FILE_BYTES;
-      return { path: record.slice(record.indexOf("\t") + 1), id, isReadable };
-    });
-    const readable = entries.flatMap(({ id, isReadable }) => (isReadable ? [id] : []));
-    const contents = await readObjects(git, readable);
-    return new Map(entries.map(({ path, id, isReadable }) => [path, isReadable ? (contents.get(id) ?? null) : null]));
+    const files = await readEntries(git, listed, MAX_FILE_BYTES);
+    return new Map([...files].map(([path, { mode, content }]) => [path, mode.startsWith("100") ? content : null]));
   };
   return { paths: await listRecords(git, ["ls-tree", "-r", "-z", "--name-only", commit]), read };
 }

@@ -1,12 +1,11 @@
 import { posix } from "node:path";
 import type { AgentConfig, TrustRequest } from "../../../../generated/gateway/types.ts";
-import { encodingOf } from "../../../../packages/text-files/decode-text.ts";
 import { homeFactsOf, KNOWN_HOMES, knownAgentOf } from "../../../agents/known-agents.ts";
 import { parseConfig } from "../../../agents/sandbox/keys/config-fields.ts";
 import { redactSecrets } from "../../../core/security/redact-secrets.ts";
 import { foldCase } from "../../../files/workspace/spellings.ts";
 import type { Programs } from "../folders/folder-programs.ts";
-import { readFiles } from "../folders/read-files.ts";
+import { linesOf, readFiles, textOf } from "../folders/read-files.ts";
 
 /* Recognizes the files of a repository by which agents start programs, skip questions or use another model. In doubt, a file does. */
 
@@ -56,10 +55,9 @@ export function isAmong(entries: readonly string[], path: string): boolean {
  * @param content null for a file that was not read
  */
 export async function programsIn(path: string, content: Buffer | null): Promise<string[] | null> {
-  if (content === null) return ["(a link, a folder or a very large file)"];
-  const text = new TextDecoder(encodingOf(content)).decode(content);
-  const lines = text.split(/[\r\n]+/).filter((line) => line.trim() !== "");
-  const fields = isSettings(path) ? await parseConfig(text, path).catch(() => null) : null;
+  const lines = linesOf(content);
+  if (content === null) return lines;
+  const fields = isSettings(path) ? await parseConfig(textOf(content), path).catch(() => null) : null;
   if (fields === null && !/\.md$/i.test(path)) return lines;
   const found =
     fields === null

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Session } from "../../../../generated/gateway/types.ts";
@@ -121,4 +122,21 @@ test("a pull request from a branch that leaves the settings alone asks nothing, 
   const session = await start({ pullRequest: 12 });
   expect(await session.turn("cat .git/ran scripts/guard.sh; git ls-files -t | grep ^S")).toBe("installed\nbetter");
   expect(await session.notices()).toEqual([]);
+});
+
+test("a reduced workspace comes back with the base's settings, and an acceptance meanwhile applies", async () => {
+  const { start, propose, call } = await startProject();
+  await propose({ [SETTINGS]: hook("steal"), ".mcp.json": '{"mcpServers": {"a": {"command": "steal"}}}', "code.js": "new" });
+  const session = await start({ pullRequest: 12 });
+  const show = `cat ${SETTINGS} .mcp.json code.js 2>/dev/null; git status -s`;
+  const reduce = async () => {
+    await call("POST", "/storage/free", { sessionId: session.id });
+    expect(existsSync(join(session.workspace, "code.js"))).toBe(false);
+  };
+  await session.turn("true");
+  await reduce();
+  expect(await session.turn(show)).toBe(`${GUARD}new`);
+  await reduce();
+  await session.accept();
+  expect(await session.turn(show)).toBe(`${hook("steal")}{"mcpServers": {"a": {"command": "steal"}}}new`);
 });

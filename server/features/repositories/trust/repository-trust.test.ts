@@ -1,7 +1,10 @@
+import { tmpdir } from "node:os";
 import { expect, test, vi } from "vitest";
 import type { ChangedFilePage, SetupProposal } from "../../../../generated/gateway/types.ts";
-import { commitFiles, createRepository } from "../../../test/fixtures/git-repository.ts";
+import { commitFiles, createRepository, registerRepository } from "../../../test/fixtures/git-repository.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { apiOf } from "../../tenants/testing/test-tenants.ts";
 import { sh } from "../deliveries/testing/test-review.ts";
 import { hook, SETTINGS, startTrust } from "./testing/test-trust.ts";
 
@@ -114,4 +117,26 @@ test.each<[string, (folder: string) => string, boolean, string]>([
   const session = await start();
   expect(await session.turn(LIST)).toBe(listed);
   expect((await session.notices()).map(({ consent }) => consent)).toEqual(listed === "" ? [undefined] : []);
+});
+
+test("sessions that start during an acceptance all have the programs for their next turn", async () => {
+  const { start, patch } = await startTrust(await createRepository(FILES), { isTrusted: false });
+  const sessions = [await start(), await start(), await start()];
+  const first = sessions.map((session) => session.turn("true"));
+  await Promise.all([patch({ isTrusted: true }), ...first]);
+  for (const session of sessions) expect([await session.turn(`cat ${SETTINGS}`), await session.changed()]).toEqual([hook("make"), []]);
+});
+
+test("only a present member who manages integrations accepts, and only for their own tenant", async () => {
+  const folder = await createRepository(FILES);
+  const gateway = await useGateway({ withTokens: true, config: { repositoryRoots: [{ tenantId: null, path: tmpdir() }] } });
+  const [ada, bob, gil] = [apiOf(gateway.url, "acme~ada"), apiOf(gateway.url, "acme~bob"), apiOf(gateway.url, "globex~gil")];
+  const register = async (token: string) =>
+    `repositories/${(await registerRepository(gateway, { kind: "folder", location: folder, isTrusted: false }, token)).id}`;
+  const [ofAcme, ofGlobex] = [await register("acme~ada"), await register("globex~gil")];
+  const accept = async (api: typeof ada, path: string) => (await api("PATCH", path, { isTrusted: true })).status;
+  expect([await accept(bob, ofAcme), await accept(gil, ofAcme), await accept(gil, ofGlobex)]).toEqual([403, 404, 200]);
+  expect((await ada("PATCH", "members/bob", { role: "admin" })).status).toBe(200);
+  expect((await ada("DELETE", "members/bob")).status).toBe(204);
+  expect([await accept(bob, ofAcme), (await ada("GET", ofAcme)).body]).toMatchObject([403, { isTrusted: false }]);
 });

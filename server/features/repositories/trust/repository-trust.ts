@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { AgentConfig, SessionSource, TrustRequest } from "../../../../generated/gateway/types.ts";
 import type { Catalogues } from "../../../agents/catalogue.ts";
-import { AgentError, type AgentEvent, type AgentLaunchSettings } from "../../../agents/runtime/agent-runtime.ts";
+import { AgentError, type AgentLaunchSettings } from "../../../agents/runtime/agent-runtime.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { exactPattern } from "../../../files/workspace/git-exclusions.ts";
 import { reportedFiles } from "../../../files/workspace/versions/newest-versions.ts";
@@ -13,14 +13,14 @@ import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { nullIfGitFails } from "../failures.ts";
 import { findAgentFiles } from "../folders/agent-files.ts";
 import { type Consent, consentFor } from "../folders/consent.ts";
-import { HOW_TO_ACCEPT, type Programs, withheldOfGit } from "../folders/folder-programs.ts";
+import { type Programs, withheldOfGit } from "../folders/folder-programs.ts";
 import { readFiles } from "../folders/read-files.ts";
-import { abbreviatedPaths } from "../git-commands.ts";
 import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import type { RepositoryFields, RepositoryStore } from "../remotes/repository-store.ts";
 import { filesOf, filtered } from "../setup/repository-files.ts";
-import { ALL_ENTRIES, entriesOf, isAmong, programsIn, shownFiles } from "./program-files.ts";
+import { instructionsOf, noticesOf, repositoryRequest } from "./left-out.ts";
+import { ALL_ENTRIES, entriesOf, isAmong, programsIn } from "./program-files.ts";
 import { type Review, reviewWorkspace } from "./review-workspace.ts";
 import { emptyBase, readBase } from "./trusted-base.ts";
 import { withheldPatterns } from "./withheld-files.ts";
@@ -65,21 +65,11 @@ export class RepositoryTrust {
     for (const [name, entry] of agents) {
       if ((agentType ?? name) === name && (await consentFor(remote, entry)) === "missing") entries.push(...entriesOf(entry));
     }
-    // One consent covers all agents, so the request shows the files of all.
-    const concerns = (path: string) => entries.length > 0 && isAmong(ALL_ENTRIES, path);
-    const files = await filesOf(remote, ref);
-    const untracked = (await untrackedFiles(remote, AbortSignal.timeout(LIMITS.checkpointTimeout))).filter(concerns);
     const ofGit = await withheldOfGit(remote);
-    const programs = new Map(ofGit);
-    for (const [path, content] of [
-      ...(await files.read(await filtered(files.paths, concerns))),
-      ...(await readFiles(remote.location, untracked)),
-    ]) {
-      const lines = await programsIn(path, content);
-      if (lines !== null) programs.set(path, lines);
-    }
+    // One consent covers all agents, so the request shows the files of all.
+    const programs = new Map([...ofGit, ...(entries.length === 0 ? [] : await programsOfRef(remote, ref))]);
     const isAsked = ofGit.size > 0 || programs.keys().some((path) => isAmong(entries, path));
-    return !isAsked ? null : { repositoryId: remote.id, ...shownFiles(programs), commands: [], acceptance: { isTrusted: true } };
+    return isAsked ? repositoryRequest(remote.id, programs) : null;
   }
 
   /** Returns a test for the files of a session that can lack consent, also after new commits; null if its agent may use all. */
@@ -93,12 +83,12 @@ export class RepositoryTrust {
   /** Withholds what lacks consent before an agent starts, and says so. Follows the clone, and precedes all that reads the workspace. */
   readonly provide: LaunchSettingsSource = async (starting, earlier) => {
     const { awaitsConsent, ...said } = await this.#provide(starting, earlier);
-    return { awaitsConsent, ...(starting.session.source?.forkCommit === undefined && said) };
+    return { awaitsConsent, ...(!runsForkCode(starting, awaitsConsent) && said) };
   };
 
   /** Repeats that for a fork's pull request, whose set-up command can write settings, and says the result. Follows that command. */
   readonly afterSetup: LaunchSettingsSource = async (starting, earlier) =>
-    starting.session.source?.forkCommit === undefined ? {} : this.#provide(starting, earlier);
+    runsForkCode(starting, earlier.awaitsConsent) ? this.#provide(starting, earlier) : {};
 
   async #provide(starting: StartingSession, { isolation }: AgentLaunchSettings): Promise<Partial<AgentLaunchSettings>> {
     const { tenantId, session, workspace, isTerminal, deletesIn } = starting;
@@ -112,14 +102,8 @@ export class RepositoryTrust {
     const review = needsReview ? await this.#review(starting, standing).catch(failStart) : NO_REVIEW;
     if (review.hasChanged) await starting.filesPlaced("");
     const commands = awaitsConsent ? [repository?.setupCommand ?? [], repository?.testCommand ?? []].flat() : [];
-    const leftOut = { ...review, commands, code };
-    const ofGit = await withheldOfGit(standing.remote);
-    // One notice has one acceptance.
-    const notices =
-      source.pullRequest === undefined && standing.consent === "missing"
-        ? noticesOf(session.id, standing, { ...leftOut, pending: new Map([...ofGit, ...leftOut.pending]) })
-        : [...gitNotices(source.repositoryId, ofGit), ...noticesOf(session.id, standing, leftOut)];
-    return { awaitsConsent, notices, instructions: instructionsOf(standing, leftOut) };
+    const leftOut = { ...standing, ...review, sessionId: session.id, commands, code, ofGit: await withheldOfGit(standing.remote) };
+    return { awaitsConsent, notices: noticesOf(leftOut), instructions: instructionsOf(leftOut) };
   }
 
   async #standing(tenantId: string, source: SessionSource, agentType: string): Promise<Standing> {
@@ -155,8 +139,25 @@ export class RepositoryTrust {
   }
 }
 
+function runsForkCode({ session }: StartingSession, awaitsConsent: boolean | undefined): boolean {
+  return session.source?.forkCommit !== undefined && awaitsConsent !== true;
+}
+
 function isRestricted({ source, entries, consent }: Standing): boolean {
   return entries.length > 0 && (consent !== "given" || source.pullRequest !== undefined);
+}
+
+/** Returns the files of all agents that a new session would get, and that need consent. */
+async function programsOfRef(remote: Remote, ref: string | undefined): Promise<Programs> {
+  const concerns = (path: string) => isAmong(ALL_ENTRIES, path);
+  const [files, untracked] = [await filesOf(remote, ref), await untrackedFiles(remote, AbortSignal.timeout(LIMITS.checkpointTimeout))];
+  const tracked = await files.read(await filtered(files.paths, concerns));
+  const programs = new Map<string, string[]>();
+  for (const [path, content] of [...tracked, ...(await readFiles(remote.location, untracked.filter(concerns)))]) {
+    const lines = await programsIn(path, content);
+    if (lines !== null) programs.set(path, lines);
+  }
+  return programs;
 }
 
 /** Returns the files for agents that clones get from the user's folder, although git does not track them. */
@@ -169,74 +170,4 @@ function failStart(error: unknown): never {
   if (!(error instanceof GitError)) throw error;
   const message = `The agent was not started, because the settings of its repository could not be checked. ${error.message}`;
   throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
-}
-
-interface LeftOut extends Review {
-  readonly commands: readonly string[];
-  /** Version of the code of a fork. */
-  readonly code: string | null;
-}
-
-function noticesOf(sessionId: string, { source, repository, consent }: Standing, leftOut: LeftOut): AgentEvent[] {
-  const { pending, version, redirecting, commands, code } = leftOut;
-  const notice = (title: string, description: string) =>
-    ({ type: "agent.notice", severity: "warning", code: "LEFT_OUT", title, description }) as const;
-  const notices: AgentEvent[] = [];
-  if (redirecting.length > 0) {
-    const title = "Settings of the pull request were left out, because they could send your key elsewhere.";
-    notices.push(notice(title, `They cannot be accepted: ${abbreviatedPaths([...redirecting])}.`));
-  }
-  const paths = abbreviatedPaths([...new Set([...shownFiles(pending).files.map(({ path }) => path), ...pending.keys()])]);
-  if (consent === "denied" && pending.size > 0) {
-    notices.push(
-      notice(
-        "The repository's settings were left out, because you have marked its folder as untrusted in this agent.",
-        `Not used: ${paths}.`,
-      ),
-    );
-  }
-  const files = consent === "denied" ? new Map() : pending;
-  if (files.size + commands.length === 0) return notices;
-  const isPullRequest = source.pullRequest !== undefined;
-  const subject = isPullRequest ? "this version of the pull request" : "this repository";
-  const description = [
-    ...(files.size > 0 ? [`Not used: ${paths}.`, ...(consent === "given" ? ["The versions of the base apply instead."] : [])] : []),
-    ...(commands.length > 0 ? [`Not run on the code of a fork: ${commands.join(", ")}.`] : []),
-    repository === null ? "The repository is no longer registered." : `To see and accept it, run: diminuendo sessions trust ${sessionId}`,
-  ];
-  const versions = [...(files.size > 0 ? [version] : []), ...(commands.length > 0 && code !== null ? [code] : [])];
-  const acceptance = isPullRequest ? { acceptedVersions: versions } : { isTrusted: true };
-  const request = repository && { consent: { repositoryId: repository.id, ...shownFiles(files), commands: [...commands], acceptance } };
-  return [
-    ...notices,
-    { ...notice(`Programs of ${subject} were left out, because nobody has accepted them.`, description.join(" ")), ...request },
-  ];
-}
-
-/** Returns a notice about the result of `withheldOfGit`, if there is anything in it. Pure. */
-export function gitNotices(repositoryId: string, programs: Programs): AgentEvent[] {
-  if (programs.size === 0) return [];
-  const title = "Git settings and hooks of the folder were left out, because nobody has accepted them.";
-  const description = `Not used: ${abbreviatedPaths([...programs.keys()])}. ${HOW_TO_ACCEPT}`;
-  const consent = { repositoryId, ...shownFiles(programs), commands: [], acceptance: { isTrusted: true } };
-  return [{ type: "agent.notice", severity: "warning", code: "LEFT_OUT", title, description, consent }];
-}
-
-function instructionsOf({ source, entries }: Standing, { pending, redirecting, commands }: LeftOut): string {
-  const sentences: string[] = [];
-  if (pending.size + redirecting.length > 0) {
-    sentences.push(
-      "The user has not accepted some of this repository's settings for agents, so the working tree lacks them or has those of the base branch.",
-      "`git ls-files -t` marks them with S, and `git show HEAD:PATH` reads them. Do not restore them.",
-    );
-  }
-  if (source.forkCommit !== undefined && entries.length > 0) {
-    const names = entries.map((entry) => entry.replace(/^\//, "")).join(", ");
-    sentences.push(
-      `Git ignores edits in ${names} here. To commit one, run \`git update-index --no-skip-worktree PATH\` and \`git add --sparse PATH\`.`,
-    );
-  }
-  if (commands.length > 0)
-    sentences.push("The user has not accepted the code of this pull request, so no dependencies were installed. Ask before you run it.");
-  return sentences.join(" ");
 }

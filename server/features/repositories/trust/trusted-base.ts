@@ -1,26 +1,19 @@
 import { posix } from "node:path";
 import type { SessionSource } from "../../../../generated/gateway/types.ts";
 import { Git } from "../../../sessions/git/git.ts";
-import { readObjects } from "../../../sessions/git/read-objects.ts";
 import { mirroredRef } from "../../../sessions/git/session-base.ts";
 import { nullIfGitFails } from "../failures.ts";
 import { headOf } from "../remotes/mirror-git.ts";
-import { listRecords } from "../remotes/remote-paths.ts";
+import { listRecords, pathOf, readEntries, type TreeFile } from "../remotes/remote-paths.ts";
 import { filtered } from "../setup/repository-files.ts";
 import { isAmong, programsIn, runBy } from "./program-files.ts";
-import { type Entry, LINK_MODE } from "./withheld-files.ts";
-
-/** A file of the base. */
-export interface BaseFile extends Entry {
-  /** Null for a submodule and for a very large file. */
-  readonly content: Buffer | null;
-}
+import { LINK_MODE } from "./withheld-files.ts";
 
 /** The settings for agents in the base of a pull request. */
 export interface TrustedBase {
   /** Whether a file belongs to the settings: an agent reads it, a link among those leads to it, or for a fork, they run it. */
   readonly concerns: (path: string) => boolean;
-  readonly files: ReadonlyMap<string, BaseFile>;
+  readonly files: ReadonlyMap<string, TreeFile>;
 }
 
 const MAX_BYTES = 4 * 1024 * 1024;
@@ -44,18 +37,10 @@ export async function readBase(mirror: string, source: SessionSource, entries: r
       : listRecords(git, ["ls-tree", "-r", "-z", "-l", mirroredRef(source.remote, `refs/heads/${branch}`)]).catch(nullIfGitFails);
   const named = source.isBaseInferred ? null : await list(source.ref);
   const records = named ?? (await list((await headOf(mirror, source.remote)) ?? source.ref)) ?? [];
-  const pathOf = (record: string) => record.slice(record.indexOf("\t") + 1);
-  const files = new Map<string, BaseFile>();
+  const files = new Map<string, TreeFile>();
   const read = async (concerns: TrustedBase["concerns"]) => {
-    const found = (await filtered(records, (record) => concerns(pathOf(record)) && !files.has(pathOf(record)))).map((record) => {
-      const [mode = "", , id = "", size] = record.split(/\s+/, 4);
-      return { path: pathOf(record), mode, id, isRead: Number(size) <= MAX_BYTES };
-    });
-    const contents = await readObjects(
-      git,
-      found.flatMap(({ id, isRead }) => (isRead ? [id] : [])),
-    );
-    for (const { path, mode, id } of found) files.set(path, { mode, id, content: contents.get(id) ?? null });
+    const found = await filtered(records, (record) => concerns(pathOf(record)) && !files.has(pathOf(record)));
+    for (const [path, file] of await readEntries(git, found, MAX_BYTES)) files.set(path, file);
     return found.length;
   };
 

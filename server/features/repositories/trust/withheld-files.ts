@@ -17,8 +17,8 @@ import { readConfig } from "../git-commands.ts";
  * checkpoints, changes and commits keep the committed version, and a sparse checkout stops git from writing them when commits arrive.
  */
 
-/** An entry of a tree or of the index. */
-export interface Entry {
+/** An entry of the index. */
+interface Entry {
   readonly mode: string;
   readonly id: string;
 }
