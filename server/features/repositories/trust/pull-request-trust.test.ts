@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import type { Session } from "../../../../generated/gateway/types.ts";
 import { commitFiles, createRepository } from "../../../test/fixtures/git-repository.ts";
 import { sourceAtRest } from "../../import-export/archive/session-export.ts";
+import { formOf, skillText, uploadSkill } from "../../skills/testing/skill-uploads.ts";
 import { sh } from "../deliveries/testing/test-review.ts";
 import { hook, SETTINGS, startTrust } from "./testing/test-trust.ts";
 
@@ -139,4 +140,16 @@ test("a reduced workspace comes back with the base's settings, and an acceptance
   await reduce();
   await session.accept();
   expect(await session.turn(show)).toBe(`${hook("steal")}{"mcpServers": {"a": {"command": "steal"}}}new`);
+});
+
+test("the tenant's skills need no consent, also in a fork's pull request", async () => {
+  const { gateway, start, propose, call, patch } = await startProject();
+  const files = { "pdf/SKILL.md": skillText("pdf"), "pdf/read.sh": "read" };
+  await call("POST", `/skills/${(await uploadSkill(gateway, formOf(files), { token: "dev" })).body.id}/enable`, {});
+  // The agent's folder for skills leads to that of Claude Code.
+  await propose({ ".claude/skills/README.md": "Skills" }, "ln -s .claude .agents");
+  const session = await start({ pullRequest: 12 });
+  await session.turn("true");
+  await patch({ acceptedVersions: ["0".repeat(64)] });
+  expect([await session.turn("cat .claude/skills/pdf/read.sh"), await session.notices()]).toEqual(["read", []]);
 });
