@@ -1,10 +1,12 @@
 package diminuendo
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"reflect"
 	"strings"
+	"sync/atomic"
 	"time"
 	"unicode/utf8"
 )
@@ -76,7 +78,7 @@ type variant struct {
 func Unmarshal(data []byte, pointer any) error {
 	target := reflect.ValueOf(pointer).Elem()
 	if !holdsUnion(target.Type()) || string(data) == "null" {
-		return json.Unmarshal(data, pointer)
+		return decodePlain(data, pointer)
 	}
 	switch target.Kind() {
 	case reflect.Pointer:
@@ -95,6 +97,22 @@ func Unmarshal(data []byte, pointer any) error {
 	default:
 		return decodeVariant(data, target)
 	}
+}
+
+var usesNumber atomic.Bool
+
+// UseNumber sets whether numbers in free-form fields, such as Metadata, are decoded as [json.Number], which keeps
+// the digits of 64-bit integers. By default they are float64. It applies to all clients of the program.
+func UseNumber(enabled bool) { usesNumber.Store(enabled) }
+
+func decodePlain(data []byte, pointer any) error {
+	// A decoder would ignore what follows the value.
+	if !usesNumber.Load() || !json.Valid(data) {
+		return json.Unmarshal(data, pointer)
+	}
+	decoder := json.NewDecoder(bytes.NewReader(data))
+	decoder.UseNumber()
+	return decoder.Decode(pointer)
 }
 
 func holdsUnion(t reflect.Type) bool {
@@ -128,7 +146,7 @@ func decodeVariant(data []byte, target reflect.Value) error {
 	for _, v := range unions[target.Type()] {
 		if member, ok := members[v.field]; ok && (v.value == "" || string(member) == `"`+v.value+`"`) {
 			target.Set(reflect.New(reflect.TypeOf(v.pointer).Elem()))
-			return json.Unmarshal(data, target.Interface())
+			return decodePlain(data, target.Interface())
 		}
 	}
 	unknown := &Unknown{JSON: append(json.RawMessage{}, data...)}

@@ -71,3 +71,17 @@ func collectTypes(services reflect.Type, types map[reflect.Type]bool) {
 		}
 	}
 }
+
+func TestUseNumberKeepsTheDigitsOfIntegers(t *testing.T) {
+	data := []byte(`{"metadata":{"id":1234567890123456789}}`)
+	var session Session
+	equal(t, Unmarshal(data, &session), nil)
+	equal(t, session.Metadata["id"], any(float64(1234567890123456789)))
+	UseNumber(true)
+	defer UseNumber(false)
+	equal(t, Unmarshal(data, &session), nil)
+	sent, err := encode(SessionPatch{Metadata: session.Metadata})
+	equal(t, err, nil)
+	equal(t, string(sent), string(data))
+	equal(t, Unmarshal(append(data, '1'), &session) != nil, true)
+}

@@ -1,6 +1,7 @@
 import { LIMITS } from "../../generated/concordance/limits.ts";
 import { SOCKETS } from "../../generated/concordance/sockets.ts";
 import type { StreamError } from "../../generated/concordance/types.ts";
+import { parseExact } from "../../packages/text-files/exact-json.ts";
 import { ConcordanceError, outcomeUnknown } from "../errors.ts";
 import { PendingRequests } from "../node/pending-requests.ts";
 import type { CorkedSocket } from "../wire/corked-socket.ts";
@@ -62,7 +63,7 @@ class Connection {
       maxPayload: LIMITS.frameBytes,
       handshakeTimeout: OPEN_MS,
       onOpen: (wire, socket) => {
-        socket.on("message", (data) => this.#onResponse(JSON.parse(data.toString()) as RpcResponse));
+        socket.on("message", (data) => this.#onResponse(parseExact(data.toString()) as RpcResponse));
         socket.on("close", () => {
           this.isOver = true;
           this.#waiting.rejectAll(outcomeUnknown);

@@ -3,6 +3,7 @@ import { parse } from "node:querystring";
 import { LIMITS } from "../../generated/concordance/limits.ts";
 import type { RouteRow } from "../../generated/concordance/routes.ts";
 import type { Validator } from "../../generated/runtime/validation.ts";
+import { validateExact } from "../../packages/text-files/exact-json.ts";
 import { ConcordanceError } from "../errors.ts";
 import { parseJson } from "../wire/json.ts";
 import type { RequestHead } from "./http-request.ts";
@@ -73,7 +74,7 @@ function readQuery(query: string): Record<string, unknown> {
 }
 
 function checkAgainstSchema(validate: Validator | undefined, value: unknown, place: string): void {
-  if (validate !== undefined && !validate(value)) throw validationError(validate.errors, place);
+  if (validate !== undefined && !validateExact(validate, value)) throw validationError(validate.errors, place);
 }
 
 /**

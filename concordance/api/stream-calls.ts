@@ -4,6 +4,7 @@ import { SCALARS } from "../../generated/concordance/scalars.ts";
 import { serializeStreamError } from "../../generated/concordance/serializers.ts";
 import { type CallId, errorFrame, resultFrame } from "../../generated/runtime/rpc.ts";
 import { codePoints } from "../../generated/runtime/validation.ts";
+import { validateExact } from "../../packages/text-files/exact-json.ts";
 import { ConcordanceError } from "../errors.ts";
 import type { Logger } from "../observability/logger.ts";
 import type { Subscriber } from "../watch/subscription.ts";
@@ -67,7 +68,7 @@ export class StreamCalls {
     checkAccess(grant, row.access);
     const problem = this.#options.unavailableError(row.method);
     if (problem !== null) throw problem;
-    if (!row.validate(params)) throw validationError(row.validate.errors);
+    if (!validateExact(row.validate, params)) throw validationError(row.validate.errors);
     return row;
   }
 

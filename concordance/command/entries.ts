@@ -1,5 +1,6 @@
 import { buffer } from "node:stream/consumers";
 import type { Consistency, Entry, SetOptions } from "#concordance-client";
+import { parseExact } from "../../packages/text-files/exact-json.ts";
 import type { Run, Terminal } from "./command.ts";
 import { EXIT } from "./command.ts";
 import { type CommandLine, UsageError } from "./command-line.ts";
@@ -76,7 +77,7 @@ async function readValue(line: CommandLine): Promise<unknown> {
   const text = given === "-" ? (await buffer(process.stdin)).toString("utf8") : given;
   if (line.has("--text")) return text;
   try {
-    return JSON.parse(text);
+    return parseExact(text);
   } catch {
     throw new UsageError(`The value is not valid JSON. Quote a string, as in '"text"', or use --text.`);
   }

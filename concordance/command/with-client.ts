@@ -1,5 +1,6 @@
 import { ConcordanceClient } from "#concordance-client";
 import { followCertificates, pemProblem } from "../../packages/network/pem.ts";
+import { parseExact } from "../../packages/text-files/exact-json.ts";
 import { type CommandLine, UsageError } from "./command-line.ts";
 
 /** Timeout of a command, in ms. Longer than an election and longer than the timeout of a proposal. */
@@ -31,7 +32,7 @@ function clientOf(line: CommandLine): ConcordanceClient {
   const { addresses, apiKey } = line;
   const ca = authoritiesOf(line);
   try {
-    return new ConcordanceClient({ addresses, apiKey, ca, timeoutMs: TIMEOUT_MS });
+    return new ConcordanceClient({ addresses, apiKey, ca, timeoutMs: TIMEOUT_MS, parseJson: parseExact });
   } catch (error) {
     throw new UsageError((error as Error).message);
   }

@@ -213,6 +213,17 @@ test.each([
   await refused("PUT", kv("t", "k"), { raw }, 400, "INVALID_JSON");
 });
 
+test("integers of a value keep their digits, and those of typed fields are validated as numbers", async () => {
+  const value = '"value":[9007199254740993,{"id":-9223372036854775807}]';
+  expect((await rest(node.address, "PUT", kv("long", "rest"), { raw: `{${value}}` })).text).toContain(value);
+  const stream = await Stream.open(node.address);
+  stream.socket.send(`{"jsonrpc":"2.0","id":1,"method":"kv/set","params":{"namespace":"long","key":"stream",${value}}}`);
+  expect(String(await once(stream.socket, "message"))).toContain(value);
+  stream.end();
+  expect((await rest(node.address, "GET", kv("long", "stream"))).text).toContain(value);
+  await refused("PUT", kv("long", "rest"), { raw: '{"value":1,"cas":9007199254740993}' }, 400, "INVALID_REQUEST");
+});
+
 test("the deepest allowed nesting, and brackets within strings, are stored unchanged", async () => {
   for (const value of [
     JSON.parse(`${"[".repeat(62)}1${"]".repeat(62)}`),

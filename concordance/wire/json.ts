@@ -1,5 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import { LIMITS } from "../../generated/concordance/limits.ts";
+import { parseExact } from "../../packages/text-files/exact-json.ts";
 import { ConcordanceError } from "../errors.ts";
 
 const QUOTE = 0x22;
@@ -22,7 +23,7 @@ export function parseJson(bytes: Buffer): unknown {
 
 function parsed(text: string): unknown {
   try {
-    return JSON.parse(text);
+    return parseExact(text);
   } catch {
     throw invalid("The message is not valid JSON.");
   }

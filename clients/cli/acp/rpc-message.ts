@@ -1,3 +1,5 @@
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
+
 /** The id of a call as JSON text, so that large numbers keep all their digits. */
 export type IdText = string;
 
@@ -25,7 +27,7 @@ export type RpcMessage =
 export function readMessage(text: string): RpcMessage {
   let value: unknown;
   try {
-    value = JSON.parse(text);
+    value = parseExact(text);
   } catch {
     return { kind: "refused", id: "null", code: "INVALID_JSON", message: "The message is not valid JSON." };
   }
@@ -94,6 +96,7 @@ function isFields(value: unknown): value is Fields {
 /** Returns an ID as JSON text; null if it is invalid. @param find returns the ID's value in the parsed message */
 function idText(id: unknown, text: string, find: (message: Fields) => unknown): IdText | null {
   if (typeof id === "string" || id === null) return JSON.stringify(id);
+  if (typeof id === "bigint") return String(id);
   if (!Number.isInteger(id)) return null;
   return Number.isSafeInteger(id) ? String(id) : digitsOf(text, find);
 }

@@ -1,4 +1,5 @@
 import type { Answer, PermissionRequested, QuestionRequested } from "#sdk";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import { asSchema, type Choice, type Schema, schemaChoices } from "../../shared/schema-choices.ts";
 import { oneLine } from "../style.ts";
 
@@ -181,7 +182,7 @@ function readText(line: string, { minLength, maxLength }: Schema): { value: stri
 
 function readJson(line: string): { value: unknown } | { problem: string } {
   try {
-    return { value: JSON.parse(line) };
+    return { value: parseExact(line) };
   } catch {
     return { problem: "Type JSON." };
   }

@@ -1,5 +1,6 @@
 import type { ConfigClient, ConfigItem, ConfigSubscription, RestClient } from "#sdk";
 import { columns } from "../../../packages/text-files/columns.ts";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { Options } from "../arguments.ts";
 import { command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";
@@ -106,7 +107,7 @@ async function readTarget(rest: RestClient, { scope = "user", id }: OptionValues
 function parseValue(text: string, isText: boolean): unknown {
   if (isText) return text;
   try {
-    return JSON.parse(text);
+    return parseExact(text);
   } catch {
     return text;
   }

@@ -1,5 +1,6 @@
 import { text } from "node:stream/consumers";
 import type { JoinedRoom, RoomEvent } from "#sdk";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import { command } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import { EXIT } from "../exit-codes.ts";
@@ -78,7 +79,7 @@ function eventLine({ ts, from, event, data }: RoomEvent, style: Style): string {
 function readEventData(json: string): unknown {
   if (json.trim() === "") return null;
   try {
-    return JSON.parse(json);
+    return parseExact(json);
   } catch {
     throw new UsageError(`DATA is not valid JSON. Write a text as '"Hello"' or '{"text": "Hello"}'.`);
   }

@@ -5,6 +5,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { fetchEndpoint } from "#sdk/rest/http-request";
 import { readError } from "#sdk/rest/http-response";
 import type { TokenSource } from "#sdk/shared/token";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 
 /** A login at a gateway with built-in accounts. */
 export interface Login {
@@ -74,10 +75,15 @@ export class LoginFile {
 }
 
 /** Returns the options of a client: with the given token, else with that of the login at the gateway, if there is one. */
-export function clientOptions({ url, token }: { url: string; token: string | null }): { url: string; token?: TokenSource } {
-  if (token !== null) return { url, token };
+export function clientOptions({ url, token }: { url: string; token: string | null }): {
+  url: string;
+  token?: TokenSource;
+  parseJson: typeof parseExact;
+} {
+  const options = { url, parseJson: parseExact };
+  if (token !== null) return { ...options, token };
   const file = new LoginFile(process.env);
-  return file.get(url) === undefined ? { url } : { url, token: () => file.accessToken(url) };
+  return file.get(url) === undefined ? options : { ...options, token: () => file.accessToken(url) };
 }
 
 /** Gets an access token by a refresh token. @throws LoginEndedError */

@@ -1,10 +1,11 @@
 import { readFileSync } from "node:fs";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import { UsageError } from "../errors.ts";
 
 /** Reads a JSON file as editors save it. @throws UsageError */
 export function readJson(path: string): unknown {
   try {
-    return JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(readFileSync(path)));
+    return parseExact(new TextDecoder("utf-8", { fatal: true }).decode(readFileSync(path)));
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (!(error instanceof SyntaxError)) throw new UsageError(`${path} cannot be read (${code}).`);

@@ -42,6 +42,8 @@ export interface ClientOptions {
   readonly timeoutMs?: number | undefined;
   /** Name recorded as the author of changes. `api` by default. */
   readonly actor?: string | undefined;
+  /** Parses the JSON that is received. The default, `JSON.parse`, rounds integers beyond 2^53. */
+  readonly parseJson?: ((text: string) => unknown) | undefined;
   /** Called when a connection opens or closes, and when the leader changes. */
   readonly onState?: ((state: ClientState) => void) | undefined;
 }
@@ -125,12 +127,12 @@ export class ConcordanceClient {
   readonly #actor: string | undefined;
 
   /** Creates a client without connecting it; the first call connects. @throws TypeError if an address is invalid or missing */
-  constructor({ addresses, apiKey, ca, timeoutMs = TIMEOUT_MS, actor, onState = () => undefined }: ClientOptions) {
+  constructor({ addresses, apiKey, ca, timeoutMs = TIMEOUT_MS, actor, parseJson = JSON.parse, onState = () => undefined }: ClientOptions) {
     if (addresses.length === 0) throw new TypeError("addresses must contain at least one node.");
     if (!(timeoutMs > 0)) throw new TypeError("timeoutMs must be a positive number.");
     const trust = readTrust(addresses, ca);
     this.#scheme = trust === null ? "http" : "https";
-    this.#router = new Router({ addresses: addresses.map(readAddress), apiKey, trust, timeoutMs, onState });
+    this.#router = new Router({ addresses: addresses.map(readAddress), apiKey, trust, timeoutMs, parseJson, onState });
     this.#watches = new WatchConnections(this.#router);
     this.#actor = actor;
   }

@@ -261,7 +261,9 @@ test("a call that a node could not even answer never leaves, and costs the other
   let deep: unknown = 0;
   for (let level = 0; level < 63; level += 1) deep = [deep];
   await expect(client.set("a", "k", deep)).rejects.toMatchObject({ code: "INVALID_JSON" });
-  await expect(client.set("a", "k", 1n)).rejects.toBeInstanceOf(TypeError);
+  const cycle: unknown[] = [];
+  cycle.push(cycle);
+  await expect(client.set("a", "k", cycle)).rejects.toBeInstanceOf(TypeError);
   await other;
   expect(cluster.node("n1").calls).toHaveLength(1);
 });

@@ -141,7 +141,7 @@ test("a room rejects what it does not accept, and ends with the client", async (
   const client = await connected();
   expect(await rejection(JoinedRoom.join(client, "missing"))).toMatchObject({ code: "ROOM_NOT_FOUND" });
   const first = await JoinedRoom.join(client, id);
-  for (const data of [{ nested: new ArrayBuffer(1) }, new Map(), 1n, "x".repeat(65_535)]) {
+  for (const data of [{ nested: new ArrayBuffer(1) }, new Map(), "x".repeat(65_535)]) {
     const invalid = { code: "INVALID_MESSAGE", message: expect.stringMatching(/^data /) };
     expect(await rejection(first.trigger("move", data))).toMatchObject(invalid);
     expect(await rejection(client.trigger({ roomId: "inbox:ada", event: "move", data }))).toMatchObject(invalid);

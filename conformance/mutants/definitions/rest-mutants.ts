@@ -23,6 +23,9 @@ export const REST_MUTANTS: readonly Mutant[] = [
       return { ...answer, body };
     },
   })),
+  onHttp({ name: "integers-rounded", rule: "REST-INTEGERS-1", about: "Rounds 64-bit integers." }, () => ({
+    request: (request) => replacedInBody(request, /(?<="messageId":\d{17})\d\d/, "00"),
+  })),
   onHttp({ name: "unknown-path-is-empty", rule: "REST-ERROR-2", about: "An unknown path returns an empty body." }, () => ({
     answer: (_request, answer) => (answer.status === 404 ? { ...answer, headers: {}, body: null } : answer),
   })),

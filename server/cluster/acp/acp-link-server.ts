@@ -2,6 +2,7 @@ import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { WebSocketServer } from "ws";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import type { AcpChannel, MessageRoute } from "../../transports/acp/acp-channel.ts";
@@ -185,7 +186,7 @@ class RelayedAcpClient implements AcpChannel, AcpRouting {
   async #obey(frame: Buffer): Promise<void> {
     const { gateway, gateways, members } = this.#options;
     const connection = this.#connection;
-    const signal = JSON.parse(frame.toString()) as ToOwner;
+    const signal = parseExact(frame.toString()) as ToOwner;
     switch (signal.type) {
       case "caller": {
         const restoring = gateways.sync().then(() => restoreCaller(signal.caller, members));

@@ -2,6 +2,7 @@ import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import { Readable } from "node:stream";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
@@ -142,7 +143,7 @@ export class AcpRequestRelay implements AcpRequests {
 }
 
 function parseResult<Result>({ body = "null" }: Reply): Result {
-  return JSON.parse(body) as Result;
+  return parseExact(body) as Result;
 }
 
 /** Yields the events of a stream. If it breaks, it ends between two events, with the comment of a shutdown. */

@@ -21,6 +21,7 @@ import {
   KvMgetParams,
   KvSetParams,
 } from "../../../generated/concordance/method-validators.js";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import { currentActor } from "../../core/request/call.ts";
 import { cursorAfter, keyBefore, received, sortKey } from "./store-calls.ts";
 import type { StoreLink } from "./store-link.ts";
@@ -162,5 +163,5 @@ export class DatabaseEntries {
 }
 
 function toEntry(row: Row): Entry {
-  return { ...row, value: JSON.parse(row.value) };
+  return { ...row, value: parseExact(row.value) };
 }

@@ -1,5 +1,6 @@
 import type { Change } from "#concordance-client";
 import { LIMITS } from "../../../generated/concordance/limits.ts";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { Changes } from "../../features/settings/store-connection.ts";
 import type { StoreLink } from "./store-link.ts";
 
@@ -50,7 +51,7 @@ export async function readHistory(link: StoreLink, roots: readonly string[], sin
   const row = await link.read<Row>(PAGE, [roots, since, LIMITS.changesLimit, LIMITS.pageBytes]);
   const changes = row.changes.map(({ value, origin, ...change }) => ({
     ...change,
-    value: JSON.parse(value ?? "null"),
+    value: parseExact(value ?? "null"),
     origin: JSON.parse(origin ?? "null"),
   }));
   return { ...row, changes };

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { expectLong, LONG } from "../../test/fixtures/long-integers.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { RawClient } from "../../transports/acp/testing/raw-client.ts";
@@ -13,6 +14,7 @@ test("entries, tombstones, expiry times and the history move into a cluster and 
   const [cluster, before, dataDir] = await Promise.all([startTestCluster(), startTestGateway(), temporaryFolder()]);
   const alone = await RawClient.initialized(before.url);
   await alone.result("config/set", { scope, ...ODD });
+  await alone.result("config/set", { scope, key: "long", value: LONG });
   await alone.result("config/set", { scope, key: "gone", value: 1 });
   const { revision: since } = await alone.result("config/list", { scope });
   await alone.result("config/delete", { scope, key: "gone" });
@@ -27,6 +29,7 @@ test("entries, tombstones, expiry times and the history move into a cluster and 
   expect(await cluster.query("SELECT key FROM config_entries WHERE expires_at = 2 ^ 45")).toEqual([{ key: "later" }]);
   expect(await client.result("config/set", { scope, key: "gone", value: 2, cas: 0 })).toEqual({ version: 3 });
   const changed = await client.result("config/list", { scope });
+  await expectLong(member, "GET", "settings");
   await member.close();
   // The first entry is then older than the history.
   await cluster.query("WITH dropped AS (DELETE FROM config_changes WHERE revision <= $1) UPDATE config_state SET compacted_to = $1", [

@@ -1,5 +1,6 @@
 import { ConcordanceError, type ErrorDetail, encodeParams } from "#concordance-client";
 import { explain, type Validator } from "../../../generated/runtime/validation.ts";
+import { parseExact, validateExact } from "../../../packages/text-files/exact-json.ts";
 
 /** Validation keyword for the size of a JSON value. */
 const SIZE_KEYWORD = "x-max-json-bytes";
@@ -10,8 +11,8 @@ const SIZE_KEYWORD = "x-max-json-bytes";
  * @throws ConcordanceError INVALID_REQUEST, TOO_LARGE, INVALID_JSON
  */
 export function received<Received>(validate: Validator, params: object): Received {
-  const parsed: unknown = JSON.parse(encodeParams(params));
-  if (validate(parsed)) return parsed as Received;
+  const parsed = parseExact(encodeParams(params));
+  if (validateExact(validate, parsed)) return parsed as Received;
   const details = explain(validate.errors);
   if (validate.errors?.[0]?.keyword === SIZE_KEYWORD) throw new ConcordanceError("TOO_LARGE", "The request is too large.", { details });
   throw invalid(details);

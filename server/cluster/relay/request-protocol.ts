@@ -1,4 +1,5 @@
 import type { ErrorCode } from "../../../generated/gateway/types.ts";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { GatewayErrorData } from "../../core/request/gateway-error.ts";
 import type { HttpRequest } from "../../transports/rest/operation-pipeline.ts";
 import type { RelayedCaller } from "./relayed-caller.ts";
@@ -56,7 +57,7 @@ export async function readHead<Head>(body: AsyncIterable<Buffer>): Promise<{ hea
     if (done) throw new Error("The body ends within its first line.");
     const end = value.indexOf(NEWLINE);
     line.push(end === -1 ? value : value.subarray(0, end));
-    if (end !== -1) return { head: JSON.parse(Buffer.concat(line).toString()) as Head, rest: remainder(value.subarray(end + 1), chunks) };
+    if (end !== -1) return { head: parseExact(Buffer.concat(line).toString()) as Head, rest: remainder(value.subarray(end + 1), chunks) };
   }
 }
 

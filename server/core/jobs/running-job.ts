@@ -1,4 +1,5 @@
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { Logger } from "../observability/logger.ts";
 import { BY_GATEWAY, journalEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
@@ -101,7 +102,7 @@ export class RunningJob {
     });
     const progress = (fraction: number, message?: string) => this.#report(fraction, message ?? null);
     try {
-      const running = definition.run(JSON.parse(taken.input) as never, { job: jobOf(taken), tenantId, signal, progress });
+      const running = definition.run(parseExact(taken.input) as never, { job: jobOf(taken), tenantId, signal, progress });
       return (await Promise.race([running, ignored])) ?? [];
     } catch (error) {
       throw signal.aborted ? signal.reason : error;

@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { randomUUID } from "node:crypto";
 import type { OperationResult } from "../../../generated/runtime/operation-types.ts";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { Logger } from "../observability/logger.ts";
 import type { Actor } from "../storage/journal-entry.ts";
 import { type KeptAnswer, storeAnswer } from "../storage/kept-answer.ts";
@@ -149,7 +150,7 @@ export class Call<Session = SessionRef, Connection = unknown> {
    */
   async startOnce<Body>(start: () => Promise<OperationResult & { body: Body }>): Promise<Body> {
     const { idempotent } = this.#context;
-    return idempotent === undefined ? (await start()).body : (JSON.parse(await idempotent.once(start)) as Body);
+    return idempotent === undefined ? (await start()).body : (parseExact(await idempotent.once(start)) as Body);
   }
 
   /** Returns a call of the same request that refers to a session. Its `afterReply` callbacks wait for its own `replied`. */

@@ -1,3 +1,4 @@
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { SqlValue } from "./requests.ts";
 
 /** A row by the names of its columns. */
@@ -17,7 +18,7 @@ export type Columns<Fields> = {
 /** Stores a field as JSON, and null as `NULL`. */
 export function json<Value>(column: string): Conversion<Value> {
   return {
-    read: (row) => JSON.parse(String(valueIn(row, column))) as Value,
+    read: (row) => parseExact(String(valueIn(row, column))) as Value,
     write: (value) => [[column, value === null ? null : JSON.stringify(value)]],
   };
 }

@@ -95,9 +95,9 @@ function endOfMatch(sticky: RegExp, text: string, start: number): number {
 }
 
 /** Parses JSON from elsewhere. Returns undefined if it is invalid. */
-export function parsedJson(text: string): unknown {
+export function parsedJson(text: string, parse: (text: string) => unknown = JSON.parse): unknown {
   try {
-    return JSON.parse(text);
+    return parse(text);
   } catch {
     return undefined;
   }

@@ -18,6 +18,13 @@ export interface JsonBounds {
   readonly depth: number;
 }
 
+export interface SlicingOptions extends JsonBounds {
+  /** Parses the pieces. `JSON.parse` by default. */
+  readonly parse?: Parse;
+}
+
+type Parse = (text: string) => unknown;
+
 export type SlicedJson = { readonly value: unknown } | { readonly problem: keyof JsonBounds | "syntax" };
 
 /** A value that is already parsed, with its place in the text. */
@@ -27,14 +34,14 @@ interface Parsed {
   readonly value: unknown;
 }
 
-/** Returns the same value as `JSON.parse`, and lets other work run meanwhile. */
-export async function parseInSlices(text: string, bounds: JsonBounds, pieceLength = PIECE_LENGTH): Promise<SlicedJson> {
-  const scanner = new Scanner(text, pieceLength);
+/** Returns the same value as `parse`, and lets other work run meanwhile. */
+export async function parseInSlices(text: string, options: SlicingOptions, pieceLength = PIECE_LENGTH): Promise<SlicedJson> {
+  const scanner = new Scanner(text, pieceLength, options.parse ?? JSON.parse);
   await pauseIfLarge(text);
   try {
     while (!scanner.isDone) {
       await yieldIfBusy();
-      const problem = scanner.readPiece(bounds);
+      const problem = scanner.readPiece(options);
       if (problem !== null) return { problem };
     }
     await pauseIfLarge(text);
@@ -47,6 +54,7 @@ export async function parseInSlices(text: string, bounds: JsonBounds, pieceLengt
 
 class Scanner {
   readonly #text: string;
+  readonly #parse: Parse;
   readonly #pieceLength: number;
   readonly #open: Container[] = [];
   #root: Parsed | null = null;
@@ -55,8 +63,9 @@ class Scanner {
   #at = 0;
   #values = 0;
 
-  constructor(text: string, pieceLength: number) {
+  constructor(text: string, pieceLength: number, parse: Parse) {
     this.#text = text;
+    this.#parse = parse;
     this.#pieceLength = pieceLength;
   }
 
@@ -77,7 +86,7 @@ class Scanner {
 
   result(): unknown {
     if (this.#open.length > 0 || this.#string !== null) throw new SyntaxError("The text is incomplete.");
-    if (this.#root === null) return JSON.parse(this.#text);
+    if (this.#root === null) return this.#parse(this.#text);
     JSON.parse(around(this.#root, this.#text, 0, this.#text.length));
     return this.#root.value;
   }
@@ -93,7 +102,7 @@ class Scanner {
       case "[":
       case "{":
         this.#values++;
-        this.#open.push(new Container(this.#text, at));
+        this.#open.push(new Container(this.#text, at, this.#parse));
         break;
       case ",":
         this.#values++;
@@ -143,14 +152,16 @@ class Container {
   /** Value of the current member, if it is large. */
   child: Parsed | null = null;
   readonly #text: string;
+  readonly #parse: Parse;
   readonly #start: number;
   readonly #closing: "]" | "}";
   #value: object | null = null;
   #unparsedFrom: number;
   #memberFrom: number;
 
-  constructor(text: string, start: number) {
+  constructor(text: string, start: number, parse: Parse) {
     this.#text = text;
+    this.#parse = parse;
     this.#start = start;
     this.#closing = text[start] === "[" ? "]" : "}";
     this.#unparsedFrom = start + 1;
@@ -175,7 +186,7 @@ class Container {
     const [start, end] = [this.#start, at + 1];
     if (this.#text[at] !== this.#closing) throw new SyntaxError("The brackets do not match.");
     if (this.#value === null && this.child === null) {
-      return end - start < pieceLength ? null : { start, end, value: JSON.parse(this.#text.slice(start, end)) };
+      return end - start < pieceLength ? null : { start, end, value: this.#parse(this.#text.slice(start, end)) };
     }
     this.endMember(at, 0);
     return { start, end, value: this.#value };
@@ -183,7 +194,7 @@ class Container {
 
   /** @param child value of the only member */
   #add(members: string, child?: Parsed): void {
-    const entries = Object.entries(JSON.parse(`${this.#text[this.#start]}${members}${this.#closing}`));
+    const entries = Object.entries(this.#parse(`${this.#text[this.#start]}${members}${this.#closing}`) as object);
     if (entries.length === 0) throw new SyntaxError("A value is missing.");
     this.#value ??= this.#closing === "]" ? [] : {};
     for (const [name, parsed] of entries) {

@@ -1,5 +1,6 @@
 import { type Change, CompactedError } from "#concordance-client";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { type Actor, BY_GATEWAY, byUser, type EntryDraft, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
@@ -137,7 +138,7 @@ export class ConfigurationRecorder implements ChangeRecorder {
     const rows = await this.#options.storage.query<{ subject: string; version: number; after: string | null }>(registry, sql, [
       JSON.stringify(subjects),
     ]);
-    const stateOf = (after: string | null) => (after === null ? null : (JSON.parse(after) as AuditedValue));
+    const stateOf = (after: string | null) => (after === null ? null : (parseExact(after) as AuditedValue));
     return new Map(rows.map(({ subject, version, after }) => [subject, { version, after: stateOf(after) }]));
   }
 }
@@ -197,7 +198,7 @@ function withoutTexts(fields: Readonly<Record<string, unknown>>): AuditedValue {
   const shown = Object.entries(fields).filter(([name, value]) => value !== undefined && !FIXED_FIELDS.includes(name));
   return Object.fromEntries(
     shown.map(([name, value]) => {
-      if (typeof value === "number" || typeof value === "boolean" || value === null) return [name, value];
+      if (typeof value === "number" || typeof value === "bigint" || typeof value === "boolean" || value === null) return [name, value];
       return [`${name}Length`, typeof value === "string" ? value.length : JSON.stringify(value).length];
     }),
   );

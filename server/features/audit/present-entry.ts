@@ -1,4 +1,5 @@
 import type { AuditEntry, JournalEntry } from "../../../generated/gateway/types.ts";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { JournalRow } from "./journal-reader.ts";
 import { jsonDiff } from "./json-diff.ts";
 
@@ -16,7 +17,7 @@ export function toEntry(tenantId: string, row: JournalRow, isAuditor: boolean): 
     type,
     subject,
     time: new Date(time).toISOString(),
-    data: JSON.parse(data) as Record<string, unknown>,
+    data: parseExact(data) as Record<string, unknown>,
     sequence,
     actor,
     ...(correlationId === null ? {} : { correlationid: correlationId }),
@@ -26,7 +27,7 @@ export function toEntry(tenantId: string, row: JournalRow, isAuditor: boolean): 
 
 /** Converts a row with a change. */
 export function toAuditEntry(tenantId: string, row: JournalRow, withDiff: boolean): AuditEntry {
-  const { before, after } = JSON.parse(row.change ?? '{"before":null,"after":null}') as { before: unknown; after: unknown };
+  const { before, after } = parseExact(row.change ?? '{"before":null,"after":null}') as { before: unknown; after: unknown };
   return {
     ...toEntry(tenantId, row, true),
     before,

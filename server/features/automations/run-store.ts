@@ -1,5 +1,6 @@
 import { v7 as uuidv7 } from "uuid";
 import type { ErrorCode, RunCause, RunStatus } from "../../../generated/gateway/types.ts";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import { addJob, cancelJob } from "../../core/jobs/add-job.ts";
 import type { JobType } from "../../core/jobs/job.ts";
 import { type Columns, flag, fromRow, group, json, type Row } from "../../core/storage/columns.ts";
@@ -355,7 +356,7 @@ export class RunStore {
 async function runOf(row: Row): Promise<StoredRun> {
   const text = String(row["input"]);
   if (text.length <= SMALL_JSON) return fromRow(COLUMNS, row);
-  const input = await parseInSlices(text, { values: Number.POSITIVE_INFINITY, depth: Number.POSITIVE_INFINITY });
+  const input = await parseInSlices(text, { values: Number.POSITIVE_INFINITY, depth: Number.POSITIVE_INFINITY, parse: parseExact });
   if ("problem" in input) throw new Error("The input of a run is not valid JSON.");
   return { ...fromRow(COLUMNS, { ...row, input: "{}" }), input: input.value as StoredRun["input"] };
 }

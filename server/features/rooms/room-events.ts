@@ -8,6 +8,7 @@ import type { RoomUser } from "../../../packages/rooms/src/core/participant.ts";
 import { narrow, rightsIn, wireFor } from "../../../packages/rooms/src/core/restriction.ts";
 import type { Room } from "../../../packages/rooms/src/core/room.ts";
 import type { Transport, Wire } from "../../../packages/rooms/src/core/wire.ts";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { Call } from "../../core/request/call.ts";
 import { decodeCursor, encodeCursor } from "../../core/request/paging.ts";
 import { eventTypeOf } from "../../core/storage/projections/event-json.ts";
@@ -54,7 +55,7 @@ export async function readEventPage(
     maxCount: limit,
     maxBytes: LIMITS.eventsPageBytes,
   });
-  const items = texts.slice(0, logs.pageLength(texts)).map((json) => JSON.parse(json) as RoomEvent);
+  const items = texts.slice(0, logs.pageLength(texts)).map((json) => parseExact(json) as RoomEvent);
   const next = items.length < texts.length ? (items.at(-1)?.seq ?? null) : stoppedAt;
   return {
     items: user.restriction === undefined ? items : items.map(user.restriction.redact),

@@ -8,6 +8,7 @@ import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { ANY_EVENT, definitionOf, type RoomDefinition, storedEvents } from "../../../packages/rooms/src/core/definitions.ts";
 import { headOf, seqOf } from "../../../packages/rooms/src/core/events.ts";
 import type { HistorySelection, OpenedLog, Pruning, RemovedEvents, RoomStorage } from "../../../packages/rooms/src/core/storage.ts";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { RoomSelection, SelectedEvents } from "../../core/storage/projections/room-database.ts";
 import type { Statement } from "../../core/storage/requests.ts";
@@ -46,6 +47,7 @@ const BATCH_EVENTS = 200;
 
 /** Logs of the rooms of a tenant. Events are committed to the write-ahead log, and applied to the tenant's `rooms.db`. */
 export class RoomLogs implements RoomStorage {
+  readonly parseJson = parseExact;
   readonly broadcaster: LogBroadcaster;
   readonly pageLength = pageLength;
   readonly #options: RoomLogsOptions;

@@ -1,5 +1,6 @@
 import type { ErrorCode } from "../../../generated/gateway/types.ts";
 import type { Restriction } from "../../../packages/rooms/src/core/participant.ts";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { VisitorAccess } from "../../core/request/visitor.ts";
@@ -7,7 +8,7 @@ import { AGENT_SENDER_PREFIX, FAILED_EVENT } from "./agents/agent-names.ts";
 
 /** Returns the restriction of a visitor; undefined for other callers. */
 export function restrictionOf(membership: Membership): Restriction | undefined {
-  return membership instanceof VisitorAccess ? { rooms: membership.visit.rooms, redact } : undefined;
+  return membership instanceof VisitorAccess ? { rooms: membership.visit.rooms, redact, parseJson: parseExact } : undefined;
 }
 
 /** Hides the session of an agent, and the reason of its failure, which may name credits, members or providers. */

@@ -2,6 +2,7 @@ import type { GetEventsReceived, GetHistoryReceived, HistoryHandlers } from "../
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ConversationStarted, DurableEvent, HistoryMessage } from "../../../generated/gateway/types.ts";
 import { payloads } from "../../../packages/event-log/text-frame.ts";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { Call, SessionRef } from "../../core/request/call.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { unlessDeleted } from "../errors.ts";
@@ -83,7 +84,7 @@ export class HistoryService implements HistoryHandlers<SessionCall> {
     limit: number,
   ): Promise<{ events: DurableEvent[]; lastSeq: number; hasMore: boolean }> {
     const { texts, lastSeq, hasMore } = await this.eventTexts(session, afterSeq, limit);
-    return { events: texts.map((json) => JSON.parse(json) as DurableEvent), lastSeq, hasMore };
+    return { events: texts.map((json) => parseExact(json) as DurableEvent), lastSeq, hasMore };
   }
 
   /** Like `events`, but returns the JSON texts of the log. `reached` is the `seq` of the last event returned. */

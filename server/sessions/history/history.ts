@@ -10,6 +10,7 @@ import type {
   TurnStarted,
   TurnStopped,
 } from "../../../generated/gateway/types.ts";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { SqlValue } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
@@ -271,7 +272,7 @@ function isEnd(event: ConversationEvent): event is TurnEnd {
 }
 
 function parse<Event extends DurableEvent>(rows: readonly { json: string }[]): Event[] {
-  return rows.map(({ json }) => JSON.parse(json) as Event);
+  return rows.map(({ json }) => parseExact(json) as Event);
 }
 
 /** Returns a function that reads the database of a session, once it contains all committed events. */

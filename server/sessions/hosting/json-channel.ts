@@ -1,5 +1,6 @@
 import type { Socket } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 
 /** Interval in which a full connection is checked, in ms. */
 const DRAIN_MS = 1;
@@ -26,7 +27,7 @@ export class JsonChannel<Sent, Received> {
       const lines = chunk.split("\n");
       lines[0] = incomplete + lines[0];
       incomplete = lines.pop() ?? "";
-      if (lines.length > 0) receive(lines.map((line) => JSON.parse(line) as Received));
+      if (lines.length > 0) receive(lines.map((line) => parseExact(line) as Received));
     });
     socket.on("error", () => undefined);
     this.closed = new Promise((resolve) => socket.once("close", () => resolve()));

@@ -9,6 +9,7 @@ import type {
   TurnUsage,
   UsageUpdated,
 } from "../../../generated/gateway/types.ts";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
@@ -52,7 +53,7 @@ export async function readRunningTurn(query: Query): Promise<RunningTurn> {
   const { turnId, text, userId, startedBy, ts } = JSON.parse(start.json) as TurnStarted;
   const [accepted] = await query<{ body: string; position: number }>(ACCEPTED, [turnId]);
   const pieces = await query<TextEvent>(PIECES, [start.seq]);
-  const later = (await query<{ json: string }>(LATER, [start.seq])).map(({ json }) => JSON.parse(json) as Later);
+  const later = (await query<{ json: string }>(LATER, [start.seq])).map(({ json }) => parseExact(json) as Later);
   const running = later.findIndex((event) => event.type === "session_state" && event.status === "running");
   const prompted = running === -1 ? later.length : running;
   const guidanceIn = (events: readonly Later[]) => events.flatMap((event) => (event.type === "steered" ? [event.content] : []));

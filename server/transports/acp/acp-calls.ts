@@ -6,6 +6,7 @@ import { methodNamed } from "../../../generated/gateway/methods.ts";
 import type { Permission } from "../../../generated/gateway/types.ts";
 import { resultFrame } from "../../../generated/runtime/rpc.ts";
 import { explain, type Validator } from "../../../generated/runtime/validation.ts";
+import { validateExact } from "../../../packages/text-files/exact-json.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { canonicalId, requirePermissionOrOwn } from "../../core/request/authorize.ts";
 import { currentActor } from "../../core/request/call.ts";
@@ -193,7 +194,7 @@ function isCallable(method: string): method is Exclude<AgentMethod, "session/can
 
 /** @throws GatewayError INVALID_MESSAGE */
 function check(validate: Validator, params: Params): void {
-  if (validate(params)) return;
+  if (validateExact(validate, params)) return;
   const details = explain(validate.errors).slice(0, MAX_DETAILS);
   throw new GatewayError("INVALID_MESSAGE", "The parameters do not match the schema of the method.", { details });
 }

@@ -1,6 +1,7 @@
 import * as validators from "../../../generated/gateway/config-validators.js";
 import type { AcpAuthenticateMeta, AcpNewSessionMeta, AcpPromptMeta, AcpResumeMeta } from "../../../generated/gateway/types.ts";
 import { explain, type Validator } from "../../../generated/runtime/validation.ts";
+import { validateExact } from "../../../packages/text-files/exact-json.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isRecord } from "../../core/util/objects.ts";
 
@@ -29,7 +30,7 @@ export function authenticateMeta(meta: unknown): AcpAuthenticateMeta {
 /** Treats null and other non-objects as empty. Validates a copy, because validators fill in defaults. */
 function checked<Meta>(validate: Validator, meta: unknown): Meta {
   const value = isRecord(meta) ? { ...meta } : {};
-  if (validate(value)) return value as Meta;
+  if (validateExact(validate, value)) return value as Meta;
   const details = explain(validate.errors).map(({ path, message }) => ({ path: `/_meta${path}`, message }));
   throw new GatewayError("INVALID_MESSAGE", "The parameters do not match the schema of the method.", { details });
 }

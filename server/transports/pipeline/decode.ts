@@ -3,6 +3,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { MESSAGES, type MessageRow, type MessageType } from "../../../generated/gateway/messages.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import { codePoints, explain } from "../../../generated/runtime/validation.ts";
+import { parseExact, validateExact } from "../../../packages/text-files/exact-json.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { exceededBound, outerFields, parsedJson } from "../../core/util/json.ts";
 import { parseInSlices, SMALL_JSON } from "../../core/util/sliced-json.ts";
@@ -56,12 +57,12 @@ function toMessage(frame: Buffer, value: unknown): DecodedMessage | Undecodable 
   return check(value as Record<string, unknown>);
 }
 
-/** Parses JSON. Returns the error instead of throwing it. */
+/** Parses JSON as `parseExact` does. Returns the error instead of throwing it. */
 export function parseJson(bytes: Buffer, maxValues: number = LIMITS.jsonValues): unknown {
   const text = decodeUtf8(bytes);
   if (text instanceof GatewayError) return text;
   const exceeded = exceededBound(text, maxValues, LIMITS.jsonDepth);
-  const value = exceeded === null ? parsedJson(text) : undefined;
+  const value = exceeded === null ? parsedJson(text, parseExact) : undefined;
   return value === undefined ? invalidJson(exceeded ?? "syntax", maxValues) : checkUnicode(text, value);
 }
 
@@ -70,7 +71,7 @@ export async function parseJsonInSlices(bytes: Buffer, maxValues: number = LIMIT
   if (bytes.length <= SMALL_JSON) return parseJson(bytes, maxValues);
   const text = isUtf8(bytes) ? await decodeInSlices(bytes) : invalidUtf8();
   if (text instanceof GatewayError) return text;
-  const result = await parseInSlices(text, { values: maxValues, depth: LIMITS.jsonDepth });
+  const result = await parseInSlices(text, { values: maxValues, depth: LIMITS.jsonDepth, parse: parseExact });
   return "problem" in result ? invalidJson(result.problem, maxValues) : checkUnicode(text, result.value);
 }
 
@@ -109,7 +110,7 @@ function check(value: Record<string, unknown>): DecodedMessage | Undecodable {
     });
     return { refusal, ...echo(value) };
   }
-  if (!row.validate(value)) {
+  if (!validateExact(row.validate, value)) {
     const refusal = new GatewayError("INVALID_MESSAGE", "The message does not match its schema.", {
       details: explain(row.validate.errors),
     });

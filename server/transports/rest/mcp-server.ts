@@ -14,6 +14,7 @@ import { MCP_TOOLS, type McpTool } from "../../../generated/gateway/mcp-tools.ts
 import { ROUTES, type RouteRow } from "../../../generated/gateway/routes.ts";
 import type { McpRange } from "../../../generated/gateway/types.ts";
 import { explain } from "../../../generated/runtime/validation.ts";
+import { parseExact, validateExact } from "../../../packages/text-files/exact-json.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
@@ -109,13 +110,13 @@ async function callTool(
   const failed = (error: unknown): ToolResponse => {
     const problem = toProblem(toGatewayError(error, logger), call.actor.correlationId ?? "");
     const details = problem.details?.map(({ path, message }) => ({ path: path.replace(ERROR_LOCATION, ""), message }));
-    return { status: problem.status, body: JSON.parse(JSON.stringify({ ...problem, details })) };
+    return { status: problem.status, body: parseExact(JSON.stringify({ ...problem, details })) as Fields };
   };
   const send = async (added: Fields): Promise<ToolResponse> => {
     const { reply, replied } = await pipeline().handle(row, toolRequest(tool, { ...given, ...added }, call), call.membership, logger);
     replied();
     if (reply.stream !== undefined) throw new Error(`${operation} has answered a tool call with a stream.`);
-    return { status: reply.status, body: JSON.parse(reply.body) };
+    return { status: reply.status, body: parseExact(reply.body) as Fields };
   };
   const respond = async () => {
     // The message that carries the call has been counted as a read.
@@ -161,7 +162,7 @@ function repetitionOf({ row, definition }: RoutedTool, body: Fields, added: Fiel
 function checkedRange(given: unknown): McpRange | null {
   if (given == null) return null;
   const range = typeof given === "object" ? Object.fromEntries(Object.entries(given).filter(([, value]) => value !== null)) : given;
-  if (!validateMcpRange(range)) {
+  if (!validateExact(validateMcpRange, range)) {
     const [first] = explain(validateMcpRange.errors);
     throw invalidField(`/range${first?.path ?? ""}`, first?.message ?? "must be a range");
   }

@@ -4,6 +4,7 @@ import type { RouteRow } from "../../../generated/gateway/routes.ts";
 import type { ByteStream, OperationResult, ReceivedFile } from "../../../generated/runtime/operation-types.ts";
 import { explain, type Validator } from "../../../generated/runtime/validation.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
+import { validateExact } from "../../../packages/text-files/exact-json.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { authorize, type SessionFinder } from "../../core/request/authorize.ts";
@@ -284,7 +285,7 @@ function decodeInput(row: RouteRow, { params, query, headers, body }: HttpReques
 }
 
 function check(validate: Validator | undefined, value: unknown, place: string): void {
-  if (validate === undefined || validate(value)) return;
+  if (validate === undefined || validateExact(validate, value)) return;
   const details = explain(validate.errors).map(({ path, message }) => ({ path: `${place}${path}`, message }));
   throw new GatewayError("INVALID_MESSAGE", "The request does not match its schema.", { details });
 }

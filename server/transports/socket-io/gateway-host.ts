@@ -27,6 +27,7 @@ import { ACCESS_ENDS, type AccessEnd, type Authenticated, type OpenAccess } from
 import { lifetimeOf } from "../../identity/people/visitors/room-tokens.ts";
 import type { Lifecycle } from "../pipeline/lifecycle.ts";
 import type { UpgradeGuard } from "../websocket/upgrade-guard.ts";
+import { EXACT_PARSER } from "./exact-parser.ts";
 import type { SocketIoPeers } from "./socket-io-peers.ts";
 
 export interface GatewayHostOptions extends Pick<ModuleContext, "gate" | "logger" | "now"> {
@@ -64,6 +65,7 @@ export function bindRooms(options: GatewayHostOptions): SocketIoBinding {
         throw failure === undefined ? error : new ConnectionRejected(failure.code, failure.message);
       }),
     authenticateMs: ADMISSION_MS,
+    parser: EXACT_PARSER,
     describeError,
     onError: (error, where) => options.logger.error({ error, where }, "request by Socket.IO failed"),
     sendBufferBytes: LIMITS.sendBufferBytes,

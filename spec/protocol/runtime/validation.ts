@@ -57,6 +57,8 @@ export function jsonBytes(value: unknown): number {
       return jsonTextBytes(value);
     case "number":
       return Number.isFinite(value) ? String(value).length : 4;
+    case "bigint":
+      return String(value).length;
     case "boolean":
       return value ? 4 : 5;
     case "object":

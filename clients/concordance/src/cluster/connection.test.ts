@@ -10,7 +10,7 @@ const LOOK_MS = 500;
 async function waitingCall(node: ScriptedNode): Promise<{ connection: Connection; outcome: Promise<string> }> {
   const { promise: outcome, resolve } = Promise.withResolvers<string>();
   const connection = await new Promise<Connection>((opened) => {
-    new Connection(node.address, "dev", null, { opened, closed: () => undefined });
+    new Connection(node.address, { apiKey: "dev", trust: null, parseJson: JSON.parse }, { opened, closed: () => undefined });
   });
   const waiter: Waiter = {
     deadline: Number.POSITIVE_INFINITY,

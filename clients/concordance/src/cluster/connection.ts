@@ -40,6 +40,13 @@ export interface ConnectionOwner {
   closed(connection: Connection, reason: ConnectionError | ConcordanceError): void;
 }
 
+export interface ConnectionOptions {
+  readonly apiKey: string;
+  /** Null for plain text. */
+  readonly trust: Trust | null;
+  readonly parseJson: (text: string) => unknown;
+}
+
 /** Time limit for opening a connection, in ms. */
 const OPEN_MS = 1000;
 /** Maximum size of a received frame, in bytes. Well above the largest page of entries. */
@@ -55,6 +62,7 @@ export class Connection {
   /** Subscriptions by namespace. */
   readonly listeners = new Map<string, Listener>();
   readonly #owner: ConnectionOwner;
+  readonly #parseJson: ConnectionOptions["parseJson"];
   readonly #webSocket: WebSocket;
   readonly #waiters = new Map<number, Waiter>();
   readonly #liveness = new LivenessMonitor();
@@ -68,10 +76,10 @@ export class Connection {
   #isOver = false;
   #problem: string | null = null;
 
-  /** @param trust null for plain text */
-  constructor(address: string, apiKey: string, trust: Trust | null, owner: ConnectionOwner) {
+  constructor(address: string, { apiKey, trust, parseJson }: ConnectionOptions, owner: ConnectionOwner) {
     this.address = address;
     this.#owner = owner;
+    this.#parseJson = parseJson;
     const webSocket = new WebSocket(`${trust === null ? "ws" : "wss"}://${address}/stream`, [SUBPROTOCOL], {
       ...(trust !== null && { ca: trust(), rejectUnauthorized: true }),
       headers: { authorization: `Bearer ${apiKey}` },
@@ -164,7 +172,7 @@ export class Connection {
   #receive(data: Buffer): void {
     if (this.#isOver) return;
     this.#liveness.onReceived();
-    const incoming = readFrame(data.toString());
+    const incoming = readFrame(data.toString(), this.#parseJson);
     if (incoming === null) {
       this.#disconnect(new ConnectionError(`${this.address} sent an invalid message.`));
     } else if (incoming.kind === "notification") {

@@ -13,10 +13,10 @@ export type Incoming =
 const NOTHING: Incoming = { kind: "nothing" };
 
 /** Parses a frame. Returns null if it is not valid JSON-RPC. Pure. */
-export function readFrame(text: string): Incoming | null {
+export function readFrame(text: string, parseJson: (text: string) => unknown = JSON.parse): Incoming | null {
   let frame: unknown;
   try {
-    frame = JSON.parse(text);
+    frame = parseJson(text);
   } catch {
     return null;
   }

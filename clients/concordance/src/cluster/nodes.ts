@@ -1,15 +1,11 @@
 import type { ClusterStatus } from "../generated/types.ts";
 import { isAddress } from "./address.ts";
-import { Connection, type ConnectionOwner } from "./connection.ts";
+import { Connection, type ConnectionOptions, type ConnectionOwner } from "./connection.ts";
 import type { ConcordanceError, ConnectionError } from "./errors.ts";
 import { retryDelay } from "./retry-policy.ts";
-import type { Trust } from "./tls.ts";
 
-export interface NodesOptions {
+export interface NodesOptions extends ConnectionOptions {
   readonly addresses: readonly string[];
-  readonly apiKey: string;
-  /** Null for plain text. */
-  readonly trust: Trust | null;
   readonly onOpened: (node: Node, connection: Connection) => void;
   /** @param hasChanged whether the reason differs from that of the previous attempt */
   readonly onClosed: (node: Node, connection: Connection, reason: ConnectionError | ConcordanceError, hasChanged: boolean) => void;
@@ -100,7 +96,7 @@ export class Nodes {
 
   /** Opens an additional connection to an address. */
   open(address: string, owner: ConnectionOwner): Connection {
-    const connection = new Connection(address, this.#options.apiKey, this.#options.trust, {
+    const connection = new Connection(address, this.#options, {
       opened: owner.opened,
       closed: (over, reason) => {
         this.#connections.delete(over);

@@ -1,10 +1,9 @@
-import type { Connection } from "./connection.ts";
+import type { Connection, ConnectionOptions } from "./connection.ts";
 import { ConcordanceError, ConnectionError } from "./errors.ts";
 import { LeaderTracker } from "./leader-tracker.ts";
 import type { Node } from "./nodes.ts";
 import { Nodes } from "./nodes.ts";
 import { concernsNode } from "./retry-policy.ts";
-import type { Trust } from "./tls.ts";
 
 /** An item to be sent to a node. */
 export interface Routed {
@@ -31,11 +30,8 @@ export interface ClientState {
   readonly problem: Error | null;
 }
 
-export interface RouterOptions {
+export interface RouterOptions extends ConnectionOptions {
   readonly addresses: readonly string[];
-  readonly apiKey: string;
-  /** Null for plain text. */
-  readonly trust: Trust | null;
   readonly timeoutMs: number;
   readonly onState: (state: ClientState) => void;
 }
@@ -63,12 +59,13 @@ export class Router {
   #lastState = "";
   #closed: ConnectionError | null = null;
 
-  constructor({ addresses, apiKey, trust, timeoutMs, onState }: RouterOptions) {
+  constructor({ addresses, apiKey, trust, timeoutMs, parseJson, onState }: RouterOptions) {
     this.timeoutMs = timeoutMs;
     this.#onState = onState;
     this.nodes = new Nodes({
       addresses,
       apiKey,
+      parseJson,
       trust,
       onOpened: (node) => this.#opened(node),
       onClosed: (node, connection, reason, hasChanged) => this.#lost(node, connection.wasOpen, reason, hasChanged),

@@ -1,10 +1,11 @@
 import { computed, signal } from "@preact/signals";
 import { DiminuendoClient, type Identity, type Permission, type StateChange } from "#sdk";
+import { parseExact } from "../../../../packages/text-files/exact-json.ts";
 import { recoveries } from "../page/reloading.ts";
 import { ROOT, SIGN_IN } from "../page/root.ts";
 import { signInAgain, token } from "./sign-in/token.ts";
 
-const OPTIONS = { url: ROOT.href, ...(SIGN_IN === null ? {} : { token }) };
+const OPTIONS = { url: ROOT.href, parseJson: parseExact, ...(SIGN_IN === null ? {} : { token }) };
 /** Time after which a lost connection is shown, in ms. Most are replaced sooner. */
 const TIMEOUT_MS = 1000;
 

@@ -1,3 +1,4 @@
+import { parseExact } from "../../../../packages/text-files/exact-json.ts";
 import { asSchema, type Choice, type Schema, schemaChoices } from "../../../shared/schema-choices.ts";
 
 /** A field of a question's form. */
@@ -95,7 +96,7 @@ function answerOf(control: Control, value: string): unknown {
     case "checks":
       return value === "" ? [] : value.split(",").map((index) => control.choices[Number(index)]?.value);
     case "json":
-      return JSON.parse(value);
+      return parseExact(value);
     case "boolean":
       return value === "true";
     case "number":

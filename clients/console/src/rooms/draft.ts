@@ -1,4 +1,5 @@
 import type { NewRoom, Room, RoomAgent, RoomEventDefinition, RoomPatch } from "#sdk";
+import { parseExact } from "../../../../packages/text-files/exact-json.ts";
 
 /** An event as it is typed. */
 export interface EventDraft {
@@ -131,7 +132,7 @@ function roomAgent({ agentType, events, answerEvent, instructions, visitorTurns,
 
 function schemaOf(json: string, name: string): Record<string, unknown> {
   try {
-    if (json.trim().startsWith("{")) return JSON.parse(json) as Record<string, unknown>;
+    if (json.trim().startsWith("{")) return parseExact(json) as Record<string, unknown>;
   } catch (cause) {
     throw new Error(`The schema of ${name} must be a JSON object. ${(cause as Error).message}`, { cause });
   }

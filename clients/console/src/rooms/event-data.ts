@@ -1,9 +1,11 @@
+import { parseExact } from "../../../../packages/text-files/exact-json.ts";
+
 /** Returns the data that somebody has typed: JSON as it is, and other text as `{ text }`. Pure. @throws Error for broken JSON */
 export function readEventData(typed: string): unknown {
   const trimmed = typed.trim();
   if (trimmed === "") return null;
   try {
-    return JSON.parse(trimmed);
+    return parseExact(trimmed);
   } catch (cause) {
     if (/^[{[]/.test(trimmed)) throw new Error("The data begins like JSON, but is not valid.", { cause });
     return { text: trimmed };

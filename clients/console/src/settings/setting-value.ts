@@ -1,7 +1,9 @@
+import { parseExact } from "../../../../packages/text-files/exact-json.ts";
+
 /** Reads a value that a person typed: JSON, and everything else as text. Pure. */
 export function readValue(typed: string): unknown {
   try {
-    return JSON.parse(typed);
+    return parseExact(typed);
   } catch {
     return typed;
   }

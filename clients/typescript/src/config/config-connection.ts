@@ -25,6 +25,7 @@ export interface Probe {
 export interface ConfigConnectionOptions {
   readonly url: string;
   readonly WebSocket: typeof globalThis.WebSocket;
+  readonly parseJson: (text: string) => unknown;
   /** Finds out why the WebSocket could not be opened. */
   readonly explain: () => Promise<Disconnect | null>;
   readonly token: string | null;
@@ -147,7 +148,7 @@ export class ConfigConnection implements LinkedConnection, CallSender {
     if (this.#isClosed) return;
     this.#lastReceivedAt = performance.now();
     this.#watch.onReceived();
-    const message = readRpcMessage(data);
+    const message = readRpcMessage(data, this.#options.parseJson);
     const authentication = this.#authentications.get(message?.id);
     if (message === null) {
       this.#disconnect(new Error("The gateway sent invalid JSON."), "soon");

@@ -22,9 +22,9 @@ export function encodeCall(id: number | string, method: string, params: object):
 }
 
 /** Parses a frame. Returns null if it is not a JSON object. */
-export function readRpcMessage(data: unknown): RpcMessage | null {
+export function readRpcMessage(data: unknown, parseJson: (text: string) => unknown): RpcMessage | null {
   try {
-    const message: unknown = JSON.parse(data as string);
+    const message = parseJson(data as string);
     return typeof message === "object" && message !== null ? message : null;
   } catch {
     return null;

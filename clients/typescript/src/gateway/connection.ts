@@ -18,6 +18,7 @@ const EXPIRED = "The token has expired.";
 export interface ConnectionOptions {
   readonly url: string;
   readonly WebSocket: typeof globalThis.WebSocket;
+  readonly parseJson: (text: string) => unknown;
   /** Finds out why the WebSocket could not be opened. */
   readonly explain: () => Promise<Disconnect | null>;
   readonly token: string | null;
@@ -117,7 +118,7 @@ export class Connection implements LinkedConnection {
     if (this.#isClosed) return;
     this.#lastReceivedAt = performance.now();
     this.#watch.onReceived();
-    const event = parse(data);
+    const event = parse(data, this.#options.parseJson);
     if (event === null) {
       this.#disconnect({ error: new Error("The gateway sent invalid JSON."), reconnect: "soon", retryAfterMs: 0 });
       return;
@@ -210,9 +211,9 @@ export class Connection implements LinkedConnection {
   }
 }
 
-function parse(data: unknown): ServerEvent | null {
+function parse(data: unknown, parseJson: (text: string) => unknown): ServerEvent | null {
   try {
-    const event: unknown = JSON.parse(data as string);
+    const event = parseJson(data as string);
     return typeof event === "object" && event !== null ? (event as ServerEvent) : null;
   } catch {
     return null;

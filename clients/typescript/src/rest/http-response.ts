@@ -12,12 +12,16 @@ export type AttemptAnswer<Body> = Answer<Body> & { readonly isProgress?: true };
  *
  * @throws RestError, UnexpectedAnswerError, ConnectionLostError
  */
-export async function readAnswer(response: Response, { body: kind, statuses = [200] }: Route): Promise<AttemptAnswer<unknown>> {
+export async function readAnswer(
+  response: Response,
+  { body: kind, statuses = [200] }: Route,
+  parseJson: (text: string) => unknown,
+): Promise<AttemptAnswer<unknown>> {
   const { status, headers } = response;
   const isProgress = headers.get("content-type")?.startsWith(PROGRESS_TYPE) === true;
   if (!(isProgress || statuses.includes(status)) || (kind === "bytes" && isForeignPage(response))) throw await readError(response);
   return {
-    body: kind === "json" || isProgress ? await readJsonObject(response) : kind === "bytes" ? response : null,
+    body: kind === "json" || isProgress ? await readJsonObject(response, parseJson) : kind === "bytes" ? response : null,
     status,
     etag: headers.get("etag"),
     requestId: headers.get("x-request-id"),
@@ -43,13 +47,13 @@ function isForeignPage({ headers }: Response): boolean {
   return headers.get("content-type")?.startsWith("text/html") === true && !headers.has("x-request-id");
 }
 
-async function readJsonObject(response: Response): Promise<object> {
-  const value = await readJson(response);
+async function readJsonObject(response: Response, parseJson: (text: string) => unknown): Promise<object> {
+  const value = await readJson(response, parseJson);
   if (typeof value === "object" && value !== null) return value;
   throw new UnexpectedAnswerError(response.status, `Unexpected response: HTTP ${response.status} with a body that is not an object.`);
 }
 
-async function readJson(response: Response): Promise<unknown> {
+async function readJson(response: Response, parseJson: (text: string) => unknown = JSON.parse): Promise<unknown> {
   let text: string;
   try {
     text = await response.text();
@@ -57,7 +61,7 @@ async function readJson(response: Response): Promise<unknown> {
     throw new ConnectionLostError("The connection was lost while the response was read.", { cause: error });
   }
   try {
-    return JSON.parse(text);
+    return parseJson(text);
   } catch {
     throw new UnexpectedAnswerError(response.status, `Unexpected response: HTTP ${response.status} with a body that is not JSON.`);
   }

@@ -42,6 +42,8 @@ export interface RestOptions {
   readonly retry?: Partial<Backoff>;
   /** `fetch` implementation. The global one by default. */
   readonly fetch?: typeof globalThis.fetch;
+  /** Parses the JSON that is received. The default, `JSON.parse`, rounds integers beyond 2^53. */
+  readonly parseJson?: (text: string) => unknown;
   /** Called before a request is repeated or a stream is opened again. Without it, a stream that stays lost writes a warning. */
   readonly onRetry?: (retry: Retry) => void;
   /** Called about every two seconds while a slow request, such as a commit, has not ended. That of a call takes its place. */
@@ -86,6 +88,7 @@ export class RestTransport implements RestCaller {
   readonly probeAfterMs: number;
   readonly timeoutMs: number;
   readonly onRetry: RestOptions["onRetry"];
+  readonly parseJson: (text: string) => unknown;
   /** Callbacks of the open streams. */
   readonly streams = new Set<Expectation>();
   readonly #onProgress: RestOptions["onProgress"];
@@ -102,6 +105,7 @@ export class RestTransport implements RestCaller {
     this.#base = httpUrl(options.url);
     this.#token = options.token || undefined;
     this.onRetry = options.onRetry;
+    this.parseJson = options.parseJson ?? JSON.parse;
     this.#onProgress = options.onProgress;
     this.timeoutMs = timeLimit("requestTimeoutMs", options.requestTimeoutMs ?? 30_000);
     this.probeAfterMs = options.probeAfterMs ?? 5000;
@@ -242,7 +246,7 @@ export class RestTransport implements RestCaller {
         signal === undefined ? late.signal : AbortSignal.any([signal, late.signal]),
         retryPolicy,
       );
-      return await readAnswer(response, route);
+      return await readAnswer(response, route, this.parseJson);
     } catch (error) {
       signal?.throwIfAborted();
       if (!late.signal.aborted) throw error;

@@ -49,7 +49,7 @@ export async function* readStream(
       watch.onReceived();
       if (done) return;
       onData();
-      for (const { data } of parser.push(decoder.decode(value, { stream: true }))) yield parse(data, response.status);
+      for (const { data } of parser.push(decoder.decode(value, { stream: true }))) yield parse(data, response.status, transport.parseJson);
       if (parser.lastId !== "") onReached(parser.lastId);
     }
   } finally {
@@ -68,9 +68,9 @@ function readerOf(response: Response): () => Promise<{ readonly done?: boolean; 
   throw new TypeError("This `fetch` has no streaming body. Set the `fetch` option to one that has, or use a DiminuendoClient.");
 }
 
-function parse(data: string, status: number): { readonly type: string } {
+function parse(data: string, status: number, parseJson: (text: string) => unknown): { readonly type: string } {
   try {
-    const event: unknown = JSON.parse(data);
+    const event = parseJson(data);
     if (typeof event === "object" && event !== null) return event as { readonly type: string };
   } catch {
     // Reported below.

@@ -31,6 +31,8 @@ export interface ConnectingOptions {
   readonly maxQueuedCalls?: number;
   /** WebSocket implementation. The global one by default. */
   readonly WebSocket?: typeof globalThis.WebSocket;
+  /** Parses the JSON that is received. The default, `JSON.parse`, rounds integers beyond 2^53. */
+  readonly parseJson?: (text: string) => unknown;
 }
 
 /** Connection options with defaults applied. */
@@ -44,6 +46,7 @@ export interface ConnectionSettings {
   readonly backoff: Backoff;
   readonly maxQueuedCalls: number;
   readonly WebSocket: typeof globalThis.WebSocket;
+  readonly parseJson: (text: string) => unknown;
   /** Finds out why the WebSocket could not be opened; null if that is not possible. */
   readonly explain: () => Promise<Disconnect | null>;
 }
@@ -68,6 +71,7 @@ export function resolveConnectionOptions(options: ConnectingOptions, path: strin
     backoff: resolveBackoff(options.reconnect),
     maxQueuedCalls: options.maxQueuedCalls ?? 1000,
     WebSocket,
+    parseJson: options.parseJson ?? JSON.parse,
     // Another implementation may take a route that `fetch` does not know.
     explain: async () => (WebSocket === globalThis.WebSocket ? explainFailedUpgrade(url) : null),
   };

@@ -106,7 +106,19 @@ test("data that is too large or is not JSON is rejected by the client before sen
   cycle.push(cycle);
   const bytes = Uint8Array.of(1);
   const invalid = { code: "INVALID_REQUEST" };
-  for (const value of [bytes, bytes.buffer, Buffer.of(1), new Blob(["a"]), new Map(), new Set(), 1n, cycle, "é".repeat(DATA_BYTES / 2)]) {
+  // Another test in this thread may have given all of them a `toJSON`.
+  const bigint = Object.assign(Object(1n), { toJSON: undefined });
+  for (const value of [
+    bytes,
+    bytes.buffer,
+    Buffer.of(1),
+    new Blob(["a"]),
+    new Map(),
+    new Set(),
+    bigint,
+    cycle,
+    "é".repeat(DATA_BYTES / 2),
+  ]) {
     await expect(room.trigger("a", value)).rejects.toMatchObject(invalid);
     await expect(room.trigger("a", 1, { value })).rejects.toMatchObject(invalid);
     await expect(client.sendTo("ada", "a", { nested: [value] })).rejects.toMatchObject(invalid);

@@ -176,7 +176,7 @@ export class Channel implements LogSubscriber {
     for (const { name, start, end } of events) {
       const called = [...this.listeners].filter(({ event }) => event === ANY_EVENT || event === name);
       if (called.length === 0) continue;
-      const event = parseEvent(frames.toString("utf8", start, end));
+      const event = parseEvent(frames.toString("utf8", start, end), this.#options.storage.parseJson);
       for (const { handler } of called) {
         try {
           handler(event);

@@ -95,7 +95,7 @@ export function seqOf(json: string): number {
 }
 
 /** Parses the JSON of an event. */
-export function parseEvent(json: string): RoomEvent {
-  const { type: _, ...event } = JSON.parse(json) as RoomEvent & { type: string };
+export function parseEvent(json: string, parseJson: (text: string) => unknown = JSON.parse): RoomEvent {
+  const { type: _, ...event } = parseJson(json) as RoomEvent & { type: string };
   return event;
 }

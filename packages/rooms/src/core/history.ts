@@ -85,11 +85,11 @@ export class History {
   }
 
   #page(texts: readonly string[]): RoomEvent[] {
-    return texts.slice(0, this.#storage.pageLength?.(texts)).map(parseEvent);
+    return texts.slice(0, this.#storage.pageLength?.(texts)).map((json) => parseEvent(json, this.#storage.parseJson));
   }
 
   #evict(room: Room, texts: readonly string[]): void {
-    const evicted = texts.map(parseEvent);
+    const evicted = texts.map((json) => parseEvent(json, this.#storage.parseJson));
     for (const [name, events] of Map.groupBy(evicted, ({ event }) => event)) this.#hooks.notify("onEvicted", room, name, events);
   }
 

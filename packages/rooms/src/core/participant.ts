@@ -28,4 +28,6 @@ export interface Restriction {
   readonly rooms: readonly RoomRights[];
   /** Returns an event as the user may see it; the same object if nothing is hidden. Users with the same function share encoded events. */
   readonly redact: <Event extends { readonly event: string; readonly from: string; readonly meta?: object }>(event: Event) => Event;
+  /** Parses the events that `redact` gets. Default: `JSON.parse`. */
+  readonly parseJson?: (text: string) => unknown;
 }

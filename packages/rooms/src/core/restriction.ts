@@ -40,7 +40,7 @@ export function wireFor({ restriction }: RoomUser, plain: Wire): Wire {
   if (restriction === undefined) return plain;
   const { redact } = restriction;
   const encode = (run: EventRun): Buffer => {
-    const redacted = redactRun(run, redact);
+    const redacted = redactRun(run, restriction);
     return plain.encode?.(redacted) ?? redacted.frames;
   };
   const wires = WIRES.get(redact) ?? new Map<Wire, Wire>();
@@ -49,11 +49,11 @@ export function wireFor({ restriction }: RoomUser, plain: Wire): Wire {
   return wire;
 }
 
-function redactRun(run: EventRun, redact: Restriction["redact"]): EventRun {
+function redactRun(run: EventRun, { redact, parseJson }: Restriction): EventRun {
   const format = new EventFormat(run.roomId);
   const texts = run.events.map(({ seq, ts, start, end }) => {
     const json = run.frames.toString("utf8", start, end);
-    const event = parseEvent(json);
+    const event = parseEvent(json, parseJson);
     const shown = redact(event);
     return shown === event ? json : format.write(seq, ts, shown, JSON.stringify(shown.data), JSON.stringify(shown.meta));
   });

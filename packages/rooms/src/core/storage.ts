@@ -56,6 +56,8 @@ export interface RoomStorage {
   /** Publishes the events of the logs that were opened. */
   readonly broadcaster: LogBroadcaster;
   readonly events: EventSource;
+  /** Parses stored events. Default: `JSON.parse`. */
+  readonly parseJson?: (text: string) => unknown;
   /** Stores rooms that are made at run time, if the storage can do that. */
   readonly definitions?: DefinitionStore;
   /** Returns how many of the first events, given as JSON, fit into a page of history. Default: all. */

@@ -44,6 +44,8 @@ export interface SocketIoHost extends ConnectionHost {
   readonly authenticateMs?: number;
   /** Default: browsers can poll only from the same origin. */
   readonly cors?: ServerOptions["cors"];
+  /** Default: that of Socket.IO. */
+  readonly parser?: ServerOptions["parser"];
   /** Whether the `handshake` of a socket, with its credentials, stays after `onOpen`. Default: false. */
   readonly keepsHandshake?: boolean;
 }
@@ -68,6 +70,7 @@ export class SocketIoBinding {
       serveClient: false,
       connectTimeout: CONNECT_MS,
       maxHttpBufferSize: MESSAGE_BYTES,
+      parser: host.parser,
       ...(host.cors !== undefined && { cors: host.cors }),
     });
     this.io.on("new_namespace", () => {

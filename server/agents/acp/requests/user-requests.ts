@@ -124,6 +124,7 @@ function selectedIndex(offered: readonly PermissionOption[], { dismissed, option
   return offered.findIndex((option) => (dismissed ? option.kind === "reject_once" : option.optionId === optionId));
 }
 
+/** A number may be a `bigint`, which is written as one. */
 type ElicitationValue = string | number | boolean | string[];
 
 /** Returns the answers whose types the protocol supports. */
@@ -133,5 +134,5 @@ function elicitationContent(answers: Readonly<Record<string, unknown>>): Record<
 
 function isElicitationValue(value: unknown): value is ElicitationValue {
   if (Array.isArray(value)) return value.every((item) => typeof item === "string");
-  return typeof value === "string" || typeof value === "number" || typeof value === "boolean";
+  return typeof value === "string" || typeof value === "number" || typeof value === "bigint" || typeof value === "boolean";
 }

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { v7 as uuidv7 } from "uuid";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
+import { parseExact } from "../../../../packages/text-files/exact-json.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { checkSignature, type SignatureScheme, type SignedRequest } from "../../../core/security/signature-schemes.ts";
@@ -124,7 +125,7 @@ async function promptInput({ headers, body }: SignedRequest): Promise<{ body: un
     : null;
   // GitHub and Slack send JSON in a field of a form.
   const json = form?.["payload"] ?? text;
-  const result = await parseInSlices(json, { values: LIMITS.bulkJsonValues, depth: LIMITS.jsonDepth });
+  const result = await parseInSlices(json, { values: LIMITS.bulkJsonValues, depth: LIMITS.jsonDepth, parse: parseExact });
   if (/^\s*[[{]/.test(json) && "problem" in result && result.problem !== "syntax") {
     const maximum = `${LIMITS.bulkJsonValues} values or ${LIMITS.jsonDepth} levels`;
     throw new GatewayError("INVALID_JSON", `The JSON of the request exceeds the maximum of ${maximum}. Send less data.`);

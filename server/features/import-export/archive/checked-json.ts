@@ -1,5 +1,6 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { explain, type Validator } from "../../../../generated/runtime/validation.ts";
+import { parseExact, validateExact } from "../../../../packages/text-files/exact-json.ts";
 import { truncate } from "../../../core/security/error-message.ts";
 import { hasMoreValues, parsedJson } from "../../../core/util/json.ts";
 import { TransferError } from "../transfer-error.ts";
@@ -17,12 +18,12 @@ export function checkedJson<Value>(text: string | null, validate: Validator): Va
   if (text === null) throw new TransferError("The text is too long, or not valid UTF-8.");
   if (hasMoreValues([text], LIMITS.archiveJsonValues))
     throw new TransferError(`The JSON has more than ${LIMITS.archiveJsonValues} values.`);
-  const value = parsedJson(text);
+  const value = parsedJson(text, parseExact);
   if (value === undefined) throw new TransferError("The text is not valid JSON.");
   // Values from clients have this limit, and events and records put a few levels around them.
   if (isNested(text) && typeof value === "object" && value !== null && isDeeper(value, 2 * LIMITS.jsonDepth))
     throw new TransferError(`The JSON is nested more than ${2 * LIMITS.jsonDepth} levels deep.`);
-  if (validate(value)) return value as Value;
+  if (validateExact(validate, value)) return value as Value;
   const [{ path, message } = { path: "", message: "is not valid" }] = explain(validate.errors);
   throw new TransferError(`${path === "" ? "The value" : `The field ${path}`} ${truncate(message, REASON_LENGTH)}.`);
 }

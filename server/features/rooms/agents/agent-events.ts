@@ -3,6 +3,7 @@ import { parseEvent, type RoomEvent } from "../../../../packages/rooms/src/core/
 import { DATA_BYTES } from "../../../../packages/rooms/src/core/limits.ts";
 import type { Room } from "../../../../packages/rooms/src/core/room.ts";
 import type { EventSpan } from "../../../../packages/rooms/src/core/wire.ts";
+import { parseExact } from "../../../../packages/text-files/exact-json.ts";
 
 const PAGE = { maxBytes: 256 * 1024, maxCount: 5000 };
 
@@ -19,7 +20,7 @@ export async function* readLog(
     if (page.lastSeq <= seq) throw new Error(`The log of the room ends at ${seq}, before ${untilSeq}.`);
     const frames = Buffer.from(page.frames.buffer, page.frames.byteOffset, page.frames.byteLength);
     const wanted = channel.runOf(frames).events.filter(isWanted);
-    yield wanted.map(({ start, end }) => parseEvent(frames.toString("utf8", start, end)));
+    yield wanted.map(({ start, end }) => parseEvent(frames.toString("utf8", start, end), parseExact));
     seq = page.lastSeq;
   }
 }

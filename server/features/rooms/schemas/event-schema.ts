@@ -1,5 +1,6 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { countValues } from "../../../../packages/rooms/src/count-values.ts";
+import { hasBigInt } from "../../../../packages/text-files/exact-json.ts";
 import { TaskPool } from "../../../core/threads/task-pool.ts";
 import { TaskLimitError } from "../../../core/threads/task-protocol.ts";
 import { inTenantSlice } from "../../../core/threads/tenant-slice.ts";
@@ -64,7 +65,9 @@ export class EventSchema {
   check(data: unknown): Issues | Promise<Issues> {
     return inTenantSlice(this.#tenantId, () => {
       if (this.#isSmall && this.#values * countValues(data) <= SMALL.cost) {
-        return compiler === undefined ? loadCompiler().then(() => this.check(data)) : compiler.dataIssues(this.#json, data);
+        if (compiler === undefined) return loadCompiler().then(() => this.check(data));
+        // Ajv compares only numbers.
+        return compiler.dataIssues(this.#json, hasBigInt(data) ? JSON.parse(JSON.stringify(data)) : data);
       }
       const request = { schema: this.#json, data: JSON.stringify(data) };
       return pool.run(this.#tenantId, "check", request).catch((error: unknown) => uncheckable(exceededLimit(error)));

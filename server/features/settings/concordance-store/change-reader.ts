@@ -2,6 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { CompactedError, ConnectionError } from "#concordance-client";
 import { LIMITS as STORE } from "../../../../generated/concordance/limits.ts";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { parseExact } from "../../../../packages/text-files/exact-json.ts";
 import { unavailable } from "../config-errors.ts";
 import type { Changes, StoreHistory } from "../store-connection.ts";
 import { type RestReader, restReader, type StoreNodes } from "./store-nodes.ts";
@@ -87,7 +88,7 @@ export class ChangeReader implements StoreHistory {
     const query = new URLSearchParams({ namespace, since: `${since}`, limit: `${STORE.changesLimit}` });
     const response = await this.#get(address, `changes?${query}`, AbortSignal.any([this.#closing.signal, AbortSignal.timeout(NODE_MS)]));
     if (response.ok) {
-      const found = (await response.json()) as Changes;
+      const found = parseExact(await response.text()) as Changes;
       return found.revision > since ? found : null;
     }
     const { error } = (await response.json()) as { error?: { code?: string; compactedTo?: number; clusterId?: string } };

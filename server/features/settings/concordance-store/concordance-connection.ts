@@ -1,5 +1,6 @@
 import { ConcordanceClient, ConcordanceError } from "#concordance-client";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { parseExact } from "../../../../packages/text-files/exact-json.ts";
 import type { ConnectStore } from "../store-connection.ts";
 import { ChangeReader } from "./change-reader.ts";
 import type { StoreNodes } from "./store-nodes.ts";
@@ -11,6 +12,7 @@ export function concordanceAt(nodes: StoreNodes): ConnectStore {
     const history = new ChangeReader(nodes);
     const client = new ConcordanceClient({
       ...nodes,
+      parseJson: parseExact,
       timeoutMs: LIMITS.configTimeout,
       onState: ({ connected, leader, problem }) => {
         const hasLost = before.some((address) => !connected.includes(address));

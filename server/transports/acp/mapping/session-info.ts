@@ -1,5 +1,6 @@
 import type { SessionInfo, SessionUpdate } from "@agentclientprotocol/sdk";
 import type { Session, SessionUpdated } from "../../../../generated/gateway/types.ts";
+import { parseExact } from "../../../../packages/text-files/exact-json.ts";
 import { eventTypeOf } from "../../../core/storage/projections/event-json.ts";
 
 /** Folder reported for sessions without one, because the protocol requires a folder. */
@@ -13,6 +14,6 @@ export function toSessionInfo({ id, cwd, name, updatedAt, agentType, status }: S
 /** Converts a `session_updated` message to a `session_info_update`. Returns null for other messages. */
 export function toSessionInfoUpdate(json: string): { sessionId: string; update: SessionUpdate } | null {
   if (eventTypeOf(json) !== "session_updated") return null;
-  const { session } = JSON.parse(json) as SessionUpdated;
+  const { session } = parseExact(json) as SessionUpdated;
   return { sessionId: session.id, update: { sessionUpdate: "session_info_update", title: session.name, updatedAt: session.updatedAt } };
 }
