@@ -201,7 +201,7 @@ export interface ConnectionHandlers<Call> {
 }
 
 export interface SessionsHandlers<Call> {
-  /** Lists the tenant's sessions, most recently updated first. */
+  /** Lists the tenant's sessions, most recently updated first. One that is updated before its page is read follows after all others. */
   readonly listSessions: (message: ListSessionsReceived, call: Call) => Promise<ReplyBody<SessionList>>;
 
   /** Creates a session. Its agent starts with the first turn, unless the session was prepared by `PUT /api/v1/prepared-session`. */

@@ -330,7 +330,7 @@ export const SHARED_EXCEPTIONS: readonly Exception[] = [
   },
   {
     reason: "Deletes each row that it reads.",
-    statements: ["server/transports/rest/idempotency.ts: WHERE created_at < ?"],
+    statements: ["server/transports/rest/idempotency.ts: WHERE created_at < ?", "server/core/request/listing.ts: WHERE created_at < ?"],
   },
   {
     reason: "Each row of the inner loop counts towards the limit.",

@@ -8,6 +8,7 @@ import { byUser } from "../core/storage/journal-entry.ts";
 import type { SqlValue } from "../core/storage/requests.ts";
 import { openTestStorage, registerSession } from "../core/storage/testing/test-storage.ts";
 import { SerialQueue } from "../core/util/queues.ts";
+import { setSessionFields } from "../sessions/session-store.ts";
 import { billingModule } from "./billing-module.ts";
 import { LedgerReader } from "./ledger-reader.ts";
 
@@ -80,6 +81,25 @@ test("an agent restarts when its price changes, and invalid prices that version 
   for (const body of [{ prices: { echo: { reserve: "1", turn: "1" } } }, {}, { prices: {} }])
     await billing.writeBudget(stub({ body }), BOB);
   expect(outdated).toEqual(["echo", "echo"]);
+});
+
+test("a listing of usage has each session once, while they overtake each other and new ones come", async () => {
+  const { storage, billing, insert } = await start();
+  const columns = "day, user_id, project_id, model, agent_type, turns, model_turns, input_tokens, cached_tokens, output_tokens";
+  const use = (id: string, credits: number) =>
+    insert(`usage (${columns}, session_id, credits)`, [["2027-01-01", "ada", "", `m${credits}`, "echo", 1, 1, 0, 0, 0, id, credits]]);
+  for (const id of "abcde") await use(id, 1);
+  const pages: string[] = [];
+  for (let cursor: string | null = ""; cursor !== null && pages.length < 5; ) {
+    const input: BillingUsageInput = { by: "session", limit: 2, ...(cursor === "" ? {} : { cursor }) };
+    const { items, nextCursor } = (await billing.usage(input, BOB)).body;
+    pages.push(items.map(({ key }) => key).join(""));
+    cursor = nextCursor;
+    const { id } = await registerSession(storage);
+    await storage.transact(REGISTRY, [setSessionFields(id, { createdAt: Date.parse(NOW) + 1 })]);
+    for (const busy of ["a", "e", id]) await use(busy, 1 + pages.length);
+  }
+  expect(pages).toEqual(["ab", "ec", "d"]);
 });
 
 test("the ledger is filtered, paged from its newest entry, and exported from its oldest", async () => {

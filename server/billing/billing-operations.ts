@@ -5,8 +5,9 @@ import type { ModuleContext } from "../core/modules/module.ts";
 import type { Call } from "../core/request/call.ts";
 import { hashVersion } from "../core/request/etag.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
+import { Listing } from "../core/request/listing.ts";
 import type { Membership } from "../core/request/membership.ts";
-import { decodeCursor, encodeCursor, pageByOffset, paginate } from "../core/request/paging.ts";
+import { decodeCursor, encodeCursor, offsetInCursor, paginate } from "../core/request/paging.ts";
 import { checkPreconditions, versioned } from "../core/request/resource.ts";
 import type { Queue } from "../core/util/queues.ts";
 import { uncoveredAgents } from "./budget.ts";
@@ -32,7 +33,7 @@ export interface BillingHooks {
   readonly isOperator: (membership: Membership) => Promise<boolean>;
 }
 
-export interface BillingOptions extends Pick<ModuleContext, "config" | "storage" | "now"> {
+export interface BillingOptions extends Pick<ModuleContext, "config" | "storage" | "now" | "logger"> {
   readonly budgets: BudgetStore;
   /** Runs changes of the budget of a tenant one after the other. */
   readonly changes: Queue;
@@ -69,8 +70,15 @@ export class BillingOperations implements rest.BillingOperations<Call> {
     { limit, cursor, ...query }: rest.BillingUsageInput & { userId?: string },
     { membership: { tenantId, userId: reader } }: Call,
   ) {
-    const read = (offset: number, limit: number) => readUsage(this.#options.storage, tenantId, { ...query, reader, offset, limit });
-    return { status: 200, body: await pageByOffset({ limit, cursor }, read) } as const;
+    const listing = new Listing(this.#options, tenantId, cursor);
+    const offset = offsetInCursor(listing.position);
+    const except = await listing.returned();
+    const rest = except === null ? { offset } : { offset: 0, except, createdUntil: listing.start };
+    const found = await readUsage(this.#options.storage, tenantId, { ...query, reader, ...rest, limit: limit + 1 });
+    const items = found.slice(0, limit);
+    const keys = items.map(({ key }) => key);
+    const nextCursor = found.length > limit ? await listing.cursorAfter([offset + limit], keys, this.#options.now()) : null;
+    return { status: 200, body: { items, nextCursor } } as const;
   }
 
   ownUsage(input: rest.BillingOwnUsageInput, call: Call) {

@@ -14,6 +14,10 @@ export interface UsageQuery {
   readonly userId?: string;
   /** User who asks. Sessions that are hidden from them have no names. */
   readonly reader: string;
+  /** Keys of the groups to omit. */
+  readonly except?: readonly string[];
+  /** Unix milliseconds. Later sessions get no group of their own, so that a listing ends while they are created. */
+  readonly createdUntil?: number;
   readonly offset: number;
   readonly limit: number;
 }
@@ -45,7 +49,7 @@ const GROUPS: Readonly<Record<UsageGroup, readonly [column: string, name: string
 export async function readUsage(
   storage: Pick<Storage, "query" | "applyWal">,
   tenantId: string,
-  { by, from, to, userId, reader, offset, limit }: UsageQuery,
+  { by, from, to, userId, reader, except, createdUntil, offset, limit }: UsageQuery,
 ): Promise<UsageItem[]> {
   await storage.applyWal({ tenantId });
   const [column, name] = GROUPS[by];
@@ -53,6 +57,8 @@ export async function readUsage(
     ["day >= ?", from],
     ["day <= ?", to],
     ["user_id = ?", userId],
+    [`${column} NOT IN (SELECT value FROM json_each(?))`, except && JSON.stringify(except)],
+    ["coalesce((SELECT created_at FROM sessions WHERE id = session_id), 0) <= ?", by === "session" ? createdUntil : undefined],
   ];
   const used = conditions.flatMap(([sql, value]) => (value === undefined ? [] : [{ sql, value }]));
   const where = ["TRUE", ...used.map(({ sql }) => sql)].join(" AND ");

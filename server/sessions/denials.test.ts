@@ -200,7 +200,7 @@ test("a list omits a session that has become private since its row was written",
   const { storage } = await openTestStorage();
   const record = await registerSession(storage);
   const loaded = async () => ({ record: { ...record, visibility: "private" }, log: { whenPersisted: async () => undefined } });
-  const list = new SessionList(storage, stub({ loaded, recovery: { withoutAgent: async () => [] } }), NO_HOOKS);
+  const list = new SessionList(stub({ storage, now: Date.now }), stub({ loaded, recovery: { withoutAgent: async () => [] } }), NO_HOOKS);
   const listedFor = async (userId: string) =>
     (await list.page({ tenantId: "acme", userId }, { limit: 10, includeArchived: false })).sessions.map(({ id }) => id);
   expect([await listedFor("bob"), await listedFor("ada")]).toEqual([[], [record.id]]);

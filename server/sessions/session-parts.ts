@@ -131,7 +131,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
   });
   const mcpStore = new McpServerStore(storage, context.secrets);
   const owners = new OwnerCalls(directory, gateways);
-  const list = new SessionList(storage, directory, hooks);
+  const list = new SessionList(context, directory, hooks);
   const records = new SessionRecords(storage, directory);
   const activity = new ActivityFeed({ broadcaster, directory, list, hooks });
   return {

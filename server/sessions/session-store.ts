@@ -117,6 +117,8 @@ export interface SessionQuery {
   readonly search: string;
   /** The last session of the previous page. */
   readonly after: readonly [updatedAt: number, id: string] | undefined;
+  /** Conditions for the sessions that a listing has missed. Times are in Unix milliseconds. */
+  readonly missed?: { readonly updatedFrom: number; readonly createdUntil: number; readonly except: readonly string[] };
   readonly limit: number;
 }
 
@@ -129,7 +131,7 @@ const MAX_RANGES = 6;
 export async function listSessions(
   storage: Reader,
   tenantId: string,
-  { userId, includeArchived, projectId, cwd, idPrefix, search, after, limit }: SessionQuery,
+  { userId, includeArchived, projectId, cwd, idPrefix, search, after, missed, limit }: SessionQuery,
 ): Promise<SessionRecord[]> {
   const conditions = [IS_VISIBLE];
   const params: SqlValue[] = [userId, userId];
@@ -151,6 +153,11 @@ export async function listSessions(
   if (after !== undefined) {
     conditions.push("(updated_at, id) < (?, ?)");
     params.push(...after);
+  }
+  if (missed !== undefined) {
+    // A creation after the last update is a wrong time of an imported session, not a new one.
+    conditions.push("updated_at >= ? AND (created_at <= ? OR created_at > updated_at) AND id NOT IN (SELECT value FROM json_each(?))");
+    params.push(missed.updatedFrom, missed.createdUntil, JSON.stringify(missed.except));
   }
   const sql = `SELECT * FROM sessions WHERE ${conditions.join(" AND ")} ORDER BY updated_at DESC, id DESC LIMIT ?`;
   const read = async (text: string, values: SqlValue[]) => fromRows(RECORD, await query(storage, tenantId, text, [...values, limit]));

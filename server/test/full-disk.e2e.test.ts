@@ -129,8 +129,9 @@ testWith("prlimit")("without room everything is read that was said, of sessions 
       await response.arrayBuffer();
     }
   }
-  const { sessions } = await client.request({ type: "list_sessions" }, "session_list");
-  expect(sessions.map(({ id }) => id)).toEqual([used, resting]);
+  const first = await client.request({ type: "list_sessions", limit: 1 }, "session_list");
+  const second = await client.request({ type: "list_sessions", cursor: first.nextCursor }, "session_list");
+  expect([...first.sessions, ...second.sessions].map(({ id }) => id)).toEqual([used, resting]);
 
   limitFiles(gateway.pid, "unlimited");
   expect((await client.runTurn(used, "Room again")).type).toBe("turn_complete");

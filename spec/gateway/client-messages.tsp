@@ -35,7 +35,7 @@ model Authenticate {
   token: string;
 }
 
-/** Lists the tenant's sessions, most recently updated first. */
+/** Lists the tenant's sessions, most recently updated first. One that is updated before its page is read follows after all others. */
 @message
 @chapter("Sessions")
 @handledBy("sessions")

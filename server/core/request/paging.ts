@@ -37,13 +37,18 @@ export function pageByKey<Item>({ limit, cursor }: PageRequest, all: readonly It
   return paginate(rest, limit, (item) => encodeCursor([keyOf(item)]));
 }
 
-/** Reads a page by its offset. Only for lists from which nothing is deleted, because a deletion would hide an item. */
+/** Reads a page by its offset. Only for lists that change at their end alone; one whose order changes needs a `Listing`. */
 export async function pageByOffset<Item>(
   { limit, cursor }: PageRequest,
   read: (offset: number, limit: number) => Promise<readonly Item[]>,
 ): Promise<Page<Item>> {
-  const [offset] = cursor === undefined ? [0] : decodeCursor<[number]>(cursor, ["number"]);
+  const offset = offsetInCursor(cursor);
   return paginate(await read(offset, limit + 1), limit, () => encodeCursor([offset + limit]));
+}
+
+/** Returns the number of items before a page. */
+export function offsetInCursor(cursor: string | undefined): number {
+  return cursor === undefined ? 0 : decodeCursor<[number]>(cursor, ["number"])[0];
 }
 
 /** Returns the key after which a page begins; empty for the first page. */

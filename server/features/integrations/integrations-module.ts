@@ -20,7 +20,7 @@ export function integrationsModule(context: ModuleContext) {
   return {
     service,
     github,
-    operations: { github: new GithubOperations(github, journal), integrations: new IntegrationsOperations(service, store) },
+    operations: { github: new GithubOperations(github, journal, context), integrations: new IntegrationsOperations(service, store) },
     encryptedColumns: [INTEGRATION_SECRETS],
     holdingsOf: async (tenantId, userId) =>
       (await store.list(tenantId)).flatMap(({ name: id, connectedBy, settings }) => [

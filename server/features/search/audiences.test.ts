@@ -70,7 +70,7 @@ test("a file is indexed for its uploader and the readers of its sessions, and a 
     ...hitsOf("automation", "automations/gone"),
     ...hitsOf("entry", "sessions/secret/key", "members/gone"),
   ];
-  const operations = new SearchOperations(stub({ find: async () => ({ result: { items: hits } }) }), storage);
+  const operations = new SearchOperations(stub({ find: async () => ({ result: { items: hits } }) }), stub({ storage }));
   const { body } = await operations.find(stub({ q: "word", limit: 50 }), stub({ membership: memberWithout() }));
   expect(body.items.map(({ subject }) => subject)).toEqual(["files/archive", "sessions/open", "members/gone"]);
   expect((await currentHits(storage, { tenantId: "acme", userId: "eve" }, hits)).map(({ subject }) => subject)).toEqual([

@@ -26,7 +26,7 @@ export function searchModule(context: ModuleContext, { parts, files, settings, s
     indexes: sharedIndexes?.(context) ?? sqliteIndexes(storage, onFault),
   });
   return {
-    operations: { search: new SearchOperations(search, storage) },
+    operations: { search: new SearchOperations(search, context) },
     // A cluster finds interrupted work by `onAbandoned`.
     ...(sharedIndexes !== null && { tenantsToStart: async () => [] }),
     startTenant: (tenantId) => search.resume(tenantId),

@@ -2,9 +2,9 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Permission, SearchFacets } from "../../../generated/gateway/types.ts";
 import type { Call } from "../../core/request/call.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
+import { Listing, type ListingContext } from "../../core/request/listing.ts";
 import type { Membership, Person } from "../../core/request/membership.ts";
-import { decodeCursor, encodeCursor } from "../../core/request/paging.ts";
-import type { Storage } from "../../core/storage/storage.ts";
+import { offsetInCursor } from "../../core/request/paging.ts";
 import { currentHits } from "./current-hits.ts";
 import type { QueryRequest } from "./index/calls.ts";
 import { ownerAudience, readerAudience } from "./index/document.ts";
@@ -19,23 +19,25 @@ const HAS_MEANING = /^(?=.*[\p{L}\p{N}])[^"“”„«»]*$/su;
 /** `/api/v1/search` */
 export class SearchOperations implements rest.SearchOperations<Call> {
   readonly #service: SearchService;
-  readonly #storage: Pick<Storage, "query">;
+  readonly #context: ListingContext;
 
-  constructor(service: SearchService, storage: Pick<Storage, "query">) {
+  constructor(service: SearchService, context: ListingContext) {
     this.#service = service;
-    this.#storage = storage;
+    this.#context = context;
   }
 
   async find({ cursor, meaning, ...input }: rest.SearchFindInput, { membership }: Call): Promise<rest.SearchFindResult> {
-    const [offset] = cursor === undefined ? [0] : decodeCursor<[number]>(cursor, ["number"]);
+    const listing = new Listing(this.#context, membership.tenantId, cursor);
+    const offset = offsetInCursor(listing.position);
+    const returned = await listing.returned();
+    const rest = returned === null ? { offset } : { offset: 0, earlier: { keys: returned, newest: listing.start } };
     const { result, complete } = await this.#service.find(
-      { ...requestOf(input, membership), offset },
+      { ...requestOf(input, membership), ...rest },
       meaning && HAS_MEANING.test(input.q),
     );
-    const { items = [], total = 0, truncated = false, facets = NO_FACETS } = result ?? {};
-    const end = offset + input.limit;
-    const nextCursor = end < total ? encodeCursor([end]) : null;
-    const current = await currentHits(this.#storage, membership, items);
+    const { items = [], total = 0, truncated = false, facets = NO_FACETS, next } = result ?? {};
+    const nextCursor = next === undefined ? null : await listing.cursorAfter([offset + input.limit], next.keys, next.newest);
+    const current = await currentHits(this.#context.storage, membership, items);
     return { status: 200, body: { items: current, nextCursor, total, truncated, facets, complete } };
   }
 

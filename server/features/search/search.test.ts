@@ -11,6 +11,24 @@ import { ADA, bracketed, indexBytes, PATIENT, startSearchedGateway } from "./tes
 
 const typesOf = ({ items }: SearchPage) => [...new Set(items.map(({ type }) => type))].sort();
 
+test("a listing has each result once, while results are renamed, deleted and added", async () => {
+  const { client, search, call } = await startSearchedGateway();
+  const ids: string[] = [];
+  for (let count = 0; count < 7; count++) ids.push(await client.createSession("echo", { name: `Walnuts ${count}` }));
+  const listed: string[] = [];
+  for (let cursor: string | null = ""; cursor !== null; ) {
+    const page: SearchPage = await search("walnut", { type: "session", limit: "2", ...(cursor === "" ? {} : { cursor }) });
+    listed.push(...page.items.map(({ sessionId }) => sessionId ?? ""));
+    expect(listed.length).toBeLessThanOrEqual(ids.length);
+    // A whole word ranks higher.
+    await call("PATCH", `/sessions/${ids.find((id) => !listed.includes(id)) ?? listed.at(-1)}`, { name: "Walnut" });
+    await call("DELETE", `/sessions/${page.items[0]?.sessionId}`);
+    for (const name of ["Walnut", "Walnuts"]) await client.createSession("echo", { name });
+    cursor = page.nextCursor;
+  }
+  expect(listed.toSorted()).toEqual(ids.toSorted());
+});
+
 test("a turn is found as soon as it has ended, with its session, author and marks, page by page", async () => {
   const { gateway, search, converse, suggest } = await startSearchedGateway();
   const { sessionId, turnIds } = await converse(["Why is the Café closed?"], { name: "Opening hours" });

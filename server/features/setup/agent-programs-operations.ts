@@ -27,9 +27,13 @@ export class AgentProgramsOperations implements rest.AgentProgramsOperations<Cal
     this.#listOfWorker = () => list(null, { labels: [], key: KEY });
   }
 
-  async list(request: rest.AgentProgramsListInput) {
+  async list({ limit, cursor }: rest.AgentProgramsListInput) {
     const programs = (await this.#listOfWorker()) ?? (await this.#options.programs.list());
-    return { status: 200, body: pageByKey(request, programs, ({ id, installed }) => `${installed ? 0 : 1}${id}`) } as const;
+    // Installed programs come first. The cursor names those of the first page's time, so that an installation moves none.
+    const [position, first = programs.flatMap(({ id, installed }) => (installed ? [id] : [])).join("~")] = cursor?.split(".") ?? [];
+    const keyOf = ({ id }: AgentProgram) => `${first.split("~").includes(id) ? 0 : 1}${id}`;
+    const { items, nextCursor } = pageByKey({ limit, cursor: position }, programs, keyOf);
+    return { status: 200, body: { items, nextCursor: nextCursor && `${nextCursor}.${first}` } } as const;
   }
 
   async readNewest({ programId }: rest.AgentProgramsReadNewestInput) {

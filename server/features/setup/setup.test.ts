@@ -51,6 +51,18 @@ test("installed programs come first, without their paths", async () => {
   expect(text).not.toContain(folder);
 });
 
+test("a program that is installed during a listing keeps its place", async () => {
+  const { gateway } = await stage();
+  const folder = await temporaryFolder();
+  stubVariable("PATH", folder);
+  const page = async (query: string) =>
+    (await (await gateway.request("GET", `/api/v1/agent-programs?${query}`, { token: "acme~ada" })).json()) as AgentProgramPage;
+  const first = await page("limit=1");
+  await writeFile(join(folder, "opencode"), "", { mode: 0o755 });
+  const { items } = await page(`cursor=${first.nextCursor}`);
+  expect([...first.items, ...items].map(({ id }) => id)).toEqual(["claude-code", "codex", "gemini-cli", "opencode"]);
+});
+
 test("each provider's language models are listed from all pages, and the key is not stored", async () => {
   const { gateway, list } = await stage();
   const checked = {

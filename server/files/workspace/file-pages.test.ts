@@ -33,10 +33,11 @@ test("files are listed page by page, however long their paths are", async () => 
   expect(second.nextCursor).toBeNull();
 });
 
-test("deleting a file between two pages neither skips nor repeats others", async () => {
+test("deleting files between two pages neither skips nor repeats others", async () => {
   const { page, workspace } = await withFiles(["a", "b", "c", "d"]);
   const first = await page(null);
   const second = await page(first.nextCursor);
+  await rm(join(workspace, "a"));
   await rm(join(workspace, "b"));
   const third = await page(second.nextCursor);
   await writeFile(join(workspace, "bb"), "new");

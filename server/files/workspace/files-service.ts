@@ -219,14 +219,22 @@ export class SessionFilesOperations<Caller extends Call> implements rest.Session
   }
 }
 
-/** Identifies an entry in a cursor. A hash, because paths can be longer than a cursor. */
+/** Maximum size of a path in a cursor, as JSON in bytes. */
+const MAX_CURSOR_PATH = 360;
+
+/** Identifies an entry in a cursor: by a slash and its path, or by a hash if that is too long. */
 function entryKey({ path }: FileEntry): string {
+  return Buffer.byteLength(JSON.stringify(path)) <= MAX_CURSOR_PATH ? `/${path}` : hashOf(path);
+}
+
+function hashOf(path: string): string {
   return createHash("sha256").update(path).digest("base64url");
 }
 
-/** Returns the index at which the next page starts: after the last entry of the previous page, or at its old index if it was deleted. */
+/** Returns the index at which the next page starts: after the last entry of the previous page, or at the old index of a deleted hash. */
 function startOfPage(entries: readonly FileEntry[], [index, name]: [number, string]): number {
-  const last = entries.findIndex((entry) => entryKey(entry) === name);
+  if (name.startsWith("/")) return entries.findLastIndex(({ path }) => path <= name.slice(1)) + 1;
+  const last = entries.findIndex(({ path }) => hashOf(path) === name);
   return last === -1 ? index : last + 1;
 }
 

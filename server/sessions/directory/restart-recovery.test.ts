@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
+import { stub } from "../../core/request/testing/access-checks.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { storedEvents } from "../../core/storage/testing/test-storage.ts";
 import { SessionLog } from "../log/session-log.ts";
@@ -37,8 +38,12 @@ async function afterCrash() {
   };
   const [working, first, second, third] = [await leave(IN_TURN), await leave(IDLE), await leave(IDLE), await leave(IDLE)];
   const list = async () =>
-    (await new SessionList(storage, directory, NO_HOOKS).page({ tenantId: TENANT, userId: "ada" }, { limit: 10, includeArchived: false }))
-      .sessions;
+    (
+      await new SessionList(stub({ storage, now: Date.now }), directory, NO_HOOKS).page(
+        { tenantId: TENANT, userId: "ada" },
+        { limit: 10, includeArchived: false },
+      )
+    ).sessions;
   const loaded = async () => (await directory.ofTenant(TENANT)).map(({ record }) => record.id);
   return { storage, directory, working, first, second, third, list, loaded };
 }

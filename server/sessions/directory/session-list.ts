@@ -1,14 +1,15 @@
 import type { ListSessionsReceived } from "../../../generated/gateway/handlers.ts";
 import type { Session } from "../../../generated/gateway/types.ts";
 import { isDelayed } from "../../../packages/event-log/storage-error.ts";
+import { Listing, type ListingContext } from "../../core/request/listing.ts";
 import type { Person } from "../../core/request/membership.ts";
-import { decodeCursor, encodeCursor } from "../../core/request/paging.ts";
+import { decodeCursor } from "../../core/request/paging.ts";
 import { maySee } from "../../core/request/session-access.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { SessionHooks } from "../session-hooks.ts";
 import { type SessionRecord, toSession } from "../session-record.ts";
-import { listSessions } from "../session-store.ts";
+import { listSessions, type SessionQuery } from "../session-store.ts";
 import { hasIdleAgent } from "./restart-recovery.ts";
 import type { SessionDirectory } from "./session-directory.ts";
 
@@ -18,36 +19,61 @@ export type SessionFilter = Omit<ListSessionsReceived, "type" | "ref"> & { reado
 /** Cursor: the last session of the previous page. */
 type Position = [updatedAt: number, id: string];
 
+/** Time by which the clocks of gateways may differ, and by which an update may precede its commit, in ms. */
+const CLOCK_SKEW_MS = 60_000;
+
 /** Lists the sessions of a tenant: those in memory with their current state, the others as stored. */
 export class SessionList {
-  readonly #storage: Storage;
+  readonly #context: ListingContext & { readonly storage: Storage };
   readonly #sessions: SessionDirectory;
   readonly #hooks: SessionHooks;
 
-  constructor(storage: Storage, sessions: SessionDirectory, hooks: SessionHooks) {
-    this.#storage = storage;
+  constructor(context: ListingContext & { readonly storage: Storage }, sessions: SessionDirectory, hooks: SessionHooks) {
+    this.#context = context;
     this.#sessions = sessions;
     this.#hooks = hooks;
   }
 
-  /** Returns a page of the sessions that a caller can see, most recently updated first. */
+  /**
+   * Returns a page of the sessions that a caller can see, most recently updated first. A session that is updated before its page is read
+   * moves above the cursor, so it follows after all others.
+   */
   async page(
     { tenantId, userId }: Person,
     { includeArchived, projectId, cwd, query, idPrefix, limit, cursor }: SessionFilter,
   ): Promise<{ sessions: Session[]; nextCursor: string | null }> {
-    await this.#storage.applyWal({ tenantId });
-    const after = cursor === undefined ? undefined : decodeCursor<Position>(cursor, ["number", "string"]);
-    const filter = { userId, includeArchived, cwd, idPrefix, search: query ?? "", after, limit: limit + 1 };
-    // Rows of earlier versions have the project's ID in upper case if the client sent it so.
-    const spellings = [...new Set([projectId, projectId?.toUpperCase()])];
-    const rows = (await Promise.all(spellings.map((projectId) => listSessions(this.#storage, tenantId, { ...filter, projectId }))))
-      .flat()
-      .sort((one, other) => other.updatedAt - one.updatedAt || (one.id < other.id ? 1 : -1));
+    await this.#context.storage.applyWal({ tenantId });
+    const listing = new Listing(this.#context, tenantId, cursor);
+    const after = listing.position === undefined ? undefined : decodeCursor<Position>(listing.position, ["number", "string"]);
+    const filter = { userId, includeArchived, projectId, cwd, idPrefix, search: query ?? "", after, limit: limit + 1 };
+    const below = await this.#read(tenantId, filter);
+    const isAtEnd = below.length <= limit;
+    const updatedFrom = listing.start - 2 * CLOCK_SKEW_MS;
+    // Most pages of a long list have no session that can have moved, and so need not read what was returned.
+    const returned = isAtEnd || below.some(({ updatedAt }) => updatedAt >= updatedFrom) ? await listing.returned() : null;
+    // An update moves a session down if its time was in the future.
+    const known = new Set(returned);
+    const rows = below.slice(0, limit).filter(({ id }) => !known.has(id));
+    if (isAtEnd && returned !== null) {
+      const missed = { updatedFrom, createdUntil: listing.start, except: [...returned, ...rows.map(({ id }) => id)] };
+      rows.push(...(await this.#read(tenantId, { ...filter, after: undefined, missed })));
+    }
     const page = rows.slice(0, limit);
-    const last = page.at(-1);
-    const nextCursor = rows.length > limit && last !== undefined ? encodeCursor([last.updatedAt, last.id]) : null;
+    const last = below.slice(0, limit).at(-1);
+    const position = last === undefined ? after : [last.updatedAt, last.id];
+    const start = Math.min(below[0]?.updatedAt ?? 0, this.#context.now() + CLOCK_SKEW_MS);
+    const hasMore = position !== undefined && (!isAtEnd || rows.length > limit);
+    const ids = page.map(({ id }) => id);
+    const nextCursor = hasMore ? await listing.cursorAfter(position, ids, start) : null;
     // Access may have been withdrawn since the rows were read.
     return { sessions: (await this.present(tenantId, page)).filter((session) => maySee(userId, session)), nextCursor };
+  }
+
+  async #read(tenantId: string, query: SessionQuery): Promise<SessionRecord[]> {
+    // Rows of earlier versions have the project's ID in upper case if the client sent it so.
+    const spellings = [...new Set([query.projectId, query.projectId?.toUpperCase()])];
+    const found = await Promise.all(spellings.map((projectId) => listSessions(this.#context.storage, tenantId, { ...query, projectId })));
+    return found.flat().sort((one, other) => other.updatedAt - one.updatedAt || (one.id < other.id ? 1 : -1));
   }
 
   /** Returns the committed state of those of some sessions that are in memory. */

@@ -18,7 +18,7 @@ export abstract class GatewayMethods {
   }
 
   /**
-   * Lists the tenant's sessions, most recently updated first.
+   * Lists the tenant's sessions, most recently updated first. One that is updated before its page is read follows after all others.
    *
    * Requires `session:read`. The reply is `session_list`.
    */

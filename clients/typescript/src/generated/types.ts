@@ -4806,7 +4806,7 @@ export interface ListFiles {
   depth?: number;
 }
 
-/** Lists the tenant's sessions, most recently updated first. */
+/** Lists the tenant's sessions, most recently updated first. One that is updated before its page is read follows after all others. */
 export interface ListSessions {
   type: "list_sessions";
   /** Correlation ID. The reply or error echoes it. */

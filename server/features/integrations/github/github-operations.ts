@@ -1,36 +1,30 @@
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { Call } from "../../../core/request/call.ts";
-import { decodeCursor, encodeCursor } from "../../../core/request/paging.ts";
+import type { ListingContext } from "../../../core/request/listing.ts";
 import type { GithubRequest } from "./github-client.ts";
 import type { GithubIntegration } from "./github-integration.ts";
 import type { GithubJournal } from "./github-journal.ts";
-import type { ReadPage } from "./github-login.ts";
+import { pageOfGithub } from "./github-pages.ts";
 import { toBranch, toComment, toIssue, toPullRequest, toRepository } from "./github-views.ts";
-
-/** Number of items that GitHub is asked for at once. */
-const PER_PAGE = 100;
-/** Pages of GitHub that one request reads at most. */
-const MAX_PAGES = 5;
-
-interface PageInput {
-  readonly limit: number;
-  readonly cursor?: string;
-}
 
 /** `/api/v1/github` */
 export class GithubOperations implements rest.GithubOperations<Call> {
   readonly #github: Pick<GithubIntegration, "ask" | "repositories">;
   readonly #journal: GithubJournal;
+  readonly #context: ListingContext;
 
-  constructor(github: Pick<GithubIntegration, "ask" | "repositories">, journal: GithubJournal) {
+  constructor(github: Pick<GithubIntegration, "ask" | "repositories">, journal: GithubJournal, context: ListingContext) {
     this.#github = github;
     this.#journal = journal;
+    this.#context = context;
   }
 
   async repositories({ query = "", ...page }: rest.GithubRepositoriesInput, call: Call) {
     const wanted = query.trim().toLowerCase();
-    return this.#page(
-      page,
+    return pageOfGithub(
+      this.#context,
+      call,
+      { ...page, movesToTop: true },
       toRepository,
       ({ owner, name }) => `${owner}/${name}`.toLowerCase().includes(wanted),
       this.#github.repositories(call.membership.tenantId),
@@ -38,13 +32,13 @@ export class GithubOperations implements rest.GithubOperations<Call> {
   }
 
   async branches({ owner, repository: repo, ...page }: rest.GithubBranchesInput, call: Call) {
-    return this.#page(page, toBranch, isAny, (paging) =>
+    return pageOfGithub(this.#context, call, page, toBranch, isAny, (paging) =>
       this.#ask(call, owner, repo, (octokit) => octokit.request("GET /repos/{owner}/{repo}/branches", { owner, repo, ...paging })),
     );
   }
 
   async issues({ owner, repository: repo, state, ...page }: rest.GithubIssuesInput, call: Call) {
-    return this.#page(page, toIssue, isAny, (paging) =>
+    return pageOfGithub(this.#context, call, page, toIssue, isAny, (paging) =>
       this.#ask(call, owner, repo, (octokit) => octokit.request("GET /repos/{owner}/{repo}/issues", { owner, repo, state, ...paging })),
     );
   }
@@ -65,7 +59,7 @@ export class GithubOperations implements rest.GithubOperations<Call> {
   }
 
   async comments({ owner, repository: repo, number, ...page }: rest.GithubCommentsInput, call: Call) {
-    return this.#page(page, toComment, isAny, (paging) =>
+    return pageOfGithub(this.#context, call, page, toComment, isAny, (paging) =>
       this.#ask(call, owner, repo, (octokit) =>
         octokit.request("GET /repos/{owner}/{repo}/issues/{issue_number}/comments", { owner, repo, issue_number: number, ...paging }),
       ),
@@ -81,7 +75,7 @@ export class GithubOperations implements rest.GithubOperations<Call> {
   }
 
   async pullRequests({ owner, repository: repo, state, ...page }: rest.GithubPullRequestsInput, call: Call) {
-    return this.#page(page, toPullRequest, isAny, (paging) =>
+    return pageOfGithub(this.#context, call, page, toPullRequest, isAny, (paging) =>
       this.#ask(call, owner, repo, (octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls", { owner, repo, state, ...paging })),
     );
   }
@@ -97,39 +91,11 @@ export class GithubOperations implements rest.GithubOperations<Call> {
   #ask<Answer>({ membership }: Call, owner: string, name: string, request: GithubRequest<Answer>): Promise<Answer> {
     return this.#github.ask(membership.tenantId, { owner, name }, request);
   }
-
-  /** Reads pages of GitHub until it has enough items that match. The cursor is a page of GitHub and a position in it. */
-  async #page<Found, Item>(
-    { limit, cursor }: PageInput,
-    viewOf: (found: Found) => Item,
-    isWanted: (item: Item, found: Found) => boolean,
-    read: ReadPage<Found>,
-  ) {
-    const [first, start] = cursor === undefined ? [1, 0] : decodeCursor<[number, number]>(cursor, ["number", "number"]);
-    const items: Item[] = [];
-    let position = start;
-    for (let page = Math.max(1, first); page < first + MAX_PAGES; page++) {
-      const found = await read({ page, per_page: PER_PAGE });
-      for (; position < found.length; position++) {
-        if (items.length === limit) return pageResponse(items, [page, position]);
-        const next = found[position] as Found;
-        const item = viewOf(next);
-        if (isWanted(item, next)) items.push(item);
-      }
-      if (found.length < PER_PAGE) return pageResponse(items, null);
-      position = 0;
-    }
-    return pageResponse(items, [first + MAX_PAGES, 0]);
-  }
 }
 
 /** Accepts everything but pull requests in a list of issues, where GitHub has them, too. */
 function isAny(_item: unknown, found: unknown): boolean {
   return (found as { readonly pull_request?: unknown }).pull_request === undefined;
-}
-
-function pageResponse<Item>(items: Item[], next: readonly [page: number, position: number] | null) {
-  return { status: 200, body: { items, nextCursor: next === null ? null : encodeCursor(next) } } as const;
 }
 
 /** Returns the answer about something that was created at GitHub. */

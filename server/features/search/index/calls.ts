@@ -67,9 +67,18 @@ export interface Meaning {
   readonly minSimilarity: number;
 }
 
+/** The results on some pages of a search. */
+export interface ReturnedResults {
+  readonly keys: readonly string[];
+  /** Time of the newest match of the search, in Unix milliseconds. */
+  readonly newest: number;
+}
+
 /** A search for a page of results. */
 export interface FindRequest extends QueryRequest {
   readonly offset: number;
+  /** Results of the earlier pages. They are omitted, and so is everything that was created after the first page. */
+  readonly earlier?: ReturnedResults;
   /** Meaning of the query; null to search only by words. */
   readonly meaning: Meaning | null;
 }
@@ -80,6 +89,8 @@ export interface ResultPage {
   readonly total: number;
   readonly truncated: boolean;
   readonly facets: SearchFacets;
+  /** The results of this page, if another follows. */
+  readonly next?: ReturnedResults;
 }
 
 /** Calls to the thread that reads indexes. A result is null if the tenant has no index. */

@@ -8,7 +8,7 @@ import { stemsOf } from "../text/word-forms.ts";
 import type { FindRequest, ResultPage } from "./calls.ts";
 import { COLUMNS, changeExpression, kindOf, type StoredDocument, sessionOf } from "./document.ts";
 import type { Matcher } from "./engine.ts";
-import { type Candidate, facetsOf, fuse, newestFirst } from "./ranking.ts";
+import { type Candidate, facetsOf, fuse, keyOf, newestFirst, remaining } from "./ranking.ts";
 
 /** One more than is ranked, which shows that there are more. */
 const MAX_MATCHES = LIMITS.searchMatches + 1;
@@ -33,7 +33,7 @@ const MAX_PATH_DEPTH = 12;
 const MAX_COMPARED_PATHS = 100;
 
 /** Searches an index. */
-export async function find(matcher: Matcher, { text, offset, limit, meaning }: FindRequest): Promise<ResultPage> {
+export async function find(matcher: Matcher, { text, offset, earlier, limit, meaning }: FindRequest): Promise<ResultPage> {
   const query = parseQuery(text);
   const { lists, forms } = await matchWords(matcher, query);
   lists.push({ ids: await changesOfPastedPath(matcher, text), weight: CHANGE_WEIGHT });
@@ -44,7 +44,7 @@ export async function find(matcher: Matcher, { text, offset, limit, meaning }: F
   const byWords = new Set(lists.flatMap(({ ids }) => ids));
   const similar = meaning === null ? [] : await matcher.similar(meaning, MAX_SIMILAR);
   const found = [...new Set([...byWords, ...similar])];
-  const rows = await matcher.read(found, ["id", "type", "seq", "time", "agentType", "projectId", "userId", "turnId"]);
+  const rows = await matcher.read(found, ["id", "type", "subject", "seq", "time", "agentType", "projectId", "userId", "turnId"]);
   const byId = new Map(rows.map((row) => [row.id, row]));
   const candidatesOf = (ids: readonly number[]) => ids.flatMap((id) => byId.get(id) ?? []);
   const fused = fuse([
@@ -52,7 +52,9 @@ export async function find(matcher: Matcher, { text, offset, limit, meaning }: F
     { candidates: candidatesOf(similar), weight: 1 },
   ]);
   const ranked = fused.slice(0, LIMITS.searchMatches);
-  const shown = ranked.slice(offset, offset + limit).map(({ id }) => id);
+  const rest = (earlier === undefined ? ranked : remaining(ranked, earlier)).slice(offset);
+  const page = rest.slice(0, limit);
+  const shown = page.map(({ id }) => id);
   const items: SearchHit[] = [];
   for (const document of await matcher.read(shown, ["id", ...COLUMNS])) {
     await yieldIfBusy();
@@ -63,6 +65,7 @@ export async function find(matcher: Matcher, { text, offset, limit, meaning }: F
     total: ranked.length,
     truncated: matcher.isCutShort === true || fused.length > ranked.length || lists.some(({ ids }) => ids.length === MAX_MATCHES),
     facets: facetsOf(ranked),
+    ...(rest.length > limit && { next: { keys: page.map(keyOf), newest: Math.max(...ranked.map(({ time }) => time)) } }),
   };
 }
 

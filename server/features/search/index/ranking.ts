@@ -1,8 +1,9 @@
 import type { FacetCount, SearchFacets } from "../../../../generated/gateway/types.ts";
+import type { ReturnedResults } from "./calls.ts";
 import { type Document, kindOf } from "./document.ts";
 
 /** The fields of a document that decide its rank and facets. */
-export interface Candidate extends Pick<Document, "type" | "seq" | "time" | "agentType" | "projectId" | "userId" | "turnId"> {
+export interface Candidate extends Pick<Document, "type" | "subject" | "seq" | "time" | "agentType" | "projectId" | "userId" | "turnId"> {
   readonly id: number;
 }
 
@@ -17,15 +18,17 @@ const K = 60;
 /** Entries of the journal are rarely what somebody looks for, unless nothing else matches. */
 const ENTRY_WEIGHT = 0.1;
 const MAX_VALUES = 20;
+/** Types of documents whose time is that of their last change. */
+const TIMED_BY_CHANGE: readonly Document["type"][] = ["skill", "automation", "setting"];
 
 /** Merges rankings by reciprocal rank. Of the copies of a message in forks, only the one that was indexed first stays. Pure. */
 export function fuse(rankings: readonly Ranking[]): Candidate[] {
-  const scored = new Map<string | number, { candidate: Candidate; score: number; first: Ranking["candidates"] }>();
+  const scored = new Map<string, { candidate: Candidate; score: number; first: Ranking["candidates"] }>();
   for (const { candidates, weight } of rankings) {
-    const seen = new Set<string | number>();
+    const seen = new Set<string>();
     for (const candidate of candidates) {
-      const { id, type, turnId, seq, time } = candidate;
-      const key = kindOf(candidate).type === "message" ? `${type} ${turnId} ${seq} ${time}` : id;
+      const { id, type } = candidate;
+      const key = keyOf(candidate);
       const entry = scored.get(key) ?? { candidate, score: 0, first: candidates };
       scored.set(key, entry);
       // The documents of a long tool call also share a key. The closest match represents them.
@@ -38,6 +41,18 @@ export function fuse(rankings: readonly Ranking[]): Candidate[] {
   return [...scored.values()]
     .sort((one, other) => other.score - one.score || newestFirst(one.candidate, other.candidate))
     .map(({ candidate }) => candidate);
+}
+
+/** Returns the identity of a result. Unlike the ID of its document, it stays when the resource is indexed again. */
+export function keyOf(candidate: Candidate): string {
+  const { type, subject, turnId, seq, time } = candidate;
+  return kindOf(candidate).type === "message" ? `${type} ${turnId} ${seq} ${time}` : `${type} ${subject} ${seq}`;
+}
+
+/** Returns the results that later pages still owe. New ones are not among them, so that a listing ends while they are added. Pure. */
+export function remaining(ranked: readonly Candidate[], { keys, newest }: ReturnedResults): Candidate[] {
+  const returned = new Set(keys);
+  return ranked.filter((one) => !returned.has(keyOf(one)) && (one.time <= newest || TIMED_BY_CHANGE.includes(one.type)));
 }
 
 /** Compares documents by their time. */

@@ -13,7 +13,7 @@ public final class SearchService {
   /**
    * Searches everything in the tenant that the caller may read. Names rank before texts, whole words before parts of words, and new
    * results before old ones. A message that forks share is returned once. Of a text, the first {@code searchTextLength} characters are
-   * searched. Results can move between pages if the data changes meanwhile.
+   * searched. Later pages omit the results of earlier ones, and messages, sessions, files and entries that are newer than the first page.
    * <p>{@code GET /api/v1/search}. Requires {@code session:read}.
    */
   public SearchPage find(SearchFindParams params, CallOption... options) {

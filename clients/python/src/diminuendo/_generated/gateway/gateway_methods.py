@@ -114,7 +114,7 @@ class GatewayMethods(ABC):
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
     ) -> SessionList:
-        """Lists the tenant's sessions, most recently updated first.
+        """Lists the tenant's sessions, most recently updated first. One that is updated before its page is read follows after all others.
 
         Requires `session:read`. The reply is `session_list`.
 

@@ -6844,7 +6844,7 @@ class ListFiles(TypedDict):
 
 
 class ListSessions(TypedDict):
-    """Lists the tenant's sessions, most recently updated first."""
+    """Lists the tenant's sessions, most recently updated first. One that is updated before its page is read follows after all others."""
 
     type: Literal["list_sessions"]
     ref: NotRequired[Ref]
