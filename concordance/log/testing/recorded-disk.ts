@@ -2,6 +2,7 @@ import fs, { constants, readFileSync } from "node:fs";
 import promises, { type FileHandle } from "node:fs/promises";
 import { syncBuiltinESMExports } from "node:module";
 import { basename, dirname, join } from "node:path";
+import { onTestFinished } from "vitest";
 import type { Random } from "../../simulation/random.ts";
 
 /** A file with its durable content, and writes that a power cut may undo. */
@@ -17,7 +18,8 @@ type Names = ReadonlyMap<string, RecordedFile>;
 
 /**
  * Records what the files of a folder contain after a power cut. Create it before the code that uses them is imported, because it replaces
- * the functions of `node:fs` that the log uses while it is open.
+ * the functions of `node:fs` that the log uses while it is open. They are restored when the test ends, because other test files share
+ * the process.
  */
 export class RecordedDisk {
   readonly #folder: string;
@@ -28,6 +30,13 @@ export class RecordedDisk {
 
   constructor(folder: string) {
     this.#folder = folder;
+    const { openSync, write, writeSync, fdatasyncSync } = fs;
+    const { open, rename, rm } = promises;
+    onTestFinished(() => {
+      Object.assign(fs, { openSync, write, writeSync, fdatasyncSync });
+      Object.assign(promises, { open, rename, rm });
+      syncBuiltinESMExports();
+    });
     this.#replaceSync();
     this.#replaceAsync();
     syncBuiltinESMExports();
@@ -124,7 +133,8 @@ export class RecordedDisk {
     promises.open = async (path, flags, mode) => {
       const handle = await open(path, flags, mode);
       this.#opened(handle.fd, String(path), flags);
-      return this.#recorded(handle, String(path));
+      // A gateway that test files share may open its files meanwhile.
+      return [String(path), dirname(String(path))].includes(this.#folder) ? this.#recorded(handle, String(path)) : handle;
     };
     promises.rename = async (from, to) => {
       await rename(from, to);
