@@ -22,18 +22,23 @@ export function impatientStore(bucket: BucketConfig): S3Store {
   return new S3Store({ bucket, logger: createLogger("silent"), timeoutMs: ATTEMPT_MS });
 }
 
-/** Checks whether a bucket can be listed. Writes nothing. @param isRequired whether a gateway cannot start without it */
-export async function checkBucket(bucket: BucketConfig, isRequired = false): Promise<Finding> {
+/** Lists a bucket, and writes, reads and deletes an object in it. */
+export async function checkBucket(bucket: BucketConfig): Promise<Finding> {
   const store = impatientStore(bucket);
   try {
     await store.probe();
-    return { check: "bucket", status: "ok", message: `The bucket ${bucket.name} can be listed.` };
+    await store.probeWrites();
+    return {
+      check: "bucket",
+      status: "ok",
+      message: `The bucket ${bucket.name} can be listed, and an object was written, read and deleted.`,
+    };
   } catch (error) {
     const { name, code = name, message } = error as NodeJS.ErrnoException;
     const cause = `${code}: ${message.split("\n")[0]}`;
     return {
       check: "bucket",
-      status: isRequired ? "failed" : "warning",
+      status: "failed",
       message: `The bucket ${bucket.name} cannot be used. ${cause}`,
       remedy: remedyFor(cause, bucket),
     };

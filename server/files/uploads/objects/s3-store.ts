@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { createReadStream, createWriteStream } from "node:fs";
 import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
@@ -10,6 +11,7 @@ import {
   ListObjectsV2Command,
   ListPartsCommand,
   type MultipartUpload,
+  PutObjectCommand,
   S3Client,
 } from "@aws-sdk/client-s3";
 import { Upload } from "@aws-sdk/lib-storage";
@@ -116,7 +118,7 @@ export class S3Store implements ObjectStore {
   }
 
   async remove(tenantId: string, hash: string): Promise<void> {
-    await this.#ask(tenantId, this.#client.send(new DeleteObjectCommand(this.#place(tenantId, hash))));
+    await this.#ask(tenantId, this.#delete(this.#place(tenantId, hash).Key));
   }
 
   async *list(tenantId: string): AsyncGenerator<StoredObject> {
@@ -136,8 +138,7 @@ export class S3Store implements ObjectStore {
     await this.#abortBelow(tenantId, prefix, Number.POSITIVE_INFINITY);
     const objects = this.#below(tenantId, prefix);
     const remove = async () => {
-      for await (const { Key } of objects)
-        await this.#ask(tenantId, this.#client.send(new DeleteObjectCommand({ Bucket: this.#bucket, Key })));
+      for await (const { Key } of objects) await this.#ask(tenantId, this.#delete(Key));
     };
     await Promise.all(Array.from({ length: PARALLEL_REMOVALS }, remove));
   }
@@ -151,8 +152,26 @@ export class S3Store implements ObjectStore {
     await this.#client.send(new ListObjectsV2Command({ Bucket: this.#bucket, Prefix: this.#prefix, MaxKeys: 1 }));
   }
 
+  /** Writes, reads and deletes an object. Rejects with the error of the service, which only operators may see. */
+  async probeWrites(): Promise<void> {
+    const content = randomUUID();
+    // No tenant can have this name.
+    const place = { Bucket: this.#bucket, Key: `${this.#prefix}.doctor/${content}` };
+    const read = async (): Promise<string | undefined> =>
+      (await this.#client.send(new GetObjectCommand(place)).catch(nullIf("NoSuchKey")))?.Body?.transformToString();
+    await this.#client.send(new PutObjectCommand({ ...place, Body: content }));
+    const stored = await read().finally(() => this.#delete(place.Key));
+    if (stored !== content) throw new Error("An object that was written cannot be read back.");
+    if ((await read()) !== undefined) throw new Error("An object that was deleted still exists.");
+  }
+
   close(): void {
     this.#client.destroy();
+  }
+
+  /** Deletes an object if it exists. Google Cloud Storage reports a missing one as an error, unlike Amazon S3. */
+  async #delete(Key: string | undefined): Promise<void> {
+    await this.#client.send(new DeleteObjectCommand({ Bucket: this.#bucket, Key })).catch(nullIf("NoSuchKey"));
   }
 
   async *#below(tenantId: string, Prefix: string): AsyncGenerator<ListedObject> {
