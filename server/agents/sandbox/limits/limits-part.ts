@@ -10,8 +10,9 @@ import type { AgentContext, AgentEvent } from "../../runtime/agent-runtime.ts";
 import { startBySpawner } from "../runner/spawner.ts";
 import type { OpenSandbox, SandboxPart } from "../sandbox-part.ts";
 import { cgroupOf, subtreeOf } from "./cgroup-subtree.ts";
+import { freeMemory } from "./container-memory.ts";
 import { DiskCheck } from "./disk-check.ts";
-import { exceededLimit, type LimitOutcome } from "./exceeded-limit.ts";
+import { exceededLimit, exceededShare, type LimitOutcome } from "./exceeded-limit.ts";
 import { limitWatcher } from "./limit-watcher.ts";
 import { MemoryMeter } from "./memory-meter.ts";
 import { isNamespaceInit, readTree } from "./process-tree.ts";
@@ -57,7 +58,7 @@ export class LimitsPart implements SandboxPart {
       own,
       limits,
       kill: () => opened.kill(),
-      report: (limit, outcome) => this.#report(limit, outcome),
+      report: (limit, outcome, share) => this.#report(limit, outcome, share),
       warn: (error) => warn("checking the limits of a sandbox failed", { error: String(error) }),
     });
     for (const { pid } of own) lowerPriority(pid);
@@ -70,7 +71,9 @@ export class LimitsPart implements SandboxPart {
     const shared = (home?.mounts ?? []).filter((mount) => mount.isWritable).map((mount) => mount.source);
     const disks = await DiskCheck.forFolders(sandbox, home === undefined ? [workspace] : [workspace, home.path], shared);
     const meter = new MemoryMeter(runner.pid, cgroup);
-    const checks = [new UsageCheck(sandbox, meter), ...disks];
+    // Another launcher may start its programs outside of the gateway's container.
+    const free = launcher.kind === "bubblewrap" ? freeMemory : () => Number.POSITIVE_INFINITY;
+    const checks = [new UsageCheck(sandbox, meter, free), ...disks];
     for (const check of checks) limitWatcher.add(check);
     this.#release = async () => {
       for (const check of checks) limitWatcher.delete(check);
@@ -91,10 +94,12 @@ export class LimitsPart implements SandboxPart {
     this.#release = undefined;
   }
 
-  #report(limit: keyof SandboxLimits, outcome: LimitOutcome): void {
+  #report(limit: keyof SandboxLimits, outcome: LimitOutcome, share?: number): void {
     const { entry, report, warn } = this.#options;
     const settings = entry !== undefined && "sandbox" in entry ? entry.sandbox : undefined;
-    const event = exceededLimit(limit, this.#isolation.limits[limit], isRecord(settings) && settings[limit] !== undefined, outcome);
+    const isOfEntry = isRecord(settings) && settings[limit] !== undefined;
+    const event =
+      share === undefined ? exceededLimit(limit, this.#isolation.limits[limit], isOfEntry, outcome) : exceededShare(share, outcome);
     warn("a session exceeded a limit of its sandbox", { resource: event.resource, limit: event.limit, killed: event.killed });
     report(event);
   }

@@ -5,6 +5,7 @@ import type { SandboxLimits } from "../../process/isolation.ts";
 import type { Command } from "../../process/process-group.ts";
 import { numberAfter, orElse } from "../../process/process-table.ts";
 import { cgroupOf, GATEWAY_LEAF, readCgroup, subtreeOf, writeCgroup } from "./cgroup-subtree.ts";
+import { unreclaimableMemory } from "./container-memory.ts";
 import { maxThreadsOf } from "./watched-sandbox.ts";
 
 /** The child that has the processes. In a nested namespace they can mount their own cgroup and write to it, so the limits are above it. */
@@ -78,12 +79,8 @@ export class SandboxCgroup {
       this.#wasReset = true;
       writeCgroup(this.folder, kernelBounds(this.#limits));
     }
-    const stat = `\n${readCgroup(this.folder, "memory.stat")}`;
-    const bytes = (name: string): number => numberAfter(stat, `${name} `) ?? 0;
-    // Linux before 5.18 lacks `kernel`.
-    const kernel = Math.max(bytes("kernel") - bytes("slab_reclaimable"), bytes("slab_unreclaimable"));
-    const shared = bytes("shmem") + bytes("sock") + kernel;
-    return { total: this.#wasReset ? Number.POSITIVE_INFINITY : bytes("anon") + shared, shared };
+    const { total, shared } = unreclaimableMemory(this.folder);
+    return { total: this.#wasReset ? Number.POSITIVE_INFINITY : total, shared };
   }
 
   /** Removes it, and those that failed launches and killed agent hosts have left. Never rejects. */

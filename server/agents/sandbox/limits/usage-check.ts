@@ -1,3 +1,4 @@
+import { memoryShare, roomInShare } from "./container-memory.ts";
 import type { MachineCounters } from "./limit-watcher.ts";
 import { type LimitCheck, limitWatcher } from "./limit-watcher.ts";
 import type { MemoryMeter, MemoryUse } from "./memory-meter.ts";
@@ -14,19 +15,24 @@ interface Usage {
   readonly threads: number;
   /** Null if the sandbox has too many threads. */
   readonly memory: MemoryUse | null;
+  /** Bytes that the sandbox may have: its limit, or its share of the container if that is less. */
+  readonly maxBytes: number;
 }
 
 /** Enforces the limits of processes and memory. Measures only if the machine has handed out more than the sandbox had left. */
 export class UsageCheck implements LimitCheck {
   readonly #sandbox: WatchedSandbox;
-  readonly #meter: MemoryMeter;
+  readonly #meter: Pick<MemoryMeter, "measure">;
+  readonly #freeMemory: () => number;
   readonly #task = new PacedTask(BUDGET);
   /** Values of the machine's counters up to which the sandbox is within its limits. */
   #safe = { started: 0, allocated: 0 };
   #last = { threads: 0, bytes: 0 };
   #isStopping = false;
 
-  constructor(sandbox: WatchedSandbox, meter: MemoryMeter) {
+  /** @param freeMemory returns the bytes that are left in the container that the sandbox shares with others */
+  constructor(sandbox: WatchedSandbox, meter: Pick<MemoryMeter, "measure">, freeMemory: () => number) {
+    this.#freeMemory = freeMemory;
     this.#sandbox = sandbox;
     this.#meter = meter;
   }
@@ -41,12 +47,15 @@ export class UsageCheck implements LimitCheck {
   async #check(counters: MachineCounters): Promise<void> {
     const { limits } = this.#sandbox;
     const usage = await this.#task.run(() => this.#measure());
-    const { threads, memory } = usage;
+    const { threads, memory, maxBytes } = usage;
     const bytes = memory?.total ?? 0;
     if (threads > this.#last.threads || bytes - this.#last.bytes > limits.memory * ACTIVE_GROWTH) limitWatcher.hurry();
     this.#last = { threads, bytes };
-    this.#safe = { started: counters.started + limits.processes - threads, allocated: counters.allocated + limits.memory - bytes };
-    if (memory !== null && bytes <= limits.memory) return;
+    // Read again: another sandbox may have released its memory during the measurement.
+    const free = this.#freeMemory();
+    const room = Math.min(limits.memory - bytes, roomInShare(free, bytes));
+    this.#safe = { started: counters.started + limits.processes - threads, allocated: counters.allocated + room };
+    if (memory !== null && (bytes <= maxBytes || room >= 0)) return;
     this.#isStopping = true;
     await this.#stop(usage).finally(() => {
       this.#isStopping = false;
@@ -57,20 +66,22 @@ export class UsageCheck implements LimitCheck {
     const { limits } = this.#sandbox;
     const tree = await this.#sandbox.tree();
     const threads = tree.reduce((sum, process) => sum + process.threads, 0);
-    return { tree, threads, memory: threads > limits.processes ? null : await this.#meter.measure(tree, limits.memory) };
+    const maxBytes = Math.min(limits.memory, memoryShare(this.#freeMemory()));
+    return { tree, threads, maxBytes, memory: threads > limits.processes ? null : await this.#meter.measure(tree, maxBytes) };
   }
 
-  async #stop({ tree, threads, memory }: Usage): Promise<void> {
+  async #stop({ tree, threads, memory, maxBytes }: Usage): Promise<void> {
     const sandbox = this.#sandbox;
     if (memory === null) {
       const uses = new Map(tree.map((process) => [process.pid, process.threads]));
       return sandbox.stop("processes", sandbox.isOverrun(threads) ? null : sandbox.offender(tree, uses));
     }
+    const share = memory.total > sandbox.limits.memory ? undefined : maxBytes;
     // Measuring takes time. If the offender has exited meanwhile, the next largest process must not be blamed in its place.
     const blamed = sandbox.offender(tree, memory.byProcess);
-    if (blamed === null || memory.files > blamed.use) return sandbox.stop("memory", null);
+    if (blamed === null || memory.files > blamed.use) return sandbox.stop("memory", null, share);
     const running = new Set((await sandbox.tree()).map(({ pid }) => pid));
     const pids = blamed.pids.filter((pid) => running.has(pid));
-    if (pids.length > 0) await sandbox.stop("memory", { name: blamed.name, pids });
+    if (pids.length > 0) await sandbox.stop("memory", { name: blamed.name, pids }, share);
   }
 }

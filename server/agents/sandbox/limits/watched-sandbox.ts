@@ -23,7 +23,7 @@ export interface WatchedSandboxOptions {
   readonly limits: SandboxLimits;
   /** Kills every process from outside. */
   readonly kill: () => Promise<void>;
-  readonly report: (limit: keyof SandboxLimits, outcome: LimitOutcome) => void;
+  readonly report: (limit: keyof SandboxLimits, outcome: LimitOutcome, share?: number) => void;
   readonly warn: (error: unknown) => void;
 }
 
@@ -59,18 +59,23 @@ export class WatchedSandbox {
     return chooseOffender(tree, this.#own, uses);
   }
 
-  /** Reports an exceeded limit, and kills the offender. Kills the whole sandbox for null, or if earlier kills have not helped. */
-  async stop(limit: keyof SandboxLimits, offender: Pick<Offender, "name" | "pids"> | null): Promise<void> {
+  /**
+   * Reports an exceeded limit, and kills the offender. Kills the whole sandbox for null, or if earlier kills have not helped.
+   *
+   * @param share its bytes of the container's memory, if it has exceeded only those
+   */
+  async stop(limit: keyof SandboxLimits, offender: Pick<Offender, "name" | "pids"> | null, share?: number): Promise<void> {
     if (this.#isClosed) return;
     const now = performance.now();
     this.#incidents = [...this.#incidents.filter((at) => now - at < MAX_INCIDENTS.withinMs), now];
     // Report first, so that the event precedes the end of the turn.
     if (offender === null || this.#incidents.length > MAX_INCIDENTS.count) {
-      this.#options.report(limit, { killed: "sandbox" });
+      this.#options.report(limit, { killed: "sandbox" }, share);
       this.#isClosed = true;
       await this.#options.kill();
     } else {
-      this.#options.report(limit, offender.pids.length === 0 ? { killed: "nothing" } : { killed: "program", program: offender.name });
+      const outcome: LimitOutcome = offender.pids.length === 0 ? { killed: "nothing" } : { killed: "program", program: offender.name };
+      this.#options.report(limit, outcome, share);
       await signalProcesses(offender.pids, "SIGKILL");
     }
   }
