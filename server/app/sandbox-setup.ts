@@ -4,7 +4,6 @@ import type { AgentCatalogue } from "../agents/catalogue.ts";
 import { isMachineRoot, ROOT_RISK } from "../agents/sandbox/launchers/root-gateway.ts";
 import { claimSubtree } from "../agents/sandbox/limits/cgroup-subtree.ts";
 import { sandboxConfigProblems } from "../agents/sandbox/policy/config-problems.ts";
-import { isEarlierInstallation, recordInstallation } from "../agents/sandbox/policy/earlier-installation.ts";
 import { hasHiddenProgram, startsContainers } from "../agents/sandbox/policy/entry-programs.ts";
 import { groupExceptions, SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import { type SandboxSupport, testSandboxSupport } from "../agents/sandbox/policy/sandbox-support.ts";
@@ -13,6 +12,7 @@ import type { Logger } from "../core/observability/logger.ts";
 import { Layout } from "../core/storage/data-folder/layout.ts";
 import { agentsSignedInForAll } from "../features/credentials/sign-in-store.ts";
 import type { Core } from "./core.ts";
+import type { DataOrigin } from "./data-origin.ts";
 import { hiddenPaths } from "./hidden-paths.ts";
 
 /** Checks the settings of sandboxes in the variables and the catalogue. @throws ConfigError */
@@ -69,18 +69,9 @@ export async function sandboxPolicyOf(
 }
 
 /** Builds the sandbox policy of a gateway whose data is open, and reports it in the log and the metrics. */
-export async function openSandboxPolicy(core: Core): Promise<SandboxPolicy> {
-  const { config, catalogue, storage, sandboxSupport, logger } = core;
-  const hasTenants = core.gateways.isCluster && (await storage.registries()).length > 0;
-  const [support, { blocks, bsize }, hasEarlierData] = await Promise.all([
-    sandboxSupport ?? checkSandboxSupport(config),
-    statfs(storage.layout.files),
-    // A gateway also starts on a full disk.
-    recordInstallation(storage.layout, hasTenants, storage.files.keys).catch((error: unknown) => {
-      logger.warn({ error }, "recording the sandbox defaults failed");
-      return isEarlierInstallation(storage.layout, hasTenants);
-    }),
-  ]);
+export async function openSandboxPolicy(core: Core, { hasEarlierData }: DataOrigin): Promise<SandboxPolicy> {
+  const { config, catalogue, storage, sandboxSupport } = core;
+  const [support, { blocks, bsize }] = await Promise.all([sandboxSupport ?? checkSandboxSupport(config), statfs(storage.layout.files)]);
   const policy = await sandboxPolicyOf(config, catalogue, { support, diskSize: blocks * bsize, hasEarlierData });
   if (config.role !== "front") report(policy, core);
   return policy;

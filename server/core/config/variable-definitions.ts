@@ -82,7 +82,7 @@ const NETWORK = {
 const RATE_LIMITS = {
   RATE_LIMIT_READ: {
     about:
-      "REST requests that read, per minute for each user and each API key. Responses name the limit in `RateLimit-Policy` and the remainder in `RateLimit`. Further requests fail with 429 and `Retry-After`",
+      "REST requests that read, per minute for each user and each API key. Responses name the limit in `RateLimit-Policy` and the remainder in `RateLimit`. Further requests fail with 429 and `Retry-After`. If none of these three variables is set, [default limits](../guides/access.md#rate-limits) may apply",
   },
   RATE_LIMIT_WRITE: { about: "the same for requests that write" },
   RATE_LIMIT_EXPENSIVE: { about: "the same for requests that take much longer than others, such as exports" },

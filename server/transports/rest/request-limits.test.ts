@@ -1,5 +1,13 @@
-import { expect, test } from "vitest";
+import { writeFile } from "node:fs/promises";
+import { expect, test, vi } from "vitest";
+import { checkRateLimits } from "../../app/commands/doctor/check-rate-limits.ts";
+import { readConfig } from "../../core/config/environment.ts";
+import type { Membership } from "../../core/request/membership.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { ALONE } from "../../core/util/gateways.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { RequestLimits } from "./request-limits.ts";
 
 test("each caller has a limit for each class of requests, and a new one every minute", async () => {
   let now = Date.now();
@@ -47,4 +55,28 @@ test("a tenant limits the requests of its own callers, below the limits of the o
   now += 10_000;
   await expect.poll(() => policy("acme~bob")).toBe('"read";q=1000;w=60');
   expect(await exported()).toBe(200);
+});
+
+test.each([
+  ["a new installation", null, {}, '"read";q=30000;w=60', [{ status: "ok", message: expect.stringContaining("30000") }]],
+  ["an existing installation", "strict\n", {}, null, [{ status: "warning", message: expect.stringContaining("no rate limit") }]],
+  ["an installation that limits another class", null, { RATE_LIMIT_WRITE: "5" }, null, []],
+])("the default limit in production, and what doctor reports, for %s", async (_, record, env, policy, findings) => {
+  const dataDir = await temporaryFolder();
+  if (record !== null) await writeFile(new Layout(dataDir).sandboxDefaults, record);
+  const gateway = await startTestGateway({ withTokens: true, dataDir, env });
+  expect((await gateway.request("GET", "/api/v1/me", { token: "acme~ada" })).headers.get("ratelimit-policy")).toBe(policy);
+  expect(await checkRateLimits({ ...readConfig({ ...env, DATA_DIR: dataDir }), devMode: false })).toMatchObject(findings);
+});
+
+test("a default limit rejects requests without asking the other gateways, and a tenant can lower it", () => {
+  const cluster = { ...ALONE, isCluster: true, count: vi.fn(async () => null) };
+  const none = { readLimit: null, writeLimit: null, expensiveLimit: null };
+  const ofTenant = { of: () => ({ read: 9, write: 1, expensive: null }) };
+  const limits = new RequestLimits(none, ofTenant, () => 0, cluster, { read: 1, write: 2, expensive: 1 });
+  const ada = { tenantId: "acme", actor: "user:ada" } as unknown as Membership;
+  const counts = [limits.count("read", ada), limits.count("read", ada)];
+  expect(counts).toMatchObject([{ rejection: null }, { rejection: { code: "RATE_LIMITED" } }]);
+  expect(cluster.count).not.toHaveBeenCalled();
+  return expect(limits.count("write", ada)).resolves.toMatchObject({ headers: { "ratelimit-policy": '"write";q=1;w=60' } });
 });

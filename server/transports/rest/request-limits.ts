@@ -11,6 +11,8 @@ import { RATE_LIMITS, readSetting } from "../../features/settings/values/known-s
 /** Time after which the settings of a tenant are read again, in ms. */
 const TENANT_REFRESH_MS = 10_000;
 const NO_LIMITS: Limits = { read: null, write: null, expensive: null };
+/** They stop a client that runs in a loop, and lie far above real use. */
+const DEFAULT_LIMITS: Limits = { read: 30_000, write: 12_000, expensive: 1_200 };
 
 type RequestClass = RouteRow["requestClass"];
 
@@ -29,9 +31,23 @@ export interface RequestCount {
 /** Maximum numbers of requests in a window by class; null for no limit. */
 export type Limits = Readonly<Record<RequestClass, number | null>>;
 
-/** Limits the REST requests of each caller by class. API keys count for themselves. In a cluster, the requests to all gateways count. */
+/** Whether the operator has set any `RATE_LIMIT_` variable. */
+export function hasOwnLimits({ readLimit, writeLimit, expensiveLimit }: RateLimitConfig): boolean {
+  return (readLimit ?? writeLimit ?? expensiveLimit) !== null;
+}
+
+/** Returns the limits that apply without a setting; null if there are none. @param isNew see `DataOrigin.hasRateLimits` */
+export function defaultLimits(config: RateLimitConfig & { readonly devMode: boolean }, isNew: boolean): Limits | null {
+  return isNew && !config.devMode && !hasOwnLimits(config) ? DEFAULT_LIMITS : null;
+}
+
+/**
+ * Limits the REST requests of each caller by class. API keys count for themselves. In a cluster, the requests to all gateways count, except
+ * against a default limit, which is not worth a round trip to PostgreSQL for each request.
+ */
 export class RequestLimits {
   readonly #limits: Limits;
+  readonly #defaults: Limits | null;
   readonly #tenants: { of(tenantId: string): Limits };
   readonly #now: () => number;
   readonly #gateways: Gateways;
@@ -48,7 +64,9 @@ export class RequestLimits {
     tenants: { of(tenantId: string): Limits },
     now: () => number,
     gateways: Gateways,
+    defaults: Limits | null = null,
   ) {
+    this.#defaults = defaults;
     this.#gateways = gateways;
     this.#tenants = tenants;
     this.#limits = { read: readLimit, write: writeLimit, expensive: expensiveLimit };
@@ -59,6 +77,8 @@ export class RequestLimits {
   count(requestClass: RequestClass, { tenantId, actor }: Membership): RequestCount | Promise<RequestCount> | null {
     if (isVisitor(actor)) return this.#count("visitor", `${tenantId} ${actor}`, LIMITS.visitorRequestsPerMinute);
     const limit = Math.min(this.#limits[requestClass] ?? UNLIMITED, this.#tenants.of(tenantId)[requestClass] ?? UNLIMITED);
+    const byDefault = this.#defaults?.[requestClass] ?? UNLIMITED;
+    if (byDefault < limit) return this.#count(requestClass, `${tenantId} ${actor}`, byDefault, false);
     return limit === UNLIMITED ? null : this.#count(requestClass, `${tenantId} ${actor}`, limit);
   }
 
@@ -67,7 +87,7 @@ export class RequestLimits {
     return this.#count("scim", tokenHash, LIMITS.scimRequestsPerMinute);
   }
 
-  #count(requestClass: string, caller: string, limit: number): RequestCount | Promise<RequestCount> {
+  #count(requestClass: string, caller: string, limit: number, isShared = this.#gateways.isCluster): RequestCount | Promise<RequestCount> {
     const now = this.#now();
     if (now >= this.#windowEnd || now < this.#windowEnd - WINDOW_MS) {
       this.#counts = new Map();
@@ -77,7 +97,7 @@ export class RequestLimits {
     const count = (this.#counts.get(key) ?? 0) + 1;
     this.#counts.set(key, count);
     const own = { count, leftMs: this.#windowEnd - now };
-    if (!this.#gateways.isCluster) return toRequestCount(requestClass, limit, own);
+    if (!isShared) return toRequestCount(requestClass, limit, own);
     const shared = this.#gateways.count({ key: `requests ${key}`, windowMs: WINDOW_MS });
     return shared.then((counted) => toRequestCount(requestClass, limit, counted ?? own));
   }

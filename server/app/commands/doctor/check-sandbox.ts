@@ -4,7 +4,6 @@ import type { Launcher } from "../../../agents/process/isolation.ts";
 import { groupOf } from "../../../agents/process/process-table.ts";
 import { isMachineRoot, ROOT_RISK } from "../../../agents/sandbox/launchers/root-gateway.ts";
 import { cgroupOf, subtreeOf } from "../../../agents/sandbox/limits/cgroup-subtree.ts";
-import { isEarlierInstallation } from "../../../agents/sandbox/policy/earlier-installation.ts";
 import { OFF } from "../../../agents/sandbox/policy/explanations.ts";
 import type { SandboxPolicy } from "../../../agents/sandbox/policy/sandbox-policy.ts";
 import { groupExceptions } from "../../../agents/sandbox/policy/sandbox-policy.ts";
@@ -14,6 +13,7 @@ import type { Finding } from "../../../core/observability/finding.ts";
 import { sharesNetwork } from "../../../core/security/host-rules.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { configuredAgents, configuredAssistant } from "../../configured-files.ts";
+import { readDataOrigin } from "../../data-origin.ts";
 import { readProcess } from "../../gateway-process.ts";
 import { checkSandboxSettings, sandboxPolicyOf } from "../../sandbox-setup.ts";
 
@@ -30,7 +30,8 @@ export async function checkSandbox(config: Config): Promise<Finding[]> {
   const ofFile = await configuredAgents(config).catch(() => ({}));
   const source = await configuredAssistant(config, ofFile);
   const agents = source !== null && "model" in source ? { ...ofFile, [ASSISTANT]: assistant(source.model) } : ofFile;
-  const hasEarlierData = await isEarlierInstallation(new Layout(config.cluster?.filesDir ?? config.dataDir)).catch(() => false);
+  const origin = await readDataOrigin(new Layout(config.cluster?.filesDir ?? config.dataDir)).catch(() => null);
+  const hasEarlierData = origin?.hasEarlierData ?? false;
   try {
     await checkSandboxSettings(config, agents);
   } catch (error) {

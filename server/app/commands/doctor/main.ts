@@ -6,6 +6,7 @@ import { checkAgents } from "./check-agents.ts";
 import { checkDisk } from "./check-disk.ts";
 import { checkRepositoryRoots, checkRooms } from "./check-paths.ts";
 import { checkPort } from "./check-port.ts";
+import { checkRateLimits } from "./check-rate-limits.ts";
 import { checkSandbox } from "./check-sandbox.ts";
 import { checkIssuers, checkStore } from "./check-services.ts";
 import { checkSizes } from "./check-sizes.ts";
@@ -38,12 +39,13 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
     checkIssuers(config),
     // A front runs no agents.
     ...(config.role === "front" ? [] : [checkAgents(config, env), checkSandbox(config)]),
+    checkRateLimits(config),
     checkRooms(config.roomsFile),
     checkRepositoryRoots(config.repositoryRoots),
     // Without CONCORDANCE_URL, a cluster keeps its configuration in its database.
     cluster !== null && config.concordance === null ? [] : checkStore(config),
     checkDisk(config.dataDir),
-    bucket === null ? [] : import("./check-bucket.ts").then(({ checkBucket }) => checkBucket(bucket, cluster?.filesBucket != null)),
+    bucket === null ? [] : import("./check-bucket.ts").then(({ checkBucket }) => checkBucket(bucket)),
     cluster === null ? [] : import("./check-cluster.ts").then(({ checkCluster }) => checkCluster(cluster, config.builtinIdentity !== null)),
   ]);
   // Measuring blocks the thread, so it follows the checks that have time limits.

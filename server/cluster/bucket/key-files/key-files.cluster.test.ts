@@ -44,7 +44,7 @@ test("gateways agree on a secret, which only a rotated key opens, and which is o
   const last = await start(keyNamed("last", 3), { LOST_ENCRYPTION_KEYS: "new" });
   expect(await keysOf(last).read(at(last, "audiences.json"))).toBeNull();
   expect(await keysOf(last).create(at(last, "api-keys/secret"), "another")).toBe("another");
-  expect(await ON_DISK.read(at(last, "sandbox-defaults"))).toBe("strict\n");
+  expect(await ON_DISK.read(at(last, "sandbox-defaults"))).toBe("strict rate-limits\n");
 });
 
 test("copies of sign-ins get the newest tokens and end with their rows, also on a gateway that was down", async () => {

@@ -102,7 +102,7 @@ export class Layout {
     return join(this.files, "encryption-keys");
   }
 
-  /** Record of whether a version without sandboxes has created the data. */
+  /** Record of the defaults of the version that has created the data, for sandboxes and rate limits. */
   get sandboxDefaults(): string {
     return join(this.files, "sandbox-defaults");
   }
