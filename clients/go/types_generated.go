@@ -3000,7 +3000,7 @@ type SandboxLimitExceeded struct {
 	// The running turn. Absent if a program in the background has exceeded the limit between turns.
 	TurnID *string `json:"turnId,omitzero"`
 	//   - `processes`: processes and threads.
-	//   - `memory`: memory of the processes, and temporary files.
+	//   - `memory`: memory of the processes, and temporary files. The limit is lower while the sessions of a gateway use up its memory.
 	//   - `disk`: the session has written to a disk whose free space is below the reserve.
 	Resource string `json:"resource"`
 	// Maximum number of processes and threads, maximum bytes of memory, or bytes that must stay free on the disk.
@@ -3732,8 +3732,8 @@ func (v *CheckpointFailed) GetType() string { return v.Type }
 
 func (v *CheckpointFailed) GetSeq() int64 { return v.Seq }
 
-// FilesLost: The session has lost its worker, which may have had changes that were not stored yet. It continues with the files that were stored last.
-// No event is lost, but file versions and checkpoints of the events between `afterSeq` and this one may be missing.
+// FilesLost: The session has lost its worker, which may have had changes that were not stored yet, or its database. It continues with what was stored.
+// File versions and checkpoints of the events between `afterSeq` and this one may be missing. No event is lost, unless there is `lostEvents`.
 type FilesLost struct {
 	// Always `files_lost`.
 	Type string `json:"type" zero:"files_lost"`
@@ -3747,6 +3747,9 @@ type FilesLost struct {
 	AfterSeq int64 `json:"afterSeq"`
 	// The files include all changes before this time. Absent if nothing was stored.
 	StoredAt *int64 `json:"storedAt,omitzero"`
+	// Number of events after `afterSeq` that are lost, because the database of the session was missing or was replaced by an older copy. The
+	// log then has a new `epoch`, and the files may be missing, older or newer than the log.
+	LostEvents *int64 `json:"lostEvents,omitzero"`
 }
 
 func (v *FilesLost) GetType() string { return v.Type }

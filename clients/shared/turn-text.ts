@@ -17,7 +17,10 @@ export function withoutFence(text: string): string {
 }
 
 /** Describes the event `files_lost`. */
-export function lossText({ storedAt }: { readonly storedAt?: number }): string {
+export function lossText({ storedAt, lostEvents }: { readonly storedAt?: number; readonly lostEvents?: number }): string {
+  if (lostEvents !== undefined) {
+    return `The database of the session was missing or outdated. Events lost here: ${lostEvents}. The files may not match the conversation.`;
+  }
   const since = storedAt === undefined ? "" : ` after ${new Date(storedAt).toLocaleString()}`;
   return `The session has lost its worker. Changes to files${since} may be missing. The conversation is complete.`;
 }

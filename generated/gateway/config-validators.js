@@ -75,9 +75,9 @@ const schema_1cc7928049bb = {"type":"string","enum":["schedule","interval","even
 
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
-const schema_3c62475a46a3 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.files_lost":{"type":"object","properties":{"afterSeq":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterSeq"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.started":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.created":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"visitor.revoked":{"$ref":"spec://protocol/#/$defs/RoomTokenRevocation"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.files_lost","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","mcp_connection.started","mcp_connection.created","mcp_connection.deleted","member.erased","room.changed","room.deleted","visitor.revoked","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
-
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
+
+const schema_52db73d4e2fc = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.files_lost":{"type":"object","properties":{"afterSeq":{"$ref":"spec://protocol/#/$defs/Count"},"lostEvents":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterSeq"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.started":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.created":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"visitor.revoked":{"$ref":"spec://protocol/#/$defs/RoomTokenRevocation"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.files_lost","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","mcp_connection.started","mcp_connection.created","mcp_connection.deleted","member.erased","room.changed","room.deleted","visitor.revoked","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
 
 const schema_5696378187a1 = {"type":"string","enum":["INVALID_JSON","INVALID_MESSAGE","INVALID_REQUEST","METHOD_NOT_FOUND","REQUEST_CANCELLED","MESSAGE_TOO_LARGE","UNAUTHENTICATED","AUTH_FAILED","AUTH_TIMEOUT","AUTH_RATE_LIMITED","FORBIDDEN","STEP_UP_REQUIRED","RATE_LIMITED","PROTOCOL_VERSION_MISMATCH","SESSION_NOT_FOUND","SESSION_ARCHIVED","INVALID_STATE","TURN_IN_PROGRESS","NO_ACTIVE_TURN","QUESTION_NOT_FOUND","FILE_NOT_FOUND","ITERATION_NOT_FOUND","PATH_OUTSIDE_WORKSPACE","FILE_TOO_LARGE","RANGE_NOT_SATISFIABLE","QUOTA_EXCEEDED","UNSUPPORTED_MEDIA_TYPE","OBJECTS_UNAVAILABLE","QUEUE_FULL","TURN_NOT_QUEUED","TURN_STOPPED","TURN_TIMED_OUT","OUTPUT_INVALID","AGENT_NOT_FOUND","AGENT_UNAVAILABLE","AGENT_FAILED","UPSTREAM_TIMEOUT","GATEWAY_RESTARTED","INSUFFICIENT_CREDITS","BUDGET_EXCEEDED","ROOM_NOT_FOUND","ROOM_EXISTS","ROOM_FULL","JOIN_DENIED","EVENT_NOT_ALLOWED","VALIDATION_FAILED","MEMBER_NOT_FOUND","LAST_OWNER","TENANT_SUSPENDED","TENANT_ARCHIVED","NOT_FOUND","CONFLICT","VERSION_CONFLICT","PRECONDITION_FAILED","INTEGRATION_NOT_CONNECTED","INTEGRATION_REFUSED","INTEGRATION_UNAVAILABLE","CONFIG_UNAVAILABLE","COMPACTED","SLOW_CONSUMER","SHUTTING_DOWN","OWNER_UNAVAILABLE","OUTCOME_UNKNOWN","INTERNAL"]};
 
@@ -10659,6 +10659,7 @@ return false;
 else {
 if(data26.afterSeq !== undefined){
 let data27 = data26.afterSeq;
+const _errs67 = errors;
 const _errs68 = errors;
 if(!(((typeof data27 == "number") && (!(data27 % 1) && !isNaN(data27))) && (isFinite(data27)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.files_lost/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
@@ -10671,6 +10672,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.files_
 return false;
 }
 }
+}
+var valid23 = _errs67 === errors;
+}
+else {
+var valid23 = true;
+}
+if(valid23){
+if(data26.lostEvents !== undefined){
+let data28 = data26.lostEvents;
+const _errs70 = errors;
+const _errs71 = errors;
+if(!(((typeof data28 == "number") && (!(data28 % 1) && !isNaN(data28))) && (isFinite(data28)))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.files_lost/lostEvents",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs71){
+if((typeof data28 == "number") && (isFinite(data28))){
+if(data28 < 0 || isNaN(data28)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.files_lost/lostEvents",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid23 = _errs70 === errors;
+}
+else {
+var valid23 = true;
 }
 }
 }
@@ -10687,22 +10715,22 @@ var valid0 = true;
 }
 if(valid0){
 if(data["session.committed"] !== undefined){
-let data28 = data["session.committed"];
-const _errs70 = errors;
-if(errors === _errs70){
-if(data28 && typeof data28 == "object" && !Array.isArray(data28)){
+let data29 = data["session.committed"];
+const _errs73 = errors;
+if(errors === _errs73){
+if(data29 && typeof data29 == "object" && !Array.isArray(data29)){
 let missing12;
-if((data28.commit === undefined) && (missing12 = "commit")){
+if((data29.commit === undefined) && (missing12 = "commit")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.committed",schemaPath:"#/properties/session.committed/required",keyword:"required",params:{missingProperty: missing12},message:"must have required property '"+missing12+"'"}];
 return false;
 }
 else {
-if(data28.commit !== undefined){
-let data29 = data28.commit;
-const _errs73 = errors;
-if(errors === _errs73){
-if(typeof data29 === "string"){
-if(!pattern_1401a3e7c43e.test(data29)){
+if(data29.commit !== undefined){
+let data30 = data29.commit;
+const _errs76 = errors;
+if(errors === _errs76){
+if(typeof data30 === "string"){
+if(!pattern_1401a3e7c43e.test(data30)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.committed/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -10720,29 +10748,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.commit
 return false;
 }
 }
-var valid0 = _errs70 === errors;
+var valid0 = _errs73 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.branch_updated"] !== undefined){
-let data30 = data["session.branch_updated"];
-const _errs75 = errors;
-if(errors === _errs75){
-if(data30 && typeof data30 == "object" && !Array.isArray(data30)){
+let data31 = data["session.branch_updated"];
+const _errs78 = errors;
+if(errors === _errs78){
+if(data31 && typeof data31 == "object" && !Array.isArray(data31)){
 let missing13;
-if((data30.commit === undefined) && (missing13 = "commit")){
+if((data31.commit === undefined) && (missing13 = "commit")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch_updated",schemaPath:"#/properties/session.branch_updated/required",keyword:"required",params:{missingProperty: missing13},message:"must have required property '"+missing13+"'"}];
 return false;
 }
 else {
-if(data30.commit !== undefined){
-let data31 = data30.commit;
-const _errs78 = errors;
-if(errors === _errs78){
-if(typeof data31 === "string"){
-if(!pattern_1401a3e7c43e.test(data31)){
+if(data31.commit !== undefined){
+let data32 = data31.commit;
+const _errs81 = errors;
+if(errors === _errs81){
+if(typeof data32 === "string"){
+if(!pattern_1401a3e7c43e.test(data32)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch_updated/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -10760,30 +10788,30 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch
 return false;
 }
 }
-var valid0 = _errs75 === errors;
+var valid0 = _errs78 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.delivered"] !== undefined){
-let data32 = data["session.delivered"];
-const _errs80 = errors;
-if(errors === _errs80){
-if(data32 && typeof data32 == "object" && !Array.isArray(data32)){
+let data33 = data["session.delivered"];
+const _errs83 = errors;
+if(errors === _errs83){
+if(data33 && typeof data33 == "object" && !Array.isArray(data33)){
 let missing14;
-if(((data32.commit === undefined) && (missing14 = "commit")) || ((data32.how === undefined) && (missing14 = "how"))){
+if(((data33.commit === undefined) && (missing14 = "commit")) || ((data33.how === undefined) && (missing14 = "how"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered",schemaPath:"#/properties/session.delivered/required",keyword:"required",params:{missingProperty: missing14},message:"must have required property '"+missing14+"'"}];
 return false;
 }
 else {
-if(data32.commit !== undefined){
-let data33 = data32.commit;
-const _errs82 = errors;
-const _errs83 = errors;
-if(errors === _errs83){
-if(typeof data33 === "string"){
-if(!pattern_1401a3e7c43e.test(data33)){
+if(data33.commit !== undefined){
+let data34 = data33.commit;
+const _errs85 = errors;
+const _errs86 = errors;
+if(errors === _errs86){
+if(typeof data34 === "string"){
+if(!pattern_1401a3e7c43e.test(data34)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -10793,27 +10821,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delive
 return false;
 }
 }
-var valid29 = _errs82 === errors;
+var valid30 = _errs85 === errors;
 }
 else {
-var valid29 = true;
+var valid30 = true;
 }
-if(valid29){
-if(data32.how !== undefined){
-let data34 = data32.how;
-const _errs85 = errors;
-if(typeof data34 !== "string"){
+if(valid30){
+if(data33.how !== undefined){
+let data35 = data33.how;
+const _errs88 = errors;
+if(typeof data35 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data34 === "branch") || (data34 === "merge")) || (data34 === "apply")) || (data34 === "push"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_3c62475a46a3.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
+if(!((((data35 === "branch") || (data35 === "merge")) || (data35 === "apply")) || (data35 === "push"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_52db73d4e2fc.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid29 = _errs85 === errors;
+var valid30 = _errs88 === errors;
 }
 else {
-var valid29 = true;
+var valid30 = true;
 }
 }
 }
@@ -10823,42 +10851,42 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delive
 return false;
 }
 }
-var valid0 = _errs80 === errors;
+var valid0 = _errs83 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.settings_changed"] !== undefined){
-let data35 = data["session.settings_changed"];
-const _errs87 = errors;
-if(errors === _errs87){
-if(!(data35 && typeof data35 == "object" && !Array.isArray(data35))){
+let data36 = data["session.settings_changed"];
+const _errs90 = errors;
+if(errors === _errs90){
+if(!(data36 && typeof data36 == "object" && !Array.isArray(data36))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.settings_changed",schemaPath:"#/properties/session.settings_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs87 === errors;
+var valid0 = _errs90 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.queue_changed"] !== undefined){
-let data36 = data["session.queue_changed"];
-const _errs89 = errors;
-if(errors === _errs89){
-if(data36 && typeof data36 == "object" && !Array.isArray(data36)){
-if(data36.turnId !== undefined){
-let data37 = data36.turnId;
-const _errs91 = errors;
+let data37 = data["session.queue_changed"];
 const _errs92 = errors;
-if(typeof data37 === "string"){
-func_223810ecdb56(data37, data36, "turnId");
-}
 if(errors === _errs92){
-if(typeof data37 === "string"){
-if(!pattern_7048d6116204.test(data37)){
+if(data37 && typeof data37 == "object" && !Array.isArray(data37)){
+if(data37.turnId !== undefined){
+let data38 = data37.turnId;
+const _errs94 = errors;
+const _errs95 = errors;
+if(typeof data38 === "string"){
+func_223810ecdb56(data38, data37, "turnId");
+}
+if(errors === _errs95){
+if(typeof data38 === "string"){
+if(!pattern_7048d6116204.test(data38)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10868,32 +10896,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_
 return false;
 }
 }
-var valid31 = _errs91 === errors;
+var valid32 = _errs94 === errors;
 }
 else {
-var valid31 = true;
+var valid32 = true;
 }
-if(valid31){
-if(data36.textLength !== undefined){
-let data38 = data36.textLength;
-const _errs94 = errors;
-const _errs95 = errors;
-if(!(((typeof data38 == "number") && (!(data38 % 1) && !isNaN(data38))) && (isFinite(data38)))){
+if(valid32){
+if(data37.textLength !== undefined){
+let data39 = data37.textLength;
+const _errs97 = errors;
+const _errs98 = errors;
+if(!(((typeof data39 == "number") && (!(data39 % 1) && !isNaN(data39))) && (isFinite(data39)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs95){
-if((typeof data38 == "number") && (isFinite(data38))){
-if(data38 < 0 || isNaN(data38)){
+if(errors === _errs98){
+if((typeof data39 == "number") && (isFinite(data39))){
+if(data39 < 0 || isNaN(data39)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid31 = _errs94 === errors;
+var valid32 = _errs97 === errors;
 }
 else {
-var valid31 = true;
+var valid32 = true;
 }
 }
 }
@@ -10902,33 +10930,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_
 return false;
 }
 }
-var valid0 = _errs89 === errors;
+var valid0 = _errs92 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.started"] !== undefined){
-let data39 = data["turn.started"];
-const _errs97 = errors;
-if(errors === _errs97){
-if(data39 && typeof data39 == "object" && !Array.isArray(data39)){
+let data40 = data["turn.started"];
+const _errs100 = errors;
+if(errors === _errs100){
+if(data40 && typeof data40 == "object" && !Array.isArray(data40)){
 let missing15;
-if(((data39.turnId === undefined) && (missing15 = "turnId")) || ((data39.textLength === undefined) && (missing15 = "textLength"))){
+if(((data40.turnId === undefined) && (missing15 = "turnId")) || ((data40.textLength === undefined) && (missing15 = "textLength"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/required",keyword:"required",params:{missingProperty: missing15},message:"must have required property '"+missing15+"'"}];
 return false;
 }
 else {
-if(data39.turnId !== undefined){
-let data40 = data39.turnId;
-const _errs99 = errors;
-const _errs100 = errors;
-if(typeof data40 === "string"){
-func_223810ecdb56(data40, data39, "turnId");
+if(data40.turnId !== undefined){
+let data41 = data40.turnId;
+const _errs102 = errors;
+const _errs103 = errors;
+if(typeof data41 === "string"){
+func_223810ecdb56(data41, data40, "turnId");
 }
-if(errors === _errs100){
-if(typeof data40 === "string"){
-if(!pattern_7048d6116204.test(data40)){
+if(errors === _errs103){
+if(typeof data41 === "string"){
+if(!pattern_7048d6116204.test(data41)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10938,32 +10966,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/t
 return false;
 }
 }
-var valid34 = _errs99 === errors;
+var valid35 = _errs102 === errors;
 }
 else {
-var valid34 = true;
+var valid35 = true;
 }
-if(valid34){
-if(data39.textLength !== undefined){
-let data41 = data39.textLength;
-const _errs102 = errors;
-const _errs103 = errors;
-if(!(((typeof data41 == "number") && (!(data41 % 1) && !isNaN(data41))) && (isFinite(data41)))){
+if(valid35){
+if(data40.textLength !== undefined){
+let data42 = data40.textLength;
+const _errs105 = errors;
+const _errs106 = errors;
+if(!(((typeof data42 == "number") && (!(data42 % 1) && !isNaN(data42))) && (isFinite(data42)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs103){
-if((typeof data41 == "number") && (isFinite(data41))){
-if(data41 < 0 || isNaN(data41)){
+if(errors === _errs106){
+if((typeof data42 == "number") && (isFinite(data42))){
+if(data42 < 0 || isNaN(data42)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid34 = _errs102 === errors;
+var valid35 = _errs105 === errors;
 }
 else {
-var valid34 = true;
+var valid35 = true;
 }
 }
 }
@@ -10973,33 +11001,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started",
 return false;
 }
 }
-var valid0 = _errs97 === errors;
+var valid0 = _errs100 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.steered"] !== undefined){
-let data42 = data["turn.steered"];
-const _errs105 = errors;
-if(errors === _errs105){
-if(data42 && typeof data42 == "object" && !Array.isArray(data42)){
+let data43 = data["turn.steered"];
+const _errs108 = errors;
+if(errors === _errs108){
+if(data43 && typeof data43 == "object" && !Array.isArray(data43)){
 let missing16;
-if(((data42.turnId === undefined) && (missing16 = "turnId")) || ((data42.textLength === undefined) && (missing16 = "textLength"))){
+if(((data43.turnId === undefined) && (missing16 = "turnId")) || ((data43.textLength === undefined) && (missing16 = "textLength"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/properties/turn.steered/required",keyword:"required",params:{missingProperty: missing16},message:"must have required property '"+missing16+"'"}];
 return false;
 }
 else {
-if(data42.turnId !== undefined){
-let data43 = data42.turnId;
-const _errs107 = errors;
-const _errs108 = errors;
-if(typeof data43 === "string"){
-func_223810ecdb56(data43, data42, "turnId");
+if(data43.turnId !== undefined){
+let data44 = data43.turnId;
+const _errs110 = errors;
+const _errs111 = errors;
+if(typeof data44 === "string"){
+func_223810ecdb56(data44, data43, "turnId");
 }
-if(errors === _errs108){
-if(typeof data43 === "string"){
-if(!pattern_7048d6116204.test(data43)){
+if(errors === _errs111){
+if(typeof data44 === "string"){
+if(!pattern_7048d6116204.test(data44)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11009,32 +11037,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/t
 return false;
 }
 }
-var valid37 = _errs107 === errors;
+var valid38 = _errs110 === errors;
 }
 else {
-var valid37 = true;
+var valid38 = true;
 }
-if(valid37){
-if(data42.textLength !== undefined){
-let data44 = data42.textLength;
-const _errs110 = errors;
-const _errs111 = errors;
-if(!(((typeof data44 == "number") && (!(data44 % 1) && !isNaN(data44))) && (isFinite(data44)))){
+if(valid38){
+if(data43.textLength !== undefined){
+let data45 = data43.textLength;
+const _errs113 = errors;
+const _errs114 = errors;
+if(!(((typeof data45 == "number") && (!(data45 % 1) && !isNaN(data45))) && (isFinite(data45)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs111){
-if((typeof data44 == "number") && (isFinite(data44))){
-if(data44 < 0 || isNaN(data44)){
+if(errors === _errs114){
+if((typeof data45 == "number") && (isFinite(data45))){
+if(data45 < 0 || isNaN(data45)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid37 = _errs110 === errors;
+var valid38 = _errs113 === errors;
 }
 else {
-var valid37 = true;
+var valid38 = true;
 }
 }
 }
@@ -11044,33 +11072,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered",
 return false;
 }
 }
-var valid0 = _errs105 === errors;
+var valid0 = _errs108 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.completed"] !== undefined){
-let data45 = data["turn.completed"];
-const _errs113 = errors;
-if(errors === _errs113){
-if(data45 && typeof data45 == "object" && !Array.isArray(data45)){
+let data46 = data["turn.completed"];
+const _errs116 = errors;
+if(errors === _errs116){
+if(data46 && typeof data46 == "object" && !Array.isArray(data46)){
 let missing17;
-if((((data45.turnId === undefined) && (missing17 = "turnId")) || ((data45.stopReason === undefined) && (missing17 = "stopReason"))) || ((data45.usage === undefined) && (missing17 = "usage"))){
+if((((data46.turnId === undefined) && (missing17 = "turnId")) || ((data46.stopReason === undefined) && (missing17 = "stopReason"))) || ((data46.usage === undefined) && (missing17 = "usage"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/properties/turn.completed/required",keyword:"required",params:{missingProperty: missing17},message:"must have required property '"+missing17+"'"}];
 return false;
 }
 else {
-if(data45.turnId !== undefined){
-let data46 = data45.turnId;
-const _errs115 = errors;
-const _errs116 = errors;
-if(typeof data46 === "string"){
-func_223810ecdb56(data46, data45, "turnId");
+if(data46.turnId !== undefined){
+let data47 = data46.turnId;
+const _errs118 = errors;
+const _errs119 = errors;
+if(typeof data47 === "string"){
+func_223810ecdb56(data47, data46, "turnId");
 }
-if(errors === _errs116){
-if(typeof data46 === "string"){
-if(!pattern_7048d6116204.test(data46)){
+if(errors === _errs119){
+if(typeof data47 === "string"){
+if(!pattern_7048d6116204.test(data47)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11080,39 +11108,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 }
-var valid40 = _errs115 === errors;
+var valid41 = _errs118 === errors;
 }
 else {
-var valid40 = true;
+var valid41 = true;
 }
-if(valid40){
-if(data45.stopReason !== undefined){
-let data47 = data45.stopReason;
-const _errs118 = errors;
-if(typeof data47 !== "string"){
+if(valid41){
+if(data46.stopReason !== undefined){
+let data48 = data46.stopReason;
+const _errs121 = errors;
+if(typeof data48 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data47 === "end_turn") || (data47 === "max_tokens")) || (data47 === "max_turn_requests")) || (data47 === "refusal"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_3c62475a46a3.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+if(!((((data48 === "end_turn") || (data48 === "max_tokens")) || (data48 === "max_turn_requests")) || (data48 === "refusal"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_52db73d4e2fc.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid40 = _errs118 === errors;
+var valid41 = _errs121 === errors;
 }
 else {
-var valid40 = true;
+var valid41 = true;
 }
-if(valid40){
-if(data45.usage !== undefined){
-const _errs120 = errors;
-if(!(validate_type_TurnUsage(data45.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data45,parentDataProperty:"usage",rootData}))){
+if(valid41){
+if(data46.usage !== undefined){
+const _errs123 = errors;
+if(!(validate_type_TurnUsage(data46.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data46,parentDataProperty:"usage",rootData}))){
 vErrors = vErrors === null ? validate_type_TurnUsage.errors : vErrors.concat(validate_type_TurnUsage.errors);
 errors = vErrors.length;
 }
-var valid40 = _errs120 === errors;
+var valid41 = _errs123 === errors;
 }
 else {
-var valid40 = true;
+var valid41 = true;
 }
 }
 }
@@ -11123,33 +11151,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 }
-var valid0 = _errs113 === errors;
+var valid0 = _errs116 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.stopped"] !== undefined){
-let data49 = data["turn.stopped"];
-const _errs121 = errors;
-if(errors === _errs121){
-if(data49 && typeof data49 == "object" && !Array.isArray(data49)){
+let data50 = data["turn.stopped"];
+const _errs124 = errors;
+if(errors === _errs124){
+if(data50 && typeof data50 == "object" && !Array.isArray(data50)){
 let missing18;
-if(((data49.turnId === undefined) && (missing18 = "turnId")) || ((data49.usage === undefined) && (missing18 = "usage"))){
+if(((data50.turnId === undefined) && (missing18 = "turnId")) || ((data50.usage === undefined) && (missing18 = "usage"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/required",keyword:"required",params:{missingProperty: missing18},message:"must have required property '"+missing18+"'"}];
 return false;
 }
 else {
-if(data49.turnId !== undefined){
-let data50 = data49.turnId;
-const _errs123 = errors;
-const _errs124 = errors;
-if(typeof data50 === "string"){
-func_223810ecdb56(data50, data49, "turnId");
+if(data50.turnId !== undefined){
+let data51 = data50.turnId;
+const _errs126 = errors;
+const _errs127 = errors;
+if(typeof data51 === "string"){
+func_223810ecdb56(data51, data50, "turnId");
 }
-if(errors === _errs124){
-if(typeof data50 === "string"){
-if(!pattern_7048d6116204.test(data50)){
+if(errors === _errs127){
+if(typeof data51 === "string"){
+if(!pattern_7048d6116204.test(data51)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11159,22 +11187,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped/t
 return false;
 }
 }
-var valid42 = _errs123 === errors;
+var valid43 = _errs126 === errors;
 }
 else {
-var valid42 = true;
+var valid43 = true;
 }
-if(valid42){
-if(data49.usage !== undefined){
-const _errs126 = errors;
-if(!(validate_type_TurnUsage(data49.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data49,parentDataProperty:"usage",rootData}))){
+if(valid43){
+if(data50.usage !== undefined){
+const _errs129 = errors;
+if(!(validate_type_TurnUsage(data50.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data50,parentDataProperty:"usage",rootData}))){
 vErrors = vErrors === null ? validate_type_TurnUsage.errors : vErrors.concat(validate_type_TurnUsage.errors);
 errors = vErrors.length;
 }
-var valid42 = _errs126 === errors;
+var valid43 = _errs129 === errors;
 }
 else {
-var valid42 = true;
+var valid43 = true;
 }
 }
 }
@@ -11184,32 +11212,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped",
 return false;
 }
 }
-var valid0 = _errs121 === errors;
+var valid0 = _errs124 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.withdrawn"] !== undefined){
-let data52 = data["turn.withdrawn"];
-const _errs127 = errors;
-if(errors === _errs127){
-if(data52 && typeof data52 == "object" && !Array.isArray(data52)){
+let data53 = data["turn.withdrawn"];
+const _errs130 = errors;
+if(errors === _errs130){
+if(data53 && typeof data53 == "object" && !Array.isArray(data53)){
 let missing19;
-if((data52.turnId === undefined) && (missing19 = "turnId")){
+if((data53.turnId === undefined) && (missing19 = "turnId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/required",keyword:"required",params:{missingProperty: missing19},message:"must have required property '"+missing19+"'"}];
 return false;
 }
 else {
-if(data52.turnId !== undefined){
-let data53 = data52.turnId;
-const _errs130 = errors;
-if(typeof data53 === "string"){
-func_223810ecdb56(data53, data52, "turnId");
+if(data53.turnId !== undefined){
+let data54 = data53.turnId;
+const _errs133 = errors;
+if(typeof data54 === "string"){
+func_223810ecdb56(data54, data53, "turnId");
 }
-if(errors === _errs130){
-if(typeof data53 === "string"){
-if(!pattern_7048d6116204.test(data53)){
+if(errors === _errs133){
+if(typeof data54 === "string"){
+if(!pattern_7048d6116204.test(data54)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11227,33 +11255,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn
 return false;
 }
 }
-var valid0 = _errs127 === errors;
+var valid0 = _errs130 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.failed"] !== undefined){
-let data54 = data["turn.failed"];
-const _errs132 = errors;
-if(errors === _errs132){
-if(data54 && typeof data54 == "object" && !Array.isArray(data54)){
+let data55 = data["turn.failed"];
+const _errs135 = errors;
+if(errors === _errs135){
+if(data55 && typeof data55 == "object" && !Array.isArray(data55)){
 let missing20;
-if(((data54.turnId === undefined) && (missing20 = "turnId")) || ((data54.code === undefined) && (missing20 = "code"))){
+if(((data55.turnId === undefined) && (missing20 = "turnId")) || ((data55.code === undefined) && (missing20 = "code"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/required",keyword:"required",params:{missingProperty: missing20},message:"must have required property '"+missing20+"'"}];
 return false;
 }
 else {
-if(data54.turnId !== undefined){
-let data55 = data54.turnId;
-const _errs134 = errors;
-const _errs135 = errors;
-if(typeof data55 === "string"){
-func_223810ecdb56(data55, data54, "turnId");
+if(data55.turnId !== undefined){
+let data56 = data55.turnId;
+const _errs137 = errors;
+const _errs138 = errors;
+if(typeof data56 === "string"){
+func_223810ecdb56(data56, data55, "turnId");
 }
-if(errors === _errs135){
-if(typeof data55 === "string"){
-if(!pattern_7048d6116204.test(data55)){
+if(errors === _errs138){
+if(typeof data56 === "string"){
+if(!pattern_7048d6116204.test(data56)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11263,27 +11291,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/tu
 return false;
 }
 }
-var valid46 = _errs134 === errors;
+var valid47 = _errs137 === errors;
 }
 else {
-var valid46 = true;
+var valid47 = true;
 }
-if(valid46){
-if(data54.code !== undefined){
-let data56 = data54.code;
-const _errs137 = errors;
-if(typeof data56 !== "string"){
+if(valid47){
+if(data55.code !== undefined){
+let data57 = data55.code;
+const _errs140 = errors;
+if(typeof data57 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data56 === "INVALID_JSON") || (data56 === "INVALID_MESSAGE")) || (data56 === "INVALID_REQUEST")) || (data56 === "METHOD_NOT_FOUND")) || (data56 === "REQUEST_CANCELLED")) || (data56 === "MESSAGE_TOO_LARGE")) || (data56 === "UNAUTHENTICATED")) || (data56 === "AUTH_FAILED")) || (data56 === "AUTH_TIMEOUT")) || (data56 === "AUTH_RATE_LIMITED")) || (data56 === "FORBIDDEN")) || (data56 === "STEP_UP_REQUIRED")) || (data56 === "RATE_LIMITED")) || (data56 === "PROTOCOL_VERSION_MISMATCH")) || (data56 === "SESSION_NOT_FOUND")) || (data56 === "SESSION_ARCHIVED")) || (data56 === "INVALID_STATE")) || (data56 === "TURN_IN_PROGRESS")) || (data56 === "NO_ACTIVE_TURN")) || (data56 === "QUESTION_NOT_FOUND")) || (data56 === "FILE_NOT_FOUND")) || (data56 === "ITERATION_NOT_FOUND")) || (data56 === "PATH_OUTSIDE_WORKSPACE")) || (data56 === "FILE_TOO_LARGE")) || (data56 === "RANGE_NOT_SATISFIABLE")) || (data56 === "QUOTA_EXCEEDED")) || (data56 === "UNSUPPORTED_MEDIA_TYPE")) || (data56 === "OBJECTS_UNAVAILABLE")) || (data56 === "QUEUE_FULL")) || (data56 === "TURN_NOT_QUEUED")) || (data56 === "TURN_STOPPED")) || (data56 === "TURN_TIMED_OUT")) || (data56 === "OUTPUT_INVALID")) || (data56 === "AGENT_NOT_FOUND")) || (data56 === "AGENT_UNAVAILABLE")) || (data56 === "AGENT_FAILED")) || (data56 === "UPSTREAM_TIMEOUT")) || (data56 === "GATEWAY_RESTARTED")) || (data56 === "INSUFFICIENT_CREDITS")) || (data56 === "BUDGET_EXCEEDED")) || (data56 === "ROOM_NOT_FOUND")) || (data56 === "ROOM_EXISTS")) || (data56 === "ROOM_FULL")) || (data56 === "JOIN_DENIED")) || (data56 === "EVENT_NOT_ALLOWED")) || (data56 === "VALIDATION_FAILED")) || (data56 === "MEMBER_NOT_FOUND")) || (data56 === "LAST_OWNER")) || (data56 === "TENANT_SUSPENDED")) || (data56 === "TENANT_ARCHIVED")) || (data56 === "NOT_FOUND")) || (data56 === "CONFLICT")) || (data56 === "VERSION_CONFLICT")) || (data56 === "PRECONDITION_FAILED")) || (data56 === "INTEGRATION_NOT_CONNECTED")) || (data56 === "INTEGRATION_REFUSED")) || (data56 === "INTEGRATION_UNAVAILABLE")) || (data56 === "CONFIG_UNAVAILABLE")) || (data56 === "COMPACTED")) || (data56 === "SLOW_CONSUMER")) || (data56 === "SHUTTING_DOWN")) || (data56 === "OWNER_UNAVAILABLE")) || (data56 === "OUTCOME_UNKNOWN")) || (data56 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data57 === "INVALID_JSON") || (data57 === "INVALID_MESSAGE")) || (data57 === "INVALID_REQUEST")) || (data57 === "METHOD_NOT_FOUND")) || (data57 === "REQUEST_CANCELLED")) || (data57 === "MESSAGE_TOO_LARGE")) || (data57 === "UNAUTHENTICATED")) || (data57 === "AUTH_FAILED")) || (data57 === "AUTH_TIMEOUT")) || (data57 === "AUTH_RATE_LIMITED")) || (data57 === "FORBIDDEN")) || (data57 === "STEP_UP_REQUIRED")) || (data57 === "RATE_LIMITED")) || (data57 === "PROTOCOL_VERSION_MISMATCH")) || (data57 === "SESSION_NOT_FOUND")) || (data57 === "SESSION_ARCHIVED")) || (data57 === "INVALID_STATE")) || (data57 === "TURN_IN_PROGRESS")) || (data57 === "NO_ACTIVE_TURN")) || (data57 === "QUESTION_NOT_FOUND")) || (data57 === "FILE_NOT_FOUND")) || (data57 === "ITERATION_NOT_FOUND")) || (data57 === "PATH_OUTSIDE_WORKSPACE")) || (data57 === "FILE_TOO_LARGE")) || (data57 === "RANGE_NOT_SATISFIABLE")) || (data57 === "QUOTA_EXCEEDED")) || (data57 === "UNSUPPORTED_MEDIA_TYPE")) || (data57 === "OBJECTS_UNAVAILABLE")) || (data57 === "QUEUE_FULL")) || (data57 === "TURN_NOT_QUEUED")) || (data57 === "TURN_STOPPED")) || (data57 === "TURN_TIMED_OUT")) || (data57 === "OUTPUT_INVALID")) || (data57 === "AGENT_NOT_FOUND")) || (data57 === "AGENT_UNAVAILABLE")) || (data57 === "AGENT_FAILED")) || (data57 === "UPSTREAM_TIMEOUT")) || (data57 === "GATEWAY_RESTARTED")) || (data57 === "INSUFFICIENT_CREDITS")) || (data57 === "BUDGET_EXCEEDED")) || (data57 === "ROOM_NOT_FOUND")) || (data57 === "ROOM_EXISTS")) || (data57 === "ROOM_FULL")) || (data57 === "JOIN_DENIED")) || (data57 === "EVENT_NOT_ALLOWED")) || (data57 === "VALIDATION_FAILED")) || (data57 === "MEMBER_NOT_FOUND")) || (data57 === "LAST_OWNER")) || (data57 === "TENANT_SUSPENDED")) || (data57 === "TENANT_ARCHIVED")) || (data57 === "NOT_FOUND")) || (data57 === "CONFLICT")) || (data57 === "VERSION_CONFLICT")) || (data57 === "PRECONDITION_FAILED")) || (data57 === "INTEGRATION_NOT_CONNECTED")) || (data57 === "INTEGRATION_REFUSED")) || (data57 === "INTEGRATION_UNAVAILABLE")) || (data57 === "CONFIG_UNAVAILABLE")) || (data57 === "COMPACTED")) || (data57 === "SLOW_CONSUMER")) || (data57 === "SHUTTING_DOWN")) || (data57 === "OWNER_UNAVAILABLE")) || (data57 === "OUTCOME_UNKNOWN")) || (data57 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid46 = _errs137 === errors;
+var valid47 = _errs140 === errors;
 }
 else {
-var valid46 = true;
+var valid47 = true;
 }
 }
 }
@@ -11293,45 +11321,45 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed",s
 return false;
 }
 }
-var valid0 = _errs132 === errors;
+var valid0 = _errs135 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["question.asked"] !== undefined){
-const _errs140 = errors;
+const _errs143 = errors;
 if(!(validate_type_RequestData(data["question.asked"], {instancePath:instancePath+"/question.asked",parentData:data,parentDataProperty:"question.asked",rootData}))){
 vErrors = vErrors === null ? validate_type_RequestData.errors : vErrors.concat(validate_type_RequestData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs140 === errors;
+var valid0 = _errs143 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["question.answered"] !== undefined){
-let data58 = data["question.answered"];
-const _errs141 = errors;
-if(errors === _errs141){
-if(data58 && typeof data58 == "object" && !Array.isArray(data58)){
+let data59 = data["question.answered"];
+const _errs144 = errors;
+if(errors === _errs144){
+if(data59 && typeof data59 == "object" && !Array.isArray(data59)){
 let missing21;
-if((((data58.turnId === undefined) && (missing21 = "turnId")) || ((data58.requestId === undefined) && (missing21 = "requestId"))) || ((data58.dismissed === undefined) && (missing21 = "dismissed"))){
+if((((data59.turnId === undefined) && (missing21 = "turnId")) || ((data59.requestId === undefined) && (missing21 = "requestId"))) || ((data59.dismissed === undefined) && (missing21 = "dismissed"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
 return false;
 }
 else {
-if(data58.turnId !== undefined){
-let data59 = data58.turnId;
-const _errs143 = errors;
-const _errs144 = errors;
-if(typeof data59 === "string"){
-func_223810ecdb56(data59, data58, "turnId");
+if(data59.turnId !== undefined){
+let data60 = data59.turnId;
+const _errs146 = errors;
+const _errs147 = errors;
+if(typeof data60 === "string"){
+func_223810ecdb56(data60, data59, "turnId");
 }
-if(errors === _errs144){
-if(typeof data59 === "string"){
-if(!pattern_7048d6116204.test(data59)){
+if(errors === _errs147){
+if(typeof data60 === "string"){
+if(!pattern_7048d6116204.test(data60)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11341,24 +11369,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid49 = _errs143 === errors;
+var valid50 = _errs146 === errors;
 }
 else {
-var valid49 = true;
+var valid50 = true;
 }
-if(valid49){
-if(data58.requestId !== undefined){
-let data60 = data58.requestId;
-const _errs146 = errors;
-const _errs147 = errors;
-if(errors === _errs147){
-if(typeof data60 === "string"){
-if(data60.length > 128 && func_0044e423799d(data60) > 128){
+if(valid50){
+if(data59.requestId !== undefined){
+let data61 = data59.requestId;
+const _errs149 = errors;
+const _errs150 = errors;
+if(errors === _errs150){
+if(typeof data61 === "string"){
+if(data61.length > 128 && func_0044e423799d(data61) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data60.length < 1){
+if(data61.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -11369,22 +11397,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid49 = _errs146 === errors;
+var valid50 = _errs149 === errors;
 }
 else {
-var valid49 = true;
+var valid50 = true;
 }
-if(valid49){
-if(data58.dismissed !== undefined){
-const _errs149 = errors;
-if(typeof data58.dismissed !== "boolean"){
+if(valid50){
+if(data59.dismissed !== undefined){
+const _errs152 = errors;
+if(typeof data59.dismissed !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/dismissed",schemaPath:"#/properties/question.answered/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid49 = _errs149 === errors;
+var valid50 = _errs152 === errors;
 }
 else {
-var valid49 = true;
+var valid50 = true;
 }
 }
 }
@@ -11395,33 +11423,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid0 = _errs141 === errors;
+var valid0 = _errs144 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission.asked"] !== undefined){
-let data62 = data["permission.asked"];
-const _errs151 = errors;
-if(errors === _errs151){
-if(data62 && typeof data62 == "object" && !Array.isArray(data62)){
+let data63 = data["permission.asked"];
+const _errs154 = errors;
+if(errors === _errs154){
+if(data63 && typeof data63 == "object" && !Array.isArray(data63)){
 let missing22;
-if(((data62.turnId === undefined) && (missing22 = "turnId")) || ((data62.requestId === undefined) && (missing22 = "requestId"))){
+if(((data63.turnId === undefined) && (missing22 = "turnId")) || ((data63.requestId === undefined) && (missing22 = "requestId"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
 return false;
 }
 else {
-if(data62.turnId !== undefined){
-let data63 = data62.turnId;
-const _errs153 = errors;
-const _errs154 = errors;
-if(typeof data63 === "string"){
-func_223810ecdb56(data63, data62, "turnId");
+if(data63.turnId !== undefined){
+let data64 = data63.turnId;
+const _errs156 = errors;
+const _errs157 = errors;
+if(typeof data64 === "string"){
+func_223810ecdb56(data64, data63, "turnId");
 }
-if(errors === _errs154){
-if(typeof data63 === "string"){
-if(!pattern_7048d6116204.test(data63)){
+if(errors === _errs157){
+if(typeof data64 === "string"){
+if(!pattern_7048d6116204.test(data64)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11431,24 +11459,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid52 = _errs153 === errors;
+var valid53 = _errs156 === errors;
 }
 else {
-var valid52 = true;
+var valid53 = true;
 }
-if(valid52){
-if(data62.requestId !== undefined){
-let data64 = data62.requestId;
-const _errs156 = errors;
-const _errs157 = errors;
-if(errors === _errs157){
-if(typeof data64 === "string"){
-if(data64.length > 128 && func_0044e423799d(data64) > 128){
+if(valid53){
+if(data63.requestId !== undefined){
+let data65 = data63.requestId;
+const _errs159 = errors;
+const _errs160 = errors;
+if(errors === _errs160){
+if(typeof data65 === "string"){
+if(data65.length > 128 && func_0044e423799d(data65) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data64.length < 1){
+if(data65.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -11459,27 +11487,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid52 = _errs156 === errors;
+var valid53 = _errs159 === errors;
 }
 else {
-var valid52 = true;
+var valid53 = true;
 }
-if(valid52){
-if(data62.kind !== undefined){
-let data65 = data62.kind;
-const _errs159 = errors;
-if(typeof data65 !== "string"){
+if(valid53){
+if(data63.kind !== undefined){
+let data66 = data63.kind;
+const _errs162 = errors;
+if(typeof data66 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((data65 === "read") || (data65 === "edit")) || (data65 === "delete")) || (data65 === "move")) || (data65 === "search")) || (data65 === "execute")) || (data65 === "think")) || (data65 === "fetch")) || (data65 === "switch_mode")) || (data65 === "other"))){
+if(!((((((((((data66 === "read") || (data66 === "edit")) || (data66 === "delete")) || (data66 === "move")) || (data66 === "search")) || (data66 === "execute")) || (data66 === "think")) || (data66 === "fetch")) || (data66 === "switch_mode")) || (data66 === "other"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema_f6ee9c5be26c.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid52 = _errs159 === errors;
+var valid53 = _errs162 === errors;
 }
 else {
-var valid52 = true;
+var valid53 = true;
 }
 }
 }
@@ -11490,33 +11518,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid0 = _errs151 === errors;
+var valid0 = _errs154 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission.answered"] !== undefined){
-let data66 = data["permission.answered"];
-const _errs162 = errors;
-if(errors === _errs162){
-if(data66 && typeof data66 == "object" && !Array.isArray(data66)){
+let data67 = data["permission.answered"];
+const _errs165 = errors;
+if(errors === _errs165){
+if(data67 && typeof data67 == "object" && !Array.isArray(data67)){
 let missing23;
-if((((data66.turnId === undefined) && (missing23 = "turnId")) || ((data66.requestId === undefined) && (missing23 = "requestId"))) || ((data66.approved === undefined) && (missing23 = "approved"))){
+if((((data67.turnId === undefined) && (missing23 = "turnId")) || ((data67.requestId === undefined) && (missing23 = "requestId"))) || ((data67.approved === undefined) && (missing23 = "approved"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
 return false;
 }
 else {
-if(data66.turnId !== undefined){
-let data67 = data66.turnId;
-const _errs164 = errors;
-const _errs165 = errors;
-if(typeof data67 === "string"){
-func_223810ecdb56(data67, data66, "turnId");
+if(data67.turnId !== undefined){
+let data68 = data67.turnId;
+const _errs167 = errors;
+const _errs168 = errors;
+if(typeof data68 === "string"){
+func_223810ecdb56(data68, data67, "turnId");
 }
-if(errors === _errs165){
-if(typeof data67 === "string"){
-if(!pattern_7048d6116204.test(data67)){
+if(errors === _errs168){
+if(typeof data68 === "string"){
+if(!pattern_7048d6116204.test(data68)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11526,24 +11554,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid56 = _errs164 === errors;
+var valid57 = _errs167 === errors;
 }
 else {
-var valid56 = true;
+var valid57 = true;
 }
-if(valid56){
-if(data66.requestId !== undefined){
-let data68 = data66.requestId;
-const _errs167 = errors;
-const _errs168 = errors;
-if(errors === _errs168){
-if(typeof data68 === "string"){
-if(data68.length > 128 && func_0044e423799d(data68) > 128){
+if(valid57){
+if(data67.requestId !== undefined){
+let data69 = data67.requestId;
+const _errs170 = errors;
+const _errs171 = errors;
+if(errors === _errs171){
+if(typeof data69 === "string"){
+if(data69.length > 128 && func_0044e423799d(data69) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data68.length < 1){
+if(data69.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -11554,22 +11582,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid56 = _errs167 === errors;
+var valid57 = _errs170 === errors;
 }
 else {
-var valid56 = true;
+var valid57 = true;
 }
-if(valid56){
-if(data66.approved !== undefined){
-const _errs170 = errors;
-if(typeof data66.approved !== "boolean"){
+if(valid57){
+if(data67.approved !== undefined){
+const _errs173 = errors;
+if(typeof data67.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/approved",schemaPath:"#/properties/permission.answered/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid56 = _errs170 === errors;
+var valid57 = _errs173 === errors;
 }
 else {
-var valid56 = true;
+var valid57 = true;
 }
 }
 }
@@ -11580,56 +11608,17 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid0 = _errs162 === errors;
+var valid0 = _errs165 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.joined"] !== undefined){
-const _errs172 = errors;
+const _errs175 = errors;
 if(!(validate_type_MemberData(data["member.joined"], {instancePath:instancePath+"/member.joined",parentData:data,parentDataProperty:"member.joined",rootData}))){
 vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
 errors = vErrors.length;
-}
-var valid0 = _errs172 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.added"] !== undefined){
-const _errs173 = errors;
-if(!(validate_type_MemberData(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs173 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.role_changed"] !== undefined){
-const _errs174 = errors;
-if(!(validate_type_MemberData(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs174 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.email_changed"] !== undefined){
-let data73 = data["member.email_changed"];
-const _errs175 = errors;
-if(errors === _errs175){
-if(!(data73 && typeof data73 == "object" && !Array.isArray(data73))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
 }
 var valid0 = _errs175 === errors;
 }
@@ -11637,14 +11626,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.removed"] !== undefined){
-let data74 = data["member.removed"];
-const _errs177 = errors;
-if(errors === _errs177){
-if(!(data74 && typeof data74 == "object" && !Array.isArray(data74))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["member.added"] !== undefined){
+const _errs176 = errors;
+if(!(validate_type_MemberData(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs176 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.role_changed"] !== undefined){
+const _errs177 = errors;
+if(!(validate_type_MemberData(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs177 === errors;
 }
@@ -11652,23 +11650,53 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["member.email_changed"] !== undefined){
+let data74 = data["member.email_changed"];
+const _errs178 = errors;
+if(errors === _errs178){
+if(!(data74 && typeof data74 == "object" && !Array.isArray(data74))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs178 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.removed"] !== undefined){
+let data75 = data["member.removed"];
+const _errs180 = errors;
+if(errors === _errs180){
+if(!(data75 && typeof data75 == "object" && !Array.isArray(data75))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs180 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["member.signed_in"] !== undefined){
-let data75 = data["member.signed_in"];
-const _errs179 = errors;
-if(errors === _errs179){
-if(data75 && typeof data75 == "object" && !Array.isArray(data75)){
+let data76 = data["member.signed_in"];
+const _errs182 = errors;
+if(errors === _errs182){
+if(data76 && typeof data76 == "object" && !Array.isArray(data76)){
 let missing24;
-if(((data75.signInId === undefined) && (missing24 = "signInId")) || ((data75.secondFactor === undefined) && (missing24 = "secondFactor"))){
+if(((data76.signInId === undefined) && (missing24 = "signInId")) || ((data76.secondFactor === undefined) && (missing24 = "secondFactor"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
 return false;
 }
 else {
-if(data75.signInId !== undefined){
-let data76 = data75.signInId;
-const _errs181 = errors;
-if(errors === _errs181){
-if(typeof data76 === "string"){
-if(data76.length > 64 && func_0044e423799d(data76) > 64){
+if(data76.signInId !== undefined){
+let data77 = data76.signInId;
+const _errs184 = errors;
+if(errors === _errs184){
+if(typeof data77 === "string"){
+if(data77.length > 64 && func_0044e423799d(data77) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/signInId",schemaPath:"#/properties/member.signed_in/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11678,31 +11706,31 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid59 = _errs181 === errors;
+var valid60 = _errs184 === errors;
 }
 else {
-var valid59 = true;
+var valid60 = true;
 }
-if(valid59){
-if(data75.secondFactor !== undefined){
-const _errs183 = errors;
-if(typeof data75.secondFactor !== "boolean"){
+if(valid60){
+if(data76.secondFactor !== undefined){
+const _errs186 = errors;
+if(typeof data76.secondFactor !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/secondFactor",schemaPath:"#/properties/member.signed_in/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid59 = _errs183 === errors;
+var valid60 = _errs186 === errors;
 }
 else {
-var valid59 = true;
+var valid60 = true;
 }
-if(valid59){
-if(data75.method !== undefined){
-let data78 = data75.method;
-const _errs185 = errors;
-const _errs186 = errors;
-if(errors === _errs186){
-if(typeof data78 === "string"){
-if(data78.length > 64 && func_0044e423799d(data78) > 64){
+if(valid60){
+if(data76.method !== undefined){
+let data79 = data76.method;
+const _errs188 = errors;
+const _errs189 = errors;
+if(errors === _errs189){
+if(typeof data79 === "string"){
+if(data79.length > 64 && func_0044e423799d(data79) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/method",schemaPath:"spec://protocol/#/$defs/SignInMethod/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11712,18 +11740,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid59 = _errs185 === errors;
+var valid60 = _errs188 === errors;
 }
 else {
-var valid59 = true;
+var valid60 = true;
 }
-if(valid59){
-if(data75.provider !== undefined){
-let data79 = data75.provider;
-const _errs188 = errors;
-if(errors === _errs188){
-if(typeof data79 === "string"){
-if(data79.length > 64 && func_0044e423799d(data79) > 64){
+if(valid60){
+if(data76.provider !== undefined){
+let data80 = data76.provider;
+const _errs191 = errors;
+if(errors === _errs191){
+if(typeof data80 === "string"){
+if(data80.length > 64 && func_0044e423799d(data80) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/provider",schemaPath:"#/properties/member.signed_in/properties/provider/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11733,10 +11761,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid59 = _errs188 === errors;
+var valid60 = _errs191 === errors;
 }
 else {
-var valid59 = true;
+var valid60 = true;
 }
 }
 }
@@ -11748,30 +11776,30 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid0 = _errs179 === errors;
+var valid0 = _errs182 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.signed_out"] !== undefined){
-let data80 = data["member.signed_out"];
-const _errs190 = errors;
-const _errs191 = errors;
-if(errors === _errs191){
-if(data80 && typeof data80 == "object" && !Array.isArray(data80)){
+let data81 = data["member.signed_out"];
+const _errs193 = errors;
+const _errs194 = errors;
+if(errors === _errs194){
+if(data81 && typeof data81 == "object" && !Array.isArray(data81)){
 let missing25;
-if((data80.signInId === undefined) && (missing25 = "signInId")){
+if((data81.signInId === undefined) && (missing25 = "signInId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
 return false;
 }
 else {
-if(data80.signInId !== undefined){
-let data81 = data80.signInId;
-const _errs193 = errors;
-if(errors === _errs193){
-if(typeof data81 === "string"){
-if(data81.length > 64 && func_0044e423799d(data81) > 64){
+if(data81.signInId !== undefined){
+let data82 = data81.signInId;
+const _errs196 = errors;
+if(errors === _errs196){
+if(typeof data82 === "string"){
+if(data82.length > 64 && func_0044e423799d(data82) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out/signInId",schemaPath:"spec://protocol/#/$defs/SignInData/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11789,25 +11817,25 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid0 = _errs190 === errors;
+var valid0 = _errs193 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.sign_in_failed"] !== undefined){
-let data82 = data["member.sign_in_failed"];
-const _errs195 = errors;
-if(errors === _errs195){
-if(data82 && typeof data82 == "object" && !Array.isArray(data82)){
+let data83 = data["member.sign_in_failed"];
+const _errs198 = errors;
+if(errors === _errs198){
+if(data83 && typeof data83 == "object" && !Array.isArray(data83)){
 let missing26;
-if((data82.secondFactor === undefined) && (missing26 = "secondFactor")){
+if((data83.secondFactor === undefined) && (missing26 = "secondFactor")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
 return false;
 }
 else {
-if(data82.secondFactor !== undefined){
-if(typeof data82.secondFactor !== "boolean"){
+if(data83.secondFactor !== undefined){
+if(typeof data83.secondFactor !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed/secondFactor",schemaPath:"#/properties/member.sign_in_failed/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
@@ -11819,104 +11847,80 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in
 return false;
 }
 }
-var valid0 = _errs195 === errors;
+var valid0 = _errs198 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.password_changed"] !== undefined){
-let data84 = data["member.password_changed"];
-const _errs199 = errors;
-if(errors === _errs199){
-if(!(data84 && typeof data84 == "object" && !Array.isArray(data84))){
+let data85 = data["member.password_changed"];
+const _errs202 = errors;
+if(errors === _errs202){
+if(!(data85 && typeof data85 == "object" && !Array.isArray(data85))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.password_changed",schemaPath:"#/properties/member.password_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs199 === errors;
+var valid0 = _errs202 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.passkey_added"] !== undefined){
-let data85 = data["member.passkey_added"];
-const _errs201 = errors;
-if(errors === _errs201){
-if(!(data85 && typeof data85 == "object" && !Array.isArray(data85))){
+let data86 = data["member.passkey_added"];
+const _errs204 = errors;
+if(errors === _errs204){
+if(!(data86 && typeof data86 == "object" && !Array.isArray(data86))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_added",schemaPath:"#/properties/member.passkey_added/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs201 === errors;
+var valid0 = _errs204 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.passkey_removed"] !== undefined){
-let data86 = data["member.passkey_removed"];
-const _errs203 = errors;
-if(errors === _errs203){
-if(!(data86 && typeof data86 == "object" && !Array.isArray(data86))){
+let data87 = data["member.passkey_removed"];
+const _errs206 = errors;
+if(errors === _errs206){
+if(!(data87 && typeof data87 == "object" && !Array.isArray(data87))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_removed",schemaPath:"#/properties/member.passkey_removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs203 === errors;
+var valid0 = _errs206 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.two_factor_enabled"] !== undefined){
-let data87 = data["member.two_factor_enabled"];
-const _errs205 = errors;
-if(errors === _errs205){
-if(!(data87 && typeof data87 == "object" && !Array.isArray(data87))){
+let data88 = data["member.two_factor_enabled"];
+const _errs208 = errors;
+if(errors === _errs208){
+if(!(data88 && typeof data88 == "object" && !Array.isArray(data88))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_enabled",schemaPath:"#/properties/member.two_factor_enabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs205 === errors;
+var valid0 = _errs208 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.two_factor_disabled"] !== undefined){
-let data88 = data["member.two_factor_disabled"];
-const _errs207 = errors;
-if(errors === _errs207){
-if(!(data88 && typeof data88 == "object" && !Array.isArray(data88))){
+let data89 = data["member.two_factor_disabled"];
+const _errs210 = errors;
+if(errors === _errs210){
+if(!(data89 && typeof data89 == "object" && !Array.isArray(data89))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs207 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["invitation.created"] !== undefined){
-const _errs209 = errors;
-if(!(validate_type_MemberData(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs209 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["invitation.accepted"] !== undefined){
-const _errs210 = errors;
-if(!(validate_type_InvitationAcceptedData(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
-vErrors = vErrors === null ? validate_type_InvitationAcceptedData.errors : vErrors.concat(validate_type_InvitationAcceptedData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs210 === errors;
 }
@@ -11924,25 +11928,22 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["invitation.deleted"] !== undefined){
-let data91 = data["invitation.deleted"];
-const _errs211 = errors;
-if(errors === _errs211){
-if(!(data91 && typeof data91 == "object" && !Array.isArray(data91))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["invitation.created"] !== undefined){
+const _errs212 = errors;
+if(!(validate_type_MemberData(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
+errors = vErrors.length;
 }
-}
-var valid0 = _errs211 === errors;
+var valid0 = _errs212 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["setting.changed"] !== undefined){
+if(data["invitation.accepted"] !== undefined){
 const _errs213 = errors;
-if(!(validate_type_ConfigurationData(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+if(!(validate_type_InvitationAcceptedData(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
+vErrors = vErrors === null ? validate_type_InvitationAcceptedData.errors : vErrors.concat(validate_type_InvitationAcceptedData.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs213 === errors;
@@ -11951,11 +11952,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["setting.deleted"] !== undefined){
+if(data["invitation.deleted"] !== undefined){
+let data92 = data["invitation.deleted"];
 const _errs214 = errors;
-if(!(validate_type_ConfigurationData(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
+if(errors === _errs214){
+if(!(data92 && typeof data92 == "object" && !Array.isArray(data92))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs214 === errors;
 }
@@ -11963,21 +11967,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["project.changed"] !== undefined){
-const _errs215 = errors;
-if(!(validate_type_ConfigurationData(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs215 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["project.deleted"] !== undefined){
+if(data["setting.changed"] !== undefined){
 const _errs216 = errors;
-if(!(validate_type_ConfigurationData(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -11987,9 +11979,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["skill.changed"] !== undefined){
+if(data["setting.deleted"] !== undefined){
 const _errs217 = errors;
-if(!(validate_type_ConfigurationData(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
+if(!(validate_type_ConfigurationData(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -11999,9 +11991,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["skill.deleted"] !== undefined){
+if(data["project.changed"] !== undefined){
 const _errs218 = errors;
-if(!(validate_type_ConfigurationData(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12011,9 +12003,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.changed"] !== undefined){
+if(data["project.deleted"] !== undefined){
 const _errs219 = errors;
-if(!(validate_type_ConfigurationData(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
+if(!(validate_type_ConfigurationData(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12023,9 +12015,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.deleted"] !== undefined){
+if(data["skill.changed"] !== undefined){
 const _errs220 = errors;
-if(!(validate_type_ConfigurationData(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12035,9 +12027,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.changed"] !== undefined){
+if(data["skill.deleted"] !== undefined){
 const _errs221 = errors;
-if(!(validate_type_ConfigurationData(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+if(!(validate_type_ConfigurationData(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12047,9 +12039,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.deleted"] !== undefined){
+if(data["device.changed"] !== undefined){
 const _errs222 = errors;
-if(!(validate_type_ConfigurationData(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12059,59 +12051,95 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.skipped"] !== undefined){
-let data102 = data["configuration.skipped"];
+if(data["device.deleted"] !== undefined){
 const _errs223 = errors;
-if(errors === _errs223){
-if(data102 && typeof data102 == "object" && !Array.isArray(data102)){
+if(!(validate_type_ConfigurationData(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs223 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.changed"] !== undefined){
+const _errs224 = errors;
+if(!(validate_type_ConfigurationData(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs224 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.deleted"] !== undefined){
+const _errs225 = errors;
+if(!(validate_type_ConfigurationData(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs225 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.skipped"] !== undefined){
+let data103 = data["configuration.skipped"];
+const _errs226 = errors;
+if(errors === _errs226){
+if(data103 && typeof data103 == "object" && !Array.isArray(data103)){
 let missing27;
-if(((data102.afterRevision === undefined) && (missing27 = "afterRevision")) || ((data102.untilRevision === undefined) && (missing27 = "untilRevision"))){
+if(((data103.afterRevision === undefined) && (missing27 = "afterRevision")) || ((data103.untilRevision === undefined) && (missing27 = "untilRevision"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
 return false;
 }
 else {
-if(data102.afterRevision !== undefined){
-let data103 = data102.afterRevision;
-const _errs225 = errors;
-const _errs226 = errors;
-if(!(((typeof data103 == "number") && (!(data103 % 1) && !isNaN(data103))) && (isFinite(data103)))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs226){
-if((typeof data103 == "number") && (isFinite(data103))){
-if(data103 < 0 || isNaN(data103)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
-}
-}
-}
-var valid64 = _errs225 === errors;
-}
-else {
-var valid64 = true;
-}
-if(valid64){
-if(data102.untilRevision !== undefined){
-let data104 = data102.untilRevision;
+if(data103.afterRevision !== undefined){
+let data104 = data103.afterRevision;
 const _errs228 = errors;
 const _errs229 = errors;
 if(!(((typeof data104 == "number") && (!(data104 % 1) && !isNaN(data104))) && (isFinite(data104)))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs229){
 if((typeof data104 == "number") && (isFinite(data104))){
 if(data104 < 0 || isNaN(data104)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid65 = _errs228 === errors;
+}
+else {
+var valid65 = true;
+}
+if(valid65){
+if(data103.untilRevision !== undefined){
+let data105 = data103.untilRevision;
+const _errs231 = errors;
+const _errs232 = errors;
+if(!(((typeof data105 == "number") && (!(data105 % 1) && !isNaN(data105))) && (isFinite(data105)))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs232){
+if((typeof data105 == "number") && (isFinite(data105))){
+if(data105 < 0 || isNaN(data105)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid64 = _errs228 === errors;
+var valid65 = _errs231 === errors;
 }
 else {
-var valid64 = true;
+var valid65 = true;
 }
 }
 }
@@ -12121,29 +12149,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.
 return false;
 }
 }
-var valid0 = _errs223 === errors;
+var valid0 = _errs226 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.uploaded"] !== undefined){
-let data105 = data["file.uploaded"];
-const _errs231 = errors;
-if(errors === _errs231){
-if(data105 && typeof data105 == "object" && !Array.isArray(data105)){
+let data106 = data["file.uploaded"];
+const _errs234 = errors;
+if(errors === _errs234){
+if(data106 && typeof data106 == "object" && !Array.isArray(data106)){
 let missing28;
-if((((data105.mimeType === undefined) && (missing28 = "mimeType")) || ((data105.size === undefined) && (missing28 = "size"))) || ((data105.hash === undefined) && (missing28 = "hash"))){
+if((((data106.mimeType === undefined) && (missing28 = "mimeType")) || ((data106.size === undefined) && (missing28 = "size"))) || ((data106.hash === undefined) && (missing28 = "hash"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
 return false;
 }
 else {
-if(data105.mimeType !== undefined){
-let data106 = data105.mimeType;
-const _errs233 = errors;
-if(errors === _errs233){
-if(typeof data106 === "string"){
-if(data106.length > 127 && func_0044e423799d(data106) > 127){
+if(data106.mimeType !== undefined){
+let data107 = data106.mimeType;
+const _errs236 = errors;
+if(errors === _errs236){
+if(typeof data107 === "string"){
+if(data107.length > 127 && func_0044e423799d(data107) > 127){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/mimeType",schemaPath:"#/properties/file.uploaded/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
 return false;
 }
@@ -12153,41 +12181,41 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/
 return false;
 }
 }
-var valid67 = _errs233 === errors;
+var valid68 = _errs236 === errors;
 }
 else {
-var valid67 = true;
+var valid68 = true;
 }
-if(valid67){
-if(data105.size !== undefined){
-let data107 = data105.size;
-const _errs235 = errors;
-const _errs236 = errors;
-if(!(((typeof data107 == "number") && (!(data107 % 1) && !isNaN(data107))) && (isFinite(data107)))){
+if(valid68){
+if(data106.size !== undefined){
+let data108 = data106.size;
+const _errs238 = errors;
+const _errs239 = errors;
+if(!(((typeof data108 == "number") && (!(data108 % 1) && !isNaN(data108))) && (isFinite(data108)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs236){
-if((typeof data107 == "number") && (isFinite(data107))){
-if(data107 < 0 || isNaN(data107)){
+if(errors === _errs239){
+if((typeof data108 == "number") && (isFinite(data108))){
+if(data108 < 0 || isNaN(data108)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid67 = _errs235 === errors;
+var valid68 = _errs238 === errors;
 }
 else {
-var valid67 = true;
+var valid68 = true;
 }
-if(valid67){
-if(data105.hash !== undefined){
-let data108 = data105.hash;
-const _errs238 = errors;
-const _errs239 = errors;
-if(errors === _errs239){
-if(typeof data108 === "string"){
-if(!pattern_c55edb89f249.test(data108)){
+if(valid68){
+if(data106.hash !== undefined){
+let data109 = data106.hash;
+const _errs241 = errors;
+const _errs242 = errors;
+if(errors === _errs242){
+if(typeof data109 === "string"){
+if(!pattern_c55edb89f249.test(data109)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/hash",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{64}$\""}];
 return false;
 }
@@ -12197,10 +12225,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/
 return false;
 }
 }
-var valid67 = _errs238 === errors;
+var valid68 = _errs241 === errors;
 }
 else {
-var valid67 = true;
+var valid68 = true;
 }
 }
 }
@@ -12211,74 +12239,74 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded"
 return false;
 }
 }
-var valid0 = _errs231 === errors;
+var valid0 = _errs234 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.deleted"] !== undefined){
-let data109 = data["file.deleted"];
-const _errs241 = errors;
-if(errors === _errs241){
-if(!(data109 && typeof data109 == "object" && !Array.isArray(data109))){
+let data110 = data["file.deleted"];
+const _errs244 = errors;
+if(errors === _errs244){
+if(!(data110 && typeof data110 == "object" && !Array.isArray(data110))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.deleted",schemaPath:"#/properties/file.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs241 === errors;
+var valid0 = _errs244 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.restored"] !== undefined){
-let data110 = data["file.restored"];
-const _errs243 = errors;
-if(errors === _errs243){
-if(!(data110 && typeof data110 == "object" && !Array.isArray(data110))){
+let data111 = data["file.restored"];
+const _errs246 = errors;
+if(errors === _errs246){
+if(!(data111 && typeof data111 == "object" && !Array.isArray(data111))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.restored",schemaPath:"#/properties/file.restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs243 === errors;
+var valid0 = _errs246 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.purged"] !== undefined){
-let data111 = data["file.purged"];
-const _errs245 = errors;
-if(errors === _errs245){
-if(!(data111 && typeof data111 == "object" && !Array.isArray(data111))){
+let data112 = data["file.purged"];
+const _errs248 = errors;
+if(errors === _errs248){
+if(!(data112 && typeof data112 == "object" && !Array.isArray(data112))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.purged",schemaPath:"#/properties/file.purged/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs245 === errors;
+var valid0 = _errs248 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.signed"] !== undefined){
-let data112 = data["file.signed"];
-const _errs247 = errors;
-if(errors === _errs247){
-if(data112 && typeof data112 == "object" && !Array.isArray(data112)){
+let data113 = data["file.signed"];
+const _errs250 = errors;
+if(errors === _errs250){
+if(data113 && typeof data113 == "object" && !Array.isArray(data113)){
 let missing29;
-if((data112.expiresAt === undefined) && (missing29 = "expiresAt")){
+if((data113.expiresAt === undefined) && (missing29 = "expiresAt")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
 return false;
 }
 else {
-if(data112.expiresAt !== undefined){
-let data113 = data112.expiresAt;
-const _errs250 = errors;
-if(errors === _errs250){
-if(typeof data113 === "string"){
-if(!pattern_f1b6aacfe57f.test(data113)){
+if(data113.expiresAt !== undefined){
+let data114 = data113.expiresAt;
+const _errs253 = errors;
+if(errors === _errs253){
+if(typeof data114 === "string"){
+if(!pattern_f1b6aacfe57f.test(data114)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -12296,33 +12324,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",s
 return false;
 }
 }
-var valid0 = _errs247 === errors;
+var valid0 = _errs250 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.spent"] !== undefined){
-let data114 = data["credits.spent"];
-const _errs252 = errors;
-if(errors === _errs252){
-if(data114 && typeof data114 == "object" && !Array.isArray(data114)){
+let data115 = data["credits.spent"];
+const _errs255 = errors;
+if(errors === _errs255){
+if(data115 && typeof data115 == "object" && !Array.isArray(data115)){
 let missing30;
-if(((data114.turnId === undefined) && (missing30 = "turnId")) || ((data114.amount === undefined) && (missing30 = "amount"))){
+if(((data115.turnId === undefined) && (missing30 = "turnId")) || ((data115.amount === undefined) && (missing30 = "amount"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
 return false;
 }
 else {
-if(data114.turnId !== undefined){
-let data115 = data114.turnId;
-const _errs254 = errors;
-const _errs255 = errors;
-if(typeof data115 === "string"){
-func_223810ecdb56(data115, data114, "turnId");
+if(data115.turnId !== undefined){
+let data116 = data115.turnId;
+const _errs257 = errors;
+const _errs258 = errors;
+if(typeof data116 === "string"){
+func_223810ecdb56(data116, data115, "turnId");
 }
-if(errors === _errs255){
-if(typeof data115 === "string"){
-if(!pattern_7048d6116204.test(data115)){
+if(errors === _errs258){
+if(typeof data116 === "string"){
+if(!pattern_7048d6116204.test(data116)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12332,19 +12360,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/
 return false;
 }
 }
-var valid72 = _errs254 === errors;
+var valid73 = _errs257 === errors;
 }
 else {
-var valid72 = true;
+var valid73 = true;
 }
-if(valid72){
-if(data114.amount !== undefined){
-let data116 = data114.amount;
-const _errs257 = errors;
-const _errs258 = errors;
-if(errors === _errs258){
-if(typeof data116 === "string"){
-if(!pattern_be135fba95f1.test(data116)){
+if(valid73){
+if(data115.amount !== undefined){
+let data117 = data115.amount;
+const _errs260 = errors;
+const _errs261 = errors;
+if(errors === _errs261){
+if(typeof data117 === "string"){
+if(!pattern_be135fba95f1.test(data117)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -12354,10 +12382,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/
 return false;
 }
 }
-var valid72 = _errs257 === errors;
+var valid73 = _errs260 === errors;
 }
 else {
-var valid72 = true;
+var valid73 = true;
 }
 }
 }
@@ -12367,29 +12395,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent"
 return false;
 }
 }
-var valid0 = _errs252 === errors;
+var valid0 = _errs255 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["access.denied"] !== undefined){
-let data117 = data["access.denied"];
-const _errs260 = errors;
-if(errors === _errs260){
-if(data117 && typeof data117 == "object" && !Array.isArray(data117)){
+let data118 = data["access.denied"];
+const _errs263 = errors;
+if(errors === _errs263){
+if(data118 && typeof data118 == "object" && !Array.isArray(data118)){
 let missing31;
-if(((data117.action === undefined) && (missing31 = "action")) || ((data117.count === undefined) && (missing31 = "count"))){
+if(((data118.action === undefined) && (missing31 = "action")) || ((data118.count === undefined) && (missing31 = "count"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
 return false;
 }
 else {
-if(data117.action !== undefined){
-let data118 = data117.action;
-const _errs262 = errors;
-if(errors === _errs262){
-if(typeof data118 === "string"){
-if(data118.length > 128 && func_0044e423799d(data118) > 128){
+if(data118.action !== undefined){
+let data119 = data118.action;
+const _errs265 = errors;
+if(errors === _errs265){
+if(typeof data119 === "string"){
+if(data119.length > 128 && func_0044e423799d(data119) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/action",schemaPath:"#/properties/access.denied/properties/action/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -12399,32 +12427,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/
 return false;
 }
 }
-var valid75 = _errs262 === errors;
+var valid76 = _errs265 === errors;
 }
 else {
-var valid75 = true;
+var valid76 = true;
 }
-if(valid75){
-if(data117.count !== undefined){
-let data119 = data117.count;
-const _errs264 = errors;
-const _errs265 = errors;
-if(!(((typeof data119 == "number") && (!(data119 % 1) && !isNaN(data119))) && (isFinite(data119)))){
+if(valid76){
+if(data118.count !== undefined){
+let data120 = data118.count;
+const _errs267 = errors;
+const _errs268 = errors;
+if(!(((typeof data120 == "number") && (!(data120 % 1) && !isNaN(data120))) && (isFinite(data120)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs265){
-if((typeof data119 == "number") && (isFinite(data119))){
-if(data119 < 0 || isNaN(data119)){
+if(errors === _errs268){
+if((typeof data120 == "number") && (isFinite(data120))){
+if(data120 < 0 || isNaN(data120)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid75 = _errs264 === errors;
+var valid76 = _errs267 === errors;
 }
 else {
-var valid75 = true;
+var valid76 = true;
 }
 }
 }
@@ -12434,68 +12462,68 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied"
 return false;
 }
 }
-var valid0 = _errs260 === errors;
+var valid0 = _errs263 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.created"] !== undefined){
-const _errs267 = errors;
+const _errs270 = errors;
 if(!(validate_type_NotificationData(data["notification.created"], {instancePath:instancePath+"/notification.created",parentData:data,parentDataProperty:"notification.created",rootData}))){
 vErrors = vErrors === null ? validate_type_NotificationData.errors : vErrors.concat(validate_type_NotificationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs267 === errors;
+var valid0 = _errs270 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.read"] !== undefined){
-const _errs268 = errors;
+const _errs271 = errors;
 if(!(validate_type_NotificationData(data["notification.read"], {instancePath:instancePath+"/notification.read",parentData:data,parentDataProperty:"notification.read",rootData}))){
 vErrors = vErrors === null ? validate_type_NotificationData.errors : vErrors.concat(validate_type_NotificationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs268 === errors;
+var valid0 = _errs271 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.all_read"] !== undefined){
-let data122 = data["notification.all_read"];
-const _errs269 = errors;
-if(errors === _errs269){
-if(!(data122 && typeof data122 == "object" && !Array.isArray(data122))){
+let data123 = data["notification.all_read"];
+const _errs272 = errors;
+if(errors === _errs272){
+if(!(data123 && typeof data123 == "object" && !Array.isArray(data123))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.all_read",schemaPath:"#/properties/notification.all_read/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs269 === errors;
+var valid0 = _errs272 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.closed"] !== undefined){
-let data123 = data["notification.closed"];
-const _errs271 = errors;
-if(errors === _errs271){
-if(data123 && typeof data123 == "object" && !Array.isArray(data123)){
+let data124 = data["notification.closed"];
+const _errs274 = errors;
+if(errors === _errs274){
+if(data124 && typeof data124 == "object" && !Array.isArray(data124)){
 let missing32;
-if((data123.key === undefined) && (missing32 = "key")){
+if((data124.key === undefined) && (missing32 = "key")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
 return false;
 }
 else {
-if(data123.key !== undefined){
-let data124 = data123.key;
-const _errs273 = errors;
-if(errors === _errs273){
-if(typeof data124 === "string"){
-if(data124.length > 512 && func_0044e423799d(data124) > 512){
+if(data124.key !== undefined){
+let data125 = data124.key;
+const _errs276 = errors;
+if(errors === _errs276){
+if(typeof data125 === "string"){
+if(data125.length > 512 && func_0044e423799d(data125) > 512){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed/key",schemaPath:"#/properties/notification.closed/properties/key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
@@ -12513,32 +12541,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.c
 return false;
 }
 }
-var valid0 = _errs271 === errors;
+var valid0 = _errs274 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.process_started"] !== undefined){
-let data125 = data["session.process_started"];
-const _errs275 = errors;
-if(errors === _errs275){
-if(data125 && typeof data125 == "object" && !Array.isArray(data125)){
+let data126 = data["session.process_started"];
+const _errs278 = errors;
+if(errors === _errs278){
+if(data126 && typeof data126 == "object" && !Array.isArray(data126)){
 let missing33;
-if((data125.processId === undefined) && (missing33 = "processId")){
+if((data126.processId === undefined) && (missing33 = "processId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started",schemaPath:"#/properties/session.process_started/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
 return false;
 }
 else {
-if(data125.processId !== undefined){
-let data126 = data125.processId;
-const _errs278 = errors;
-if(typeof data126 === "string"){
-func_223810ecdb56(data126, data125, "processId");
+if(data126.processId !== undefined){
+let data127 = data126.processId;
+const _errs281 = errors;
+if(typeof data127 === "string"){
+func_223810ecdb56(data127, data126, "processId");
 }
-if(errors === _errs278){
-if(typeof data126 === "string"){
-if(!pattern_7048d6116204.test(data126)){
+if(errors === _errs281){
+if(typeof data127 === "string"){
+if(!pattern_7048d6116204.test(data127)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started/processId",schemaPath:"spec://protocol/#/$defs/ProcessId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12556,32 +12584,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.proces
 return false;
 }
 }
-var valid0 = _errs275 === errors;
+var valid0 = _errs278 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.process_removed"] !== undefined){
-let data127 = data["session.process_removed"];
-const _errs280 = errors;
-if(errors === _errs280){
-if(data127 && typeof data127 == "object" && !Array.isArray(data127)){
+let data128 = data["session.process_removed"];
+const _errs283 = errors;
+if(errors === _errs283){
+if(data128 && typeof data128 == "object" && !Array.isArray(data128)){
 let missing34;
-if((data127.processId === undefined) && (missing34 = "processId")){
+if((data128.processId === undefined) && (missing34 = "processId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed",schemaPath:"#/properties/session.process_removed/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
 return false;
 }
 else {
-if(data127.processId !== undefined){
-let data128 = data127.processId;
-const _errs283 = errors;
-if(typeof data128 === "string"){
-func_223810ecdb56(data128, data127, "processId");
+if(data128.processId !== undefined){
+let data129 = data128.processId;
+const _errs286 = errors;
+if(typeof data129 === "string"){
+func_223810ecdb56(data129, data128, "processId");
 }
-if(errors === _errs283){
-if(typeof data128 === "string"){
-if(!pattern_7048d6116204.test(data128)){
+if(errors === _errs286){
+if(typeof data129 === "string"){
+if(!pattern_7048d6116204.test(data129)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed/processId",schemaPath:"spec://protocol/#/$defs/ProcessId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12599,77 +12627,77 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.proces
 return false;
 }
 }
-var valid0 = _errs280 === errors;
+var valid0 = _errs283 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["repository.created"] !== undefined){
-let data129 = data["repository.created"];
-const _errs285 = errors;
-if(errors === _errs285){
-if(!(data129 && typeof data129 == "object" && !Array.isArray(data129))){
+let data130 = data["repository.created"];
+const _errs288 = errors;
+if(errors === _errs288){
+if(!(data130 && typeof data130 == "object" && !Array.isArray(data130))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.created",schemaPath:"#/properties/repository.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs285 === errors;
+var valid0 = _errs288 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["repository.changed"] !== undefined){
-let data130 = data["repository.changed"];
-const _errs287 = errors;
-if(errors === _errs287){
-if(!(data130 && typeof data130 == "object" && !Array.isArray(data130))){
+let data131 = data["repository.changed"];
+const _errs290 = errors;
+if(errors === _errs290){
+if(!(data131 && typeof data131 == "object" && !Array.isArray(data131))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.changed",schemaPath:"#/properties/repository.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs287 === errors;
+var valid0 = _errs290 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["repository.deleted"] !== undefined){
-let data131 = data["repository.deleted"];
-const _errs289 = errors;
-if(errors === _errs289){
-if(!(data131 && typeof data131 == "object" && !Array.isArray(data131))){
+let data132 = data["repository.deleted"];
+const _errs292 = errors;
+if(errors === _errs292){
+if(!(data132 && typeof data132 == "object" && !Array.isArray(data132))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.deleted",schemaPath:"#/properties/repository.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs289 === errors;
+var valid0 = _errs292 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.created"] !== undefined){
-let data132 = data["permission_rule.created"];
-const _errs291 = errors;
-if(errors === _errs291){
-if(data132 && typeof data132 == "object" && !Array.isArray(data132)){
+let data133 = data["permission_rule.created"];
+const _errs294 = errors;
+if(errors === _errs294){
+if(data133 && typeof data133 == "object" && !Array.isArray(data133)){
 let missing35;
-if((data132.ruleId === undefined) && (missing35 = "ruleId")){
+if((data133.ruleId === undefined) && (missing35 = "ruleId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created",schemaPath:"#/properties/permission_rule.created/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
 return false;
 }
 else {
-if(data132.ruleId !== undefined){
-let data133 = data132.ruleId;
-const _errs294 = errors;
-if(typeof data133 === "string"){
-func_223810ecdb56(data133, data132, "ruleId");
+if(data133.ruleId !== undefined){
+let data134 = data133.ruleId;
+const _errs297 = errors;
+if(typeof data134 === "string"){
+func_223810ecdb56(data134, data133, "ruleId");
 }
-if(errors === _errs294){
-if(typeof data133 === "string"){
-if(!pattern_7048d6116204.test(data133)){
+if(errors === _errs297){
+if(typeof data134 === "string"){
+if(!pattern_7048d6116204.test(data134)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created/ruleId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12687,33 +12715,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs291 === errors;
+var valid0 = _errs294 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.applied"] !== undefined){
-let data134 = data["permission_rule.applied"];
-const _errs296 = errors;
-if(errors === _errs296){
-if(data134 && typeof data134 == "object" && !Array.isArray(data134)){
+let data135 = data["permission_rule.applied"];
+const _errs299 = errors;
+if(errors === _errs299){
+if(data135 && typeof data135 == "object" && !Array.isArray(data135)){
 let missing36;
-if((data134.turnId === undefined) && (missing36 = "turnId")){
+if((data135.turnId === undefined) && (missing36 = "turnId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied",schemaPath:"#/properties/permission_rule.applied/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
 return false;
 }
 else {
-if(data134.turnId !== undefined){
-let data135 = data134.turnId;
-const _errs298 = errors;
-const _errs299 = errors;
-if(typeof data135 === "string"){
-func_223810ecdb56(data135, data134, "turnId");
+if(data135.turnId !== undefined){
+let data136 = data135.turnId;
+const _errs301 = errors;
+const _errs302 = errors;
+if(typeof data136 === "string"){
+func_223810ecdb56(data136, data135, "turnId");
 }
-if(errors === _errs299){
-if(typeof data135 === "string"){
-if(!pattern_7048d6116204.test(data135)){
+if(errors === _errs302){
+if(typeof data136 === "string"){
+if(!pattern_7048d6116204.test(data136)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12723,27 +12751,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid84 = _errs298 === errors;
+var valid85 = _errs301 === errors;
 }
 else {
-var valid84 = true;
+var valid85 = true;
 }
-if(valid84){
-if(data134.kind !== undefined){
-let data136 = data134.kind;
-const _errs301 = errors;
-if(typeof data136 !== "string"){
+if(valid85){
+if(data135.kind !== undefined){
+let data137 = data135.kind;
+const _errs304 = errors;
+if(typeof data137 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((data136 === "read") || (data136 === "edit")) || (data136 === "delete")) || (data136 === "move")) || (data136 === "search")) || (data136 === "execute")) || (data136 === "think")) || (data136 === "fetch")) || (data136 === "switch_mode")) || (data136 === "other"))){
+if(!((((((((((data137 === "read") || (data137 === "edit")) || (data137 === "delete")) || (data137 === "move")) || (data137 === "search")) || (data137 === "execute")) || (data137 === "think")) || (data137 === "fetch")) || (data137 === "switch_mode")) || (data137 === "other"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema_f6ee9c5be26c.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid84 = _errs301 === errors;
+var valid85 = _errs304 === errors;
 }
 else {
-var valid84 = true;
+var valid85 = true;
 }
 }
 }
@@ -12753,32 +12781,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs296 === errors;
+var valid0 = _errs299 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.deleted"] !== undefined){
-let data137 = data["permission_rule.deleted"];
-const _errs304 = errors;
-if(errors === _errs304){
-if(data137 && typeof data137 == "object" && !Array.isArray(data137)){
+let data138 = data["permission_rule.deleted"];
+const _errs307 = errors;
+if(errors === _errs307){
+if(data138 && typeof data138 == "object" && !Array.isArray(data138)){
 let missing37;
-if((data137.ruleId === undefined) && (missing37 = "ruleId")){
+if((data138.ruleId === undefined) && (missing37 = "ruleId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted",schemaPath:"#/properties/permission_rule.deleted/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
 return false;
 }
 else {
-if(data137.ruleId !== undefined){
-let data138 = data137.ruleId;
-const _errs307 = errors;
-if(typeof data138 === "string"){
-func_223810ecdb56(data138, data137, "ruleId");
+if(data138.ruleId !== undefined){
+let data139 = data138.ruleId;
+const _errs310 = errors;
+if(typeof data139 === "string"){
+func_223810ecdb56(data139, data138, "ruleId");
 }
-if(errors === _errs307){
-if(typeof data138 === "string"){
-if(!pattern_7048d6116204.test(data138)){
+if(errors === _errs310){
+if(typeof data139 === "string"){
+if(!pattern_7048d6116204.test(data139)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted/ruleId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12796,75 +12824,75 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs304 === errors;
+var valid0 = _errs307 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["host_grant.created"] !== undefined){
-const _errs309 = errors;
+const _errs312 = errors;
 if(!(validate_type_HostGrantEntry(data["host_grant.created"], {instancePath:instancePath+"/host_grant.created",parentData:data,parentDataProperty:"host_grant.created",rootData}))){
 vErrors = vErrors === null ? validate_type_HostGrantEntry.errors : vErrors.concat(validate_type_HostGrantEntry.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs309 === errors;
+var valid0 = _errs312 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["host_grant.deleted"] !== undefined){
-const _errs310 = errors;
+const _errs313 = errors;
 if(!(validate_type_HostGrantEntry(data["host_grant.deleted"], {instancePath:instancePath+"/host_grant.deleted",parentData:data,parentDataProperty:"host_grant.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_HostGrantEntry.errors : vErrors.concat(validate_type_HostGrantEntry.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs310 === errors;
+var valid0 = _errs313 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.proposed"] !== undefined){
-let data141 = data["pull_request.proposed"];
-const _errs311 = errors;
-if(errors === _errs311){
-if(data141 && typeof data141 == "object" && !Array.isArray(data141)){
+let data142 = data["pull_request.proposed"];
+const _errs314 = errors;
+if(errors === _errs314){
+if(data142 && typeof data142 == "object" && !Array.isArray(data142)){
 let missing38;
-if((((((data141.number === undefined) && (missing38 = "number")) || ((data141.commit === undefined) && (missing38 = "commit"))) || ((data141.head === undefined) && (missing38 = "head"))) || ((data141.base === undefined) && (missing38 = "base"))) || ((data141.isNew === undefined) && (missing38 = "isNew"))){
+if((((((data142.number === undefined) && (missing38 = "number")) || ((data142.commit === undefined) && (missing38 = "commit"))) || ((data142.head === undefined) && (missing38 = "head"))) || ((data142.base === undefined) && (missing38 = "base"))) || ((data142.isNew === undefined) && (missing38 = "isNew"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed",schemaPath:"#/properties/pull_request.proposed/required",keyword:"required",params:{missingProperty: missing38},message:"must have required property '"+missing38+"'"}];
 return false;
 }
 else {
-if(data141.number !== undefined){
-let data142 = data141.number;
-const _errs313 = errors;
-if(!(((typeof data142 == "number") && (!(data142 % 1) && !isNaN(data142))) && (isFinite(data142)))){
+if(data142.number !== undefined){
+let data143 = data142.number;
+const _errs316 = errors;
+if(!(((typeof data143 == "number") && (!(data143 % 1) && !isNaN(data143))) && (isFinite(data143)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs313){
-if((typeof data142 == "number") && (isFinite(data142))){
-if(data142 < 1 || isNaN(data142)){
+if(errors === _errs316){
+if((typeof data143 == "number") && (isFinite(data143))){
+if(data143 < 1 || isNaN(data143)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid89 = _errs313 === errors;
+var valid90 = _errs316 === errors;
 }
 else {
-var valid89 = true;
+var valid90 = true;
 }
-if(valid89){
-if(data141.commit !== undefined){
-let data143 = data141.commit;
-const _errs315 = errors;
-const _errs316 = errors;
-if(errors === _errs316){
-if(typeof data143 === "string"){
-if(!pattern_1401a3e7c43e.test(data143)){
+if(valid90){
+if(data142.commit !== undefined){
+let data144 = data142.commit;
+const _errs318 = errors;
+const _errs319 = errors;
+if(errors === _errs319){
+if(typeof data144 === "string"){
+if(!pattern_1401a3e7c43e.test(data144)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -12874,29 +12902,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid89 = _errs315 === errors;
+var valid90 = _errs318 === errors;
 }
 else {
-var valid89 = true;
+var valid90 = true;
 }
-if(valid89){
-if(data141.head !== undefined){
-let data144 = data141.head;
-const _errs318 = errors;
-const _errs319 = errors;
-if(errors === _errs319){
-if(typeof data144 === "string"){
-if(data144.length > 250 && func_0044e423799d(data144) > 250){
+if(valid90){
+if(data142.head !== undefined){
+let data145 = data142.head;
+const _errs321 = errors;
+const _errs322 = errors;
+if(errors === _errs322){
+if(typeof data145 === "string"){
+if(data145.length > 250 && func_0044e423799d(data145) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data144.length < 1){
+if(data145.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data144)){
+if(!pattern_4ba7c4dde302.test(data145)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12908,29 +12936,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid89 = _errs318 === errors;
+var valid90 = _errs321 === errors;
 }
 else {
-var valid89 = true;
+var valid90 = true;
 }
-if(valid89){
-if(data141.base !== undefined){
-let data145 = data141.base;
-const _errs321 = errors;
-const _errs322 = errors;
-if(errors === _errs322){
-if(typeof data145 === "string"){
-if(data145.length > 250 && func_0044e423799d(data145) > 250){
+if(valid90){
+if(data142.base !== undefined){
+let data146 = data142.base;
+const _errs324 = errors;
+const _errs325 = errors;
+if(errors === _errs325){
+if(typeof data146 === "string"){
+if(data146.length > 250 && func_0044e423799d(data146) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data145.length < 1){
+if(data146.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data145)){
+if(!pattern_4ba7c4dde302.test(data146)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12942,22 +12970,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid89 = _errs321 === errors;
+var valid90 = _errs324 === errors;
 }
 else {
-var valid89 = true;
+var valid90 = true;
 }
-if(valid89){
-if(data141.isNew !== undefined){
-const _errs324 = errors;
-if(typeof data141.isNew !== "boolean"){
+if(valid90){
+if(data142.isNew !== undefined){
+const _errs327 = errors;
+if(typeof data142.isNew !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/isNew",schemaPath:"#/properties/pull_request.proposed/properties/isNew/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid89 = _errs324 === errors;
+var valid90 = _errs327 === errors;
 }
 else {
-var valid89 = true;
+var valid90 = true;
 }
 }
 }
@@ -12970,51 +12998,51 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid0 = _errs311 === errors;
+var valid0 = _errs314 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.merged"] !== undefined){
-let data147 = data["pull_request.merged"];
-const _errs326 = errors;
-if(errors === _errs326){
-if(data147 && typeof data147 == "object" && !Array.isArray(data147)){
+let data148 = data["pull_request.merged"];
+const _errs329 = errors;
+if(errors === _errs329){
+if(data148 && typeof data148 == "object" && !Array.isArray(data148)){
 let missing39;
-if((((((data147.number === undefined) && (missing39 = "number")) || ((data147.commit === undefined) && (missing39 = "commit"))) || ((data147.base === undefined) && (missing39 = "base"))) || ((data147.method === undefined) && (missing39 = "method"))) || ((data147.isQueued === undefined) && (missing39 = "isQueued"))){
+if((((((data148.number === undefined) && (missing39 = "number")) || ((data148.commit === undefined) && (missing39 = "commit"))) || ((data148.base === undefined) && (missing39 = "base"))) || ((data148.method === undefined) && (missing39 = "method"))) || ((data148.isQueued === undefined) && (missing39 = "isQueued"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged",schemaPath:"#/properties/pull_request.merged/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
 return false;
 }
 else {
-if(data147.number !== undefined){
-let data148 = data147.number;
-const _errs328 = errors;
-if(!(((typeof data148 == "number") && (!(data148 % 1) && !isNaN(data148))) && (isFinite(data148)))){
+if(data148.number !== undefined){
+let data149 = data148.number;
+const _errs331 = errors;
+if(!(((typeof data149 == "number") && (!(data149 % 1) && !isNaN(data149))) && (isFinite(data149)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs328){
-if((typeof data148 == "number") && (isFinite(data148))){
-if(data148 < 1 || isNaN(data148)){
+if(errors === _errs331){
+if((typeof data149 == "number") && (isFinite(data149))){
+if(data149 < 1 || isNaN(data149)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid93 = _errs328 === errors;
+var valid94 = _errs331 === errors;
 }
 else {
-var valid93 = true;
+var valid94 = true;
 }
-if(valid93){
-if(data147.commit !== undefined){
-let data149 = data147.commit;
-const _errs330 = errors;
-const _errs331 = errors;
-if(errors === _errs331){
-if(typeof data149 === "string"){
-if(!pattern_1401a3e7c43e.test(data149)){
+if(valid94){
+if(data148.commit !== undefined){
+let data150 = data148.commit;
+const _errs333 = errors;
+const _errs334 = errors;
+if(errors === _errs334){
+if(typeof data150 === "string"){
+if(!pattern_1401a3e7c43e.test(data150)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -13024,29 +13052,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid93 = _errs330 === errors;
+var valid94 = _errs333 === errors;
 }
 else {
-var valid93 = true;
+var valid94 = true;
 }
-if(valid93){
-if(data147.base !== undefined){
-let data150 = data147.base;
-const _errs333 = errors;
-const _errs334 = errors;
-if(errors === _errs334){
-if(typeof data150 === "string"){
-if(data150.length > 250 && func_0044e423799d(data150) > 250){
+if(valid94){
+if(data148.base !== undefined){
+let data151 = data148.base;
+const _errs336 = errors;
+const _errs337 = errors;
+if(errors === _errs337){
+if(typeof data151 === "string"){
+if(data151.length > 250 && func_0044e423799d(data151) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data150.length < 1){
+if(data151.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data150)){
+if(!pattern_4ba7c4dde302.test(data151)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13058,39 +13086,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid93 = _errs333 === errors;
+var valid94 = _errs336 === errors;
 }
 else {
-var valid93 = true;
+var valid94 = true;
 }
-if(valid93){
-if(data147.method !== undefined){
-let data151 = data147.method;
-const _errs336 = errors;
-if(typeof data151 !== "string"){
+if(valid94){
+if(data148.method !== undefined){
+let data152 = data148.method;
+const _errs339 = errors;
+if(typeof data152 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data151 === "merge") || (data151 === "squash")) || (data151 === "rebase")) || (data151 === "fastForward"))){
+if(!((((data152 === "merge") || (data152 === "squash")) || (data152 === "rebase")) || (data152 === "fastForward"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/enum",keyword:"enum",params:{allowedValues: schema_a1c15f938a10.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid93 = _errs336 === errors;
+var valid94 = _errs339 === errors;
 }
 else {
-var valid93 = true;
+var valid94 = true;
 }
-if(valid93){
-if(data147.isQueued !== undefined){
-const _errs339 = errors;
-if(typeof data147.isQueued !== "boolean"){
+if(valid94){
+if(data148.isQueued !== undefined){
+const _errs342 = errors;
+if(typeof data148.isQueued !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/isQueued",schemaPath:"#/properties/pull_request.merged/properties/isQueued/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid93 = _errs339 === errors;
+var valid94 = _errs342 === errors;
 }
 else {
-var valid93 = true;
+var valid94 = true;
 }
 }
 }
@@ -13103,39 +13131,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid0 = _errs326 === errors;
+var valid0 = _errs329 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["branch.renamed"] !== undefined){
-let data153 = data["branch.renamed"];
-const _errs341 = errors;
-if(errors === _errs341){
-if(data153 && typeof data153 == "object" && !Array.isArray(data153)){
+let data154 = data["branch.renamed"];
+const _errs344 = errors;
+if(errors === _errs344){
+if(data154 && typeof data154 == "object" && !Array.isArray(data154)){
 let missing40;
-if((data153.name === undefined) && (missing40 = "name")){
+if((data154.name === undefined) && (missing40 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed",schemaPath:"#/properties/branch.renamed/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
 return false;
 }
 else {
-if(data153.name !== undefined){
-let data154 = data153.name;
-const _errs344 = errors;
-if(errors === _errs344){
-if(typeof data154 === "string"){
-if(data154.length > 250 && func_0044e423799d(data154) > 250){
+if(data154.name !== undefined){
+let data155 = data154.name;
+const _errs347 = errors;
+if(errors === _errs347){
+if(typeof data155 === "string"){
+if(data155.length > 250 && func_0044e423799d(data155) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data154.length < 1){
+if(data155.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data154)){
+if(!pattern_4ba7c4dde302.test(data155)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13155,51 +13183,15 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed
 return false;
 }
 }
-var valid0 = _errs341 === errors;
+var valid0 = _errs344 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["comparison.created"] !== undefined){
-const _errs346 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs346 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.ready"] !== undefined){
-const _errs347 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs347 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.feedback_sent"] !== undefined){
-const _errs348 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs348 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.retested"] !== undefined){
 const _errs349 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
+if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
@@ -13209,10 +13201,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.kept"] !== undefined){
+if(data["comparison.ready"] !== undefined){
 const _errs350 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs350 === errors;
@@ -13221,10 +13213,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.stopped"] !== undefined){
+if(data["comparison.feedback_sent"] !== undefined){
 const _errs351 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
+if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs351 === errors;
@@ -13233,10 +13225,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.created"] !== undefined){
+if(data["comparison.retested"] !== undefined){
 const _errs352 = errors;
-if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs352 === errors;
@@ -13245,10 +13237,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.ready"] !== undefined){
+if(data["comparison.kept"] !== undefined){
 const _errs353 = errors;
-if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs353 === errors;
@@ -13257,10 +13249,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.failed"] !== undefined){
+if(data["comparison.stopped"] !== undefined){
 const _errs354 = errors;
-if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs354 === errors;
@@ -13269,9 +13261,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.changed"] !== undefined){
+if(data["review.created"] !== undefined){
 const _errs355 = errors;
-if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13281,9 +13273,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.sent"] !== undefined){
+if(data["review.ready"] !== undefined){
 const _errs356 = errors;
-if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13293,9 +13285,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.retested"] !== undefined){
+if(data["review.failed"] !== undefined){
 const _errs357 = errors;
-if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13305,9 +13297,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.stopped"] !== undefined){
+if(data["review.changed"] !== undefined){
 const _errs358 = errors;
-if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13317,33 +13309,69 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["agent.changed"] !== undefined){
-let data168 = data["agent.changed"];
+if(data["review.sent"] !== undefined){
 const _errs359 = errors;
-if(errors === _errs359){
-if(data168 && typeof data168 == "object" && !Array.isArray(data168)){
+if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs359 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.retested"] !== undefined){
+const _errs360 = errors;
+if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs360 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.stopped"] !== undefined){
+const _errs361 = errors;
+if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs361 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["agent.changed"] !== undefined){
+let data169 = data["agent.changed"];
+const _errs362 = errors;
+if(errors === _errs362){
+if(data169 && typeof data169 == "object" && !Array.isArray(data169)){
 let missing41;
-if((data168.agentType === undefined) && (missing41 = "agentType")){
+if((data169.agentType === undefined) && (missing41 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
 return false;
 }
 else {
-if(data168.agentType !== undefined){
-let data169 = data168.agentType;
-const _errs362 = errors;
-if(errors === _errs362){
-if(typeof data169 === "string"){
-if(data169.length > 64 && func_0044e423799d(data169) > 64){
+if(data169.agentType !== undefined){
+let data170 = data169.agentType;
+const _errs365 = errors;
+if(errors === _errs365){
+if(typeof data170 === "string"){
+if(data170.length > 64 && func_0044e423799d(data170) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data169.length < 1){
+if(data170.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data169)){
+if(!pattern_2cc762e757a6.test(data170)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13363,39 +13391,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed"
 return false;
 }
 }
-var valid0 = _errs359 === errors;
+var valid0 = _errs362 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["agent.deleted"] !== undefined){
-let data170 = data["agent.deleted"];
-const _errs364 = errors;
-if(errors === _errs364){
-if(data170 && typeof data170 == "object" && !Array.isArray(data170)){
+let data171 = data["agent.deleted"];
+const _errs367 = errors;
+if(errors === _errs367){
+if(data171 && typeof data171 == "object" && !Array.isArray(data171)){
 let missing42;
-if((data170.agentType === undefined) && (missing42 = "agentType")){
+if((data171.agentType === undefined) && (missing42 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
 return false;
 }
 else {
-if(data170.agentType !== undefined){
-let data171 = data170.agentType;
-const _errs367 = errors;
-if(errors === _errs367){
-if(typeof data171 === "string"){
-if(data171.length > 64 && func_0044e423799d(data171) > 64){
+if(data171.agentType !== undefined){
+let data172 = data171.agentType;
+const _errs370 = errors;
+if(errors === _errs370){
+if(typeof data172 === "string"){
+if(data172.length > 64 && func_0044e423799d(data172) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data171.length < 1){
+if(data172.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data171)){
+if(!pattern_2cc762e757a6.test(data172)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13415,39 +13443,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted"
 return false;
 }
 }
-var valid0 = _errs364 === errors;
+var valid0 = _errs367 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.changed"] !== undefined){
-let data172 = data["mcp_server.changed"];
-const _errs369 = errors;
-if(errors === _errs369){
-if(data172 && typeof data172 == "object" && !Array.isArray(data172)){
+let data173 = data["mcp_server.changed"];
+const _errs372 = errors;
+if(errors === _errs372){
+if(data173 && typeof data173 == "object" && !Array.isArray(data173)){
 let missing43;
-if((data172.name === undefined) && (missing43 = "name")){
+if((data173.name === undefined) && (missing43 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
 return false;
 }
 else {
-if(data172.name !== undefined){
-let data173 = data172.name;
-const _errs372 = errors;
-if(errors === _errs372){
-if(typeof data173 === "string"){
-if(data173.length > 64 && func_0044e423799d(data173) > 64){
+if(data173.name !== undefined){
+let data174 = data173.name;
+const _errs375 = errors;
+if(errors === _errs375){
+if(typeof data174 === "string"){
+if(data174.length > 64 && func_0044e423799d(data174) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data173.length < 1){
+if(data174.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data173)){
+if(!pattern_4557c6f7301c.test(data174)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13467,39 +13495,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.cha
 return false;
 }
 }
-var valid0 = _errs369 === errors;
+var valid0 = _errs372 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
-let data174 = data["mcp_server.deleted"];
-const _errs374 = errors;
-if(errors === _errs374){
-if(data174 && typeof data174 == "object" && !Array.isArray(data174)){
+let data175 = data["mcp_server.deleted"];
+const _errs377 = errors;
+if(errors === _errs377){
+if(data175 && typeof data175 == "object" && !Array.isArray(data175)){
 let missing44;
-if((data174.name === undefined) && (missing44 = "name")){
+if((data175.name === undefined) && (missing44 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
 return false;
 }
 else {
-if(data174.name !== undefined){
-let data175 = data174.name;
-const _errs377 = errors;
-if(errors === _errs377){
-if(typeof data175 === "string"){
-if(data175.length > 64 && func_0044e423799d(data175) > 64){
+if(data175.name !== undefined){
+let data176 = data175.name;
+const _errs380 = errors;
+if(errors === _errs380){
+if(typeof data176 === "string"){
+if(data176.length > 64 && func_0044e423799d(data176) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data175.length < 1){
+if(data176.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data175)){
+if(!pattern_4557c6f7301c.test(data176)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13519,39 +13547,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.del
 return false;
 }
 }
-var valid0 = _errs374 === errors;
+var valid0 = _errs377 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.started"] !== undefined){
-let data176 = data["mcp_connection.started"];
-const _errs379 = errors;
-if(errors === _errs379){
-if(data176 && typeof data176 == "object" && !Array.isArray(data176)){
+let data177 = data["mcp_connection.started"];
+const _errs382 = errors;
+if(errors === _errs382){
+if(data177 && typeof data177 == "object" && !Array.isArray(data177)){
 let missing45;
-if((data176.name === undefined) && (missing45 = "name")){
+if((data177.name === undefined) && (missing45 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started",schemaPath:"#/properties/mcp_connection.started/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
 return false;
 }
 else {
-if(data176.name !== undefined){
-let data177 = data176.name;
-const _errs382 = errors;
-if(errors === _errs382){
-if(typeof data177 === "string"){
-if(data177.length > 64 && func_0044e423799d(data177) > 64){
+if(data177.name !== undefined){
+let data178 = data177.name;
+const _errs385 = errors;
+if(errors === _errs385){
+if(typeof data178 === "string"){
+if(data178.length > 64 && func_0044e423799d(data178) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data177.length < 1){
+if(data178.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data177)){
+if(!pattern_4557c6f7301c.test(data178)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13571,39 +13599,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs379 === errors;
+var valid0 = _errs382 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.created"] !== undefined){
-let data178 = data["mcp_connection.created"];
-const _errs384 = errors;
-if(errors === _errs384){
-if(data178 && typeof data178 == "object" && !Array.isArray(data178)){
+let data179 = data["mcp_connection.created"];
+const _errs387 = errors;
+if(errors === _errs387){
+if(data179 && typeof data179 == "object" && !Array.isArray(data179)){
 let missing46;
-if((data178.name === undefined) && (missing46 = "name")){
+if((data179.name === undefined) && (missing46 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created",schemaPath:"#/properties/mcp_connection.created/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
 return false;
 }
 else {
-if(data178.name !== undefined){
-let data179 = data178.name;
-const _errs387 = errors;
-if(errors === _errs387){
-if(typeof data179 === "string"){
-if(data179.length > 64 && func_0044e423799d(data179) > 64){
+if(data179.name !== undefined){
+let data180 = data179.name;
+const _errs390 = errors;
+if(errors === _errs390){
+if(typeof data180 === "string"){
+if(data180.length > 64 && func_0044e423799d(data180) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data179.length < 1){
+if(data180.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data179)){
+if(!pattern_4557c6f7301c.test(data180)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13623,39 +13651,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs384 === errors;
+var valid0 = _errs387 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.deleted"] !== undefined){
-let data180 = data["mcp_connection.deleted"];
-const _errs389 = errors;
-if(errors === _errs389){
-if(data180 && typeof data180 == "object" && !Array.isArray(data180)){
+let data181 = data["mcp_connection.deleted"];
+const _errs392 = errors;
+if(errors === _errs392){
+if(data181 && typeof data181 == "object" && !Array.isArray(data181)){
 let missing47;
-if((data180.name === undefined) && (missing47 = "name")){
+if((data181.name === undefined) && (missing47 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted",schemaPath:"#/properties/mcp_connection.deleted/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
 return false;
 }
 else {
-if(data180.name !== undefined){
-let data181 = data180.name;
-const _errs392 = errors;
-if(errors === _errs392){
-if(typeof data181 === "string"){
-if(data181.length > 64 && func_0044e423799d(data181) > 64){
+if(data181.name !== undefined){
+let data182 = data181.name;
+const _errs395 = errors;
+if(errors === _errs395){
+if(typeof data182 === "string"){
+if(data182.length > 64 && func_0044e423799d(data182) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data181.length < 1){
+if(data182.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data181)){
+if(!pattern_4557c6f7301c.test(data182)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13675,44 +13703,20 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs389 === errors;
+var valid0 = _errs392 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.erased"] !== undefined){
-let data182 = data["member.erased"];
-const _errs394 = errors;
-if(errors === _errs394){
-if(!(data182 && typeof data182 == "object" && !Array.isArray(data182))){
+let data183 = data["member.erased"];
+const _errs397 = errors;
+if(errors === _errs397){
+if(!(data183 && typeof data183 == "object" && !Array.isArray(data183))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs394 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.changed"] !== undefined){
-const _errs396 = errors;
-if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs396 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.deleted"] !== undefined){
-const _errs397 = errors;
-if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs397 === errors;
 }
@@ -13720,26 +13724,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["visitor.revoked"] !== undefined){
-const _errs398 = errors;
-if(!(validate_type_RoomTokenRevocation(data["visitor.revoked"], {instancePath:instancePath+"/visitor.revoked",parentData:data,parentDataProperty:"visitor.revoked",rootData}))){
-vErrors = vErrors === null ? validate_type_RoomTokenRevocation.errors : vErrors.concat(validate_type_RoomTokenRevocation.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs398 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.created"] !== undefined){
-let data186 = data["api_key.created"];
+if(data["room.changed"] !== undefined){
 const _errs399 = errors;
-if(errors === _errs399){
-if(!(data186 && typeof data186 == "object" && !Array.isArray(data186))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs399 === errors;
 }
@@ -13747,14 +13736,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data187 = data["api_key.changed"];
-const _errs401 = errors;
-if(errors === _errs401){
-if(!(data187 && typeof data187 == "object" && !Array.isArray(data187))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["room.deleted"] !== undefined){
+const _errs400 = errors;
+if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs400 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["visitor.revoked"] !== undefined){
+const _errs401 = errors;
+if(!(validate_type_RoomTokenRevocation(data["visitor.revoked"], {instancePath:instancePath+"/visitor.revoked",parentData:data,parentDataProperty:"visitor.revoked",rootData}))){
+vErrors = vErrors === null ? validate_type_RoomTokenRevocation.errors : vErrors.concat(validate_type_RoomTokenRevocation.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs401 === errors;
 }
@@ -13762,98 +13760,104 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data188 = data["api_key.rotated"];
-const _errs403 = errors;
-if(errors === _errs403){
+if(data["api_key.created"] !== undefined){
+let data187 = data["api_key.created"];
+const _errs402 = errors;
+if(errors === _errs402){
+if(!(data187 && typeof data187 == "object" && !Array.isArray(data187))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs402 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.changed"] !== undefined){
+let data188 = data["api_key.changed"];
+const _errs404 = errors;
+if(errors === _errs404){
 if(!(data188 && typeof data188 == "object" && !Array.isArray(data188))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs404 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.rotated"] !== undefined){
+let data189 = data["api_key.rotated"];
+const _errs406 = errors;
+if(errors === _errs406){
+if(!(data189 && typeof data189 == "object" && !Array.isArray(data189))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs403 === errors;
+var valid0 = _errs406 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["api_key.deleted"] !== undefined){
-let data189 = data["api_key.deleted"];
-const _errs405 = errors;
-if(errors === _errs405){
-if(!(data189 && typeof data189 == "object" && !Array.isArray(data189))){
+let data190 = data["api_key.deleted"];
+const _errs408 = errors;
+if(errors === _errs408){
+if(!(data190 && typeof data190 == "object" && !Array.isArray(data190))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs405 === errors;
+var valid0 = _errs408 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["role.created"] !== undefined){
-let data190 = data["role.created"];
-const _errs407 = errors;
-if(errors === _errs407){
-if(!(data190 && typeof data190 == "object" && !Array.isArray(data190))){
+let data191 = data["role.created"];
+const _errs410 = errors;
+if(errors === _errs410){
+if(!(data191 && typeof data191 == "object" && !Array.isArray(data191))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs407 === errors;
+var valid0 = _errs410 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["role.changed"] !== undefined){
-let data191 = data["role.changed"];
-const _errs409 = errors;
-if(errors === _errs409){
-if(!(data191 && typeof data191 == "object" && !Array.isArray(data191))){
+let data192 = data["role.changed"];
+const _errs412 = errors;
+if(errors === _errs412){
+if(!(data192 && typeof data192 == "object" && !Array.isArray(data192))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs409 === errors;
+var valid0 = _errs412 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["role.deleted"] !== undefined){
-let data192 = data["role.deleted"];
-const _errs411 = errors;
-if(errors === _errs411){
-if(!(data192 && typeof data192 == "object" && !Array.isArray(data192))){
+let data193 = data["role.deleted"];
+const _errs414 = errors;
+if(errors === _errs414){
+if(!(data193 && typeof data193 == "object" && !Array.isArray(data193))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs411 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.dead"] !== undefined){
-const _errs413 = errors;
-if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs413 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs414 = errors;
-if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs414 === errors;
 }
@@ -13861,26 +13865,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.retried"] !== undefined){
-const _errs415 = errors;
-if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+if(data["job.dead"] !== undefined){
+const _errs416 = errors;
+if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
 vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
 errors = vErrors.length;
-}
-var valid0 = _errs415 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data196 = data["sign_in_provider.created"];
-const _errs416 = errors;
-if(errors === _errs416){
-if(!(data196 && typeof data196 == "object" && !Array.isArray(data196))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
 }
 var valid0 = _errs416 === errors;
 }
@@ -13888,14 +13877,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data197 = data["sign_in_provider.changed"];
-const _errs418 = errors;
-if(errors === _errs418){
-if(!(data197 && typeof data197 == "object" && !Array.isArray(data197))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["job.cancelled"] !== undefined){
+const _errs417 = errors;
+if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs417 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["job.retried"] !== undefined){
+const _errs418 = errors;
+if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs418 === errors;
 }
@@ -13903,128 +13901,134 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data198 = data["sign_in_provider.deleted"];
-const _errs420 = errors;
-if(errors === _errs420){
+if(data["sign_in_provider.created"] !== undefined){
+let data197 = data["sign_in_provider.created"];
+const _errs419 = errors;
+if(errors === _errs419){
+if(!(data197 && typeof data197 == "object" && !Array.isArray(data197))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs419 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.changed"] !== undefined){
+let data198 = data["sign_in_provider.changed"];
+const _errs421 = errors;
+if(errors === _errs421){
 if(!(data198 && typeof data198 == "object" && !Array.isArray(data198))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs421 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.deleted"] !== undefined){
+let data199 = data["sign_in_provider.deleted"];
+const _errs423 = errors;
+if(errors === _errs423){
+if(!(data199 && typeof data199 == "object" && !Array.isArray(data199))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs420 === errors;
+var valid0 = _errs423 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_user.created"] !== undefined){
-let data199 = data["directory_user.created"];
-const _errs422 = errors;
-if(errors === _errs422){
-if(!(data199 && typeof data199 == "object" && !Array.isArray(data199))){
+let data200 = data["directory_user.created"];
+const _errs425 = errors;
+if(errors === _errs425){
+if(!(data200 && typeof data200 == "object" && !Array.isArray(data200))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs422 === errors;
+var valid0 = _errs425 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_user.changed"] !== undefined){
-let data200 = data["directory_user.changed"];
-const _errs424 = errors;
-if(errors === _errs424){
-if(!(data200 && typeof data200 == "object" && !Array.isArray(data200))){
+let data201 = data["directory_user.changed"];
+const _errs427 = errors;
+if(errors === _errs427){
+if(!(data201 && typeof data201 == "object" && !Array.isArray(data201))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs424 === errors;
+var valid0 = _errs427 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_user.deleted"] !== undefined){
-let data201 = data["directory_user.deleted"];
-const _errs426 = errors;
-if(errors === _errs426){
-if(!(data201 && typeof data201 == "object" && !Array.isArray(data201))){
+let data202 = data["directory_user.deleted"];
+const _errs429 = errors;
+if(errors === _errs429){
+if(!(data202 && typeof data202 == "object" && !Array.isArray(data202))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs426 === errors;
+var valid0 = _errs429 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_group.created"] !== undefined){
-let data202 = data["directory_group.created"];
-const _errs428 = errors;
-if(errors === _errs428){
-if(!(data202 && typeof data202 == "object" && !Array.isArray(data202))){
+let data203 = data["directory_group.created"];
+const _errs431 = errors;
+if(errors === _errs431){
+if(!(data203 && typeof data203 == "object" && !Array.isArray(data203))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs428 === errors;
+var valid0 = _errs431 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_group.changed"] !== undefined){
-let data203 = data["directory_group.changed"];
-const _errs430 = errors;
-if(errors === _errs430){
-if(!(data203 && typeof data203 == "object" && !Array.isArray(data203))){
+let data204 = data["directory_group.changed"];
+const _errs433 = errors;
+if(errors === _errs433){
+if(!(data204 && typeof data204 == "object" && !Array.isArray(data204))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs430 === errors;
+var valid0 = _errs433 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_group.deleted"] !== undefined){
-let data204 = data["directory_group.deleted"];
-const _errs432 = errors;
-if(errors === _errs432){
-if(!(data204 && typeof data204 == "object" && !Array.isArray(data204))){
+let data205 = data["directory_group.deleted"];
+const _errs435 = errors;
+if(errors === _errs435){
+if(!(data205 && typeof data205 == "object" && !Array.isArray(data205))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs432 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.changed"] !== undefined){
-const _errs434 = errors;
-if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs434 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.deleted"] !== undefined){
-const _errs435 = errors;
-if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs435 === errors;
 }
@@ -14032,29 +14036,53 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs437 = errors;
+if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs437 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.deleted"] !== undefined){
+const _errs438 = errors;
+if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs438 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["credential.key_rotated"] !== undefined){
-let data207 = data["credential.key_rotated"];
-const _errs436 = errors;
-if(errors === _errs436){
-if(data207 && typeof data207 == "object" && !Array.isArray(data207)){
+let data208 = data["credential.key_rotated"];
+const _errs439 = errors;
+if(errors === _errs439){
+if(data208 && typeof data208 == "object" && !Array.isArray(data208)){
 let missing48;
-if(((data207.keyId === undefined) && (missing48 = "keyId")) || ((data207.count === undefined) && (missing48 = "count"))){
+if(((data208.keyId === undefined) && (missing48 = "keyId")) || ((data208.count === undefined) && (missing48 = "count"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
 return false;
 }
 else {
-if(data207.keyId !== undefined){
-let data208 = data207.keyId;
-const _errs438 = errors;
-const _errs439 = errors;
-if(errors === _errs439){
-if(typeof data208 === "string"){
-if(data208.length > 64 && func_0044e423799d(data208) > 64){
+if(data208.keyId !== undefined){
+let data209 = data208.keyId;
+const _errs441 = errors;
+const _errs442 = errors;
+if(errors === _errs442){
+if(typeof data209 === "string"){
+if(data209.length > 64 && func_0044e423799d(data209) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data208.length < 1){
+if(data209.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14065,32 +14093,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid113 = _errs438 === errors;
+var valid114 = _errs441 === errors;
 }
 else {
-var valid113 = true;
+var valid114 = true;
 }
-if(valid113){
-if(data207.count !== undefined){
-let data209 = data207.count;
-const _errs441 = errors;
-const _errs442 = errors;
-if(!(((typeof data209 == "number") && (!(data209 % 1) && !isNaN(data209))) && (isFinite(data209)))){
+if(valid114){
+if(data208.count !== undefined){
+let data210 = data208.count;
+const _errs444 = errors;
+const _errs445 = errors;
+if(!(((typeof data210 == "number") && (!(data210 % 1) && !isNaN(data210))) && (isFinite(data210)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs442){
-if((typeof data209 == "number") && (isFinite(data209))){
-if(data209 < 0 || isNaN(data209)){
+if(errors === _errs445){
+if((typeof data210 == "number") && (isFinite(data210))){
+if(data210 < 0 || isNaN(data210)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid113 = _errs441 === errors;
+var valid114 = _errs444 === errors;
 }
 else {
-var valid113 = true;
+var valid114 = true;
 }
 }
 }
@@ -14100,39 +14128,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid0 = _errs436 === errors;
+var valid0 = _errs439 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
-let data210 = data["personal_credential.changed"];
-const _errs444 = errors;
-if(errors === _errs444){
-if(data210 && typeof data210 == "object" && !Array.isArray(data210)){
+let data211 = data["personal_credential.changed"];
+const _errs447 = errors;
+if(errors === _errs447){
+if(data211 && typeof data211 == "object" && !Array.isArray(data211)){
 let missing49;
-if((data210.name === undefined) && (missing49 = "name")){
+if((data211.name === undefined) && (missing49 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
 return false;
 }
 else {
-if(data210.name !== undefined){
-let data211 = data210.name;
-const _errs447 = errors;
-if(errors === _errs447){
-if(typeof data211 === "string"){
-if(data211.length > 100 && func_0044e423799d(data211) > 100){
+if(data211.name !== undefined){
+let data212 = data211.name;
+const _errs450 = errors;
+if(errors === _errs450){
+if(typeof data212 === "string"){
+if(data212.length > 100 && func_0044e423799d(data212) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data211.length < 1){
+if(data212.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data211)){
+if(!pattern_f950d5ebe423.test(data212)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -14152,39 +14180,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs444 === errors;
+var valid0 = _errs447 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
-let data212 = data["personal_credential.deleted"];
-const _errs449 = errors;
-if(errors === _errs449){
-if(data212 && typeof data212 == "object" && !Array.isArray(data212)){
+let data213 = data["personal_credential.deleted"];
+const _errs452 = errors;
+if(errors === _errs452){
+if(data213 && typeof data213 == "object" && !Array.isArray(data213)){
 let missing50;
-if((data212.name === undefined) && (missing50 = "name")){
+if((data213.name === undefined) && (missing50 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
 return false;
 }
 else {
-if(data212.name !== undefined){
-let data213 = data212.name;
-const _errs452 = errors;
-if(errors === _errs452){
-if(typeof data213 === "string"){
-if(data213.length > 100 && func_0044e423799d(data213) > 100){
+if(data213.name !== undefined){
+let data214 = data213.name;
+const _errs455 = errors;
+if(errors === _errs455){
+if(typeof data214 === "string"){
+if(data214.length > 100 && func_0044e423799d(data214) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data213.length < 1){
+if(data214.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data213)){
+if(!pattern_f950d5ebe423.test(data214)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -14204,39 +14232,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs449 === errors;
+var valid0 = _errs452 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
-let data214 = data["personal_sign_in.started"];
-const _errs454 = errors;
-if(errors === _errs454){
-if(data214 && typeof data214 == "object" && !Array.isArray(data214)){
+let data215 = data["personal_sign_in.started"];
+const _errs457 = errors;
+if(errors === _errs457){
+if(data215 && typeof data215 == "object" && !Array.isArray(data215)){
 let missing51;
-if((data214.agentType === undefined) && (missing51 = "agentType")){
+if((data215.agentType === undefined) && (missing51 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
 return false;
 }
 else {
-if(data214.agentType !== undefined){
-let data215 = data214.agentType;
-const _errs457 = errors;
-if(errors === _errs457){
-if(typeof data215 === "string"){
-if(data215.length > 64 && func_0044e423799d(data215) > 64){
+if(data215.agentType !== undefined){
+let data216 = data215.agentType;
+const _errs460 = errors;
+if(errors === _errs460){
+if(typeof data216 === "string"){
+if(data216.length > 64 && func_0044e423799d(data216) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data215.length < 1){
+if(data216.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data215)){
+if(!pattern_2cc762e757a6.test(data216)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14256,39 +14284,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs454 === errors;
+var valid0 = _errs457 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
-let data216 = data["personal_sign_in.created"];
-const _errs459 = errors;
-if(errors === _errs459){
-if(data216 && typeof data216 == "object" && !Array.isArray(data216)){
+let data217 = data["personal_sign_in.created"];
+const _errs462 = errors;
+if(errors === _errs462){
+if(data217 && typeof data217 == "object" && !Array.isArray(data217)){
 let missing52;
-if((data216.agentType === undefined) && (missing52 = "agentType")){
+if((data217.agentType === undefined) && (missing52 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
 return false;
 }
 else {
-if(data216.agentType !== undefined){
-let data217 = data216.agentType;
-const _errs462 = errors;
-if(errors === _errs462){
-if(typeof data217 === "string"){
-if(data217.length > 64 && func_0044e423799d(data217) > 64){
+if(data217.agentType !== undefined){
+let data218 = data217.agentType;
+const _errs465 = errors;
+if(errors === _errs465){
+if(typeof data218 === "string"){
+if(data218.length > 64 && func_0044e423799d(data218) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data217.length < 1){
+if(data218.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data217)){
+if(!pattern_2cc762e757a6.test(data218)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14308,39 +14336,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs459 === errors;
+var valid0 = _errs462 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
-let data218 = data["personal_sign_in.deleted"];
-const _errs464 = errors;
-if(errors === _errs464){
-if(data218 && typeof data218 == "object" && !Array.isArray(data218)){
+let data219 = data["personal_sign_in.deleted"];
+const _errs467 = errors;
+if(errors === _errs467){
+if(data219 && typeof data219 == "object" && !Array.isArray(data219)){
 let missing53;
-if((data218.agentType === undefined) && (missing53 = "agentType")){
+if((data219.agentType === undefined) && (missing53 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
 return false;
 }
 else {
-if(data218.agentType !== undefined){
-let data219 = data218.agentType;
-const _errs467 = errors;
-if(errors === _errs467){
-if(typeof data219 === "string"){
-if(data219.length > 64 && func_0044e423799d(data219) > 64){
+if(data219.agentType !== undefined){
+let data220 = data219.agentType;
+const _errs470 = errors;
+if(errors === _errs470){
+if(typeof data220 === "string"){
+if(data220.length > 64 && func_0044e423799d(data220) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data219.length < 1){
+if(data220.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data219)){
+if(!pattern_2cc762e757a6.test(data220)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14360,74 +14388,50 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs464 === errors;
+var valid0 = _errs467 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["integration.connected"] !== undefined){
-let data220 = data["integration.connected"];
-const _errs469 = errors;
-if(errors === _errs469){
-if(!(data220 && typeof data220 == "object" && !Array.isArray(data220))){
+let data221 = data["integration.connected"];
+const _errs472 = errors;
+if(errors === _errs472){
+if(!(data221 && typeof data221 == "object" && !Array.isArray(data221))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs469 === errors;
+var valid0 = _errs472 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["integration.changed"] !== undefined){
-let data221 = data["integration.changed"];
-const _errs471 = errors;
-if(errors === _errs471){
-if(!(data221 && typeof data221 == "object" && !Array.isArray(data221))){
+let data222 = data["integration.changed"];
+const _errs474 = errors;
+if(errors === _errs474){
+if(!(data222 && typeof data222 == "object" && !Array.isArray(data222))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs471 === errors;
+var valid0 = _errs474 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["integration.disconnected"] !== undefined){
-let data222 = data["integration.disconnected"];
-const _errs473 = errors;
-if(errors === _errs473){
-if(!(data222 && typeof data222 == "object" && !Array.isArray(data222))){
+let data223 = data["integration.disconnected"];
+const _errs476 = errors;
+if(errors === _errs476){
+if(!(data223 && typeof data223 == "object" && !Array.isArray(data223))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs473 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["issue.created"] !== undefined){
-const _errs475 = errors;
-if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs475 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comment.created"] !== undefined){
-const _errs476 = errors;
-if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs476 === errors;
 }
@@ -14435,26 +14439,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["pull_request.created"] !== undefined){
-const _errs477 = errors;
-if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+if(data["issue.created"] !== undefined){
+const _errs478 = errors;
+if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
 vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
 errors = vErrors.length;
-}
-var valid0 = _errs477 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["webhook.created"] !== undefined){
-let data226 = data["webhook.created"];
-const _errs478 = errors;
-if(errors === _errs478){
-if(!(data226 && typeof data226 == "object" && !Array.isArray(data226))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
 }
 var valid0 = _errs478 === errors;
 }
@@ -14462,14 +14451,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.changed"] !== undefined){
-let data227 = data["webhook.changed"];
-const _errs480 = errors;
-if(errors === _errs480){
-if(!(data227 && typeof data227 == "object" && !Array.isArray(data227))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["comment.created"] !== undefined){
+const _errs479 = errors;
+if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs479 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["pull_request.created"] !== undefined){
+const _errs480 = errors;
+if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs480 === errors;
 }
@@ -14477,61 +14475,91 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.rotated"] !== undefined){
-let data228 = data["webhook.rotated"];
-const _errs482 = errors;
-if(errors === _errs482){
+if(data["webhook.created"] !== undefined){
+let data227 = data["webhook.created"];
+const _errs481 = errors;
+if(errors === _errs481){
+if(!(data227 && typeof data227 == "object" && !Array.isArray(data227))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs481 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.changed"] !== undefined){
+let data228 = data["webhook.changed"];
+const _errs483 = errors;
+if(errors === _errs483){
 if(!(data228 && typeof data228 == "object" && !Array.isArray(data228))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs483 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.rotated"] !== undefined){
+let data229 = data["webhook.rotated"];
+const _errs485 = errors;
+if(errors === _errs485){
+if(!(data229 && typeof data229 == "object" && !Array.isArray(data229))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs482 === errors;
+var valid0 = _errs485 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.disabled"] !== undefined){
-let data229 = data["webhook.disabled"];
-const _errs484 = errors;
-if(errors === _errs484){
-if(data229 && typeof data229 == "object" && !Array.isArray(data229)){
+let data230 = data["webhook.disabled"];
+const _errs487 = errors;
+if(errors === _errs487){
+if(data230 && typeof data230 == "object" && !Array.isArray(data230)){
 let missing54;
-if(((data229.reason === undefined) && (missing54 = "reason")) || ((data229.owner === undefined) && (missing54 = "owner"))){
+if(((data230.reason === undefined) && (missing54 = "reason")) || ((data230.owner === undefined) && (missing54 = "owner"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
 return false;
 }
 else {
-if(data229.reason !== undefined){
-let data230 = data229.reason;
-const _errs486 = errors;
-if(typeof data230 !== "string"){
+if(data230.reason !== undefined){
+let data231 = data230.reason;
+const _errs489 = errors;
+if(typeof data231 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data230 === "gone") || (data230 === "failing"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_3c62475a46a3.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
+if(!((data231 === "gone") || (data231 === "failing"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_52db73d4e2fc.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid126 = _errs486 === errors;
+var valid127 = _errs489 === errors;
 }
 else {
-var valid126 = true;
+var valid127 = true;
 }
-if(valid126){
-if(data229.owner !== undefined){
-let data231 = data229.owner;
-const _errs488 = errors;
-const _errs489 = errors;
-if(errors === _errs489){
-if(typeof data231 === "string"){
-if(data231.length > 255 && func_0044e423799d(data231) > 255){
+if(valid127){
+if(data230.owner !== undefined){
+let data232 = data230.owner;
+const _errs491 = errors;
+const _errs492 = errors;
+if(errors === _errs492){
+if(typeof data232 === "string"){
+if(data232.length > 255 && func_0044e423799d(data232) > 255){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data231.length < 1){
+if(data232.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14542,10 +14570,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid126 = _errs488 === errors;
+var valid127 = _errs491 === errors;
 }
 else {
-var valid126 = true;
+var valid127 = true;
 }
 }
 }
@@ -14555,63 +14583,63 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid0 = _errs484 === errors;
+var valid0 = _errs487 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.tested"] !== undefined){
-let data232 = data["webhook.tested"];
-const _errs491 = errors;
-if(errors === _errs491){
-if(!(data232 && typeof data232 == "object" && !Array.isArray(data232))){
+let data233 = data["webhook.tested"];
+const _errs494 = errors;
+if(errors === _errs494){
+if(!(data233 && typeof data233 == "object" && !Array.isArray(data233))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs491 === errors;
+var valid0 = _errs494 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.deleted"] !== undefined){
-let data233 = data["webhook.deleted"];
-const _errs493 = errors;
-if(errors === _errs493){
-if(!(data233 && typeof data233 == "object" && !Array.isArray(data233))){
+let data234 = data["webhook.deleted"];
+const _errs496 = errors;
+if(errors === _errs496){
+if(!(data234 && typeof data234 == "object" && !Array.isArray(data234))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs493 === errors;
+var valid0 = _errs496 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["storage.freed"] !== undefined){
-let data234 = data["storage.freed"];
-const _errs495 = errors;
-if(errors === _errs495){
-if(data234 && typeof data234 == "object" && !Array.isArray(data234)){
+let data235 = data["storage.freed"];
+const _errs498 = errors;
+if(errors === _errs498){
+if(data235 && typeof data235 == "object" && !Array.isArray(data235)){
 let missing55;
-if((data234.freedBytes === undefined) && (missing55 = "freedBytes")){
+if((data235.freedBytes === undefined) && (missing55 = "freedBytes")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed",schemaPath:"#/properties/storage.freed/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
 return false;
 }
 else {
-if(data234.freedBytes !== undefined){
-let data235 = data234.freedBytes;
-const _errs498 = errors;
-if(!(((typeof data235 == "number") && (!(data235 % 1) && !isNaN(data235))) && (isFinite(data235)))){
+if(data235.freedBytes !== undefined){
+let data236 = data235.freedBytes;
+const _errs501 = errors;
+if(!(((typeof data236 == "number") && (!(data236 % 1) && !isNaN(data236))) && (isFinite(data236)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs498){
-if((typeof data235 == "number") && (isFinite(data235))){
-if(data235 < 0 || isNaN(data235)){
+if(errors === _errs501){
+if((typeof data236 == "number") && (isFinite(data236))){
+if(data236 < 0 || isNaN(data236)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
@@ -14625,29 +14653,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed"
 return false;
 }
 }
-var valid0 = _errs495 === errors;
+var valid0 = _errs498 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data236 = data["credits.granted"];
-const _errs500 = errors;
-if(errors === _errs500){
-if(data236 && typeof data236 == "object" && !Array.isArray(data236)){
+let data237 = data["credits.granted"];
+const _errs503 = errors;
+if(errors === _errs503){
+if(data237 && typeof data237 == "object" && !Array.isArray(data237)){
 let missing56;
-if((data236.amount === undefined) && (missing56 = "amount")){
+if((data237.amount === undefined) && (missing56 = "amount")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing56},message:"must have required property '"+missing56+"'"}];
 return false;
 }
 else {
-if(data236.amount !== undefined){
-let data237 = data236.amount;
-const _errs503 = errors;
-if(errors === _errs503){
-if(typeof data237 === "string"){
-if(!pattern_be135fba95f1.test(data237)){
+if(data237.amount !== undefined){
+let data238 = data237.amount;
+const _errs506 = errors;
+if(errors === _errs506){
+if(typeof data238 === "string"){
+if(!pattern_be135fba95f1.test(data238)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -14665,46 +14693,46 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.grante
 return false;
 }
 }
-var valid0 = _errs500 === errors;
+var valid0 = _errs503 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.changed"] !== undefined){
-let data238 = data["budget.changed"];
-const _errs505 = errors;
-if(errors === _errs505){
-if(!(data238 && typeof data238 == "object" && !Array.isArray(data238))){
+let data239 = data["budget.changed"];
+const _errs508 = errors;
+if(errors === _errs508){
+if(!(data239 && typeof data239 == "object" && !Array.isArray(data239))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs505 === errors;
+var valid0 = _errs508 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data239 = data["budget.exceeded"];
-const _errs507 = errors;
-if(errors === _errs507){
-if(data239 && typeof data239 == "object" && !Array.isArray(data239)){
+let data240 = data["budget.exceeded"];
+const _errs510 = errors;
+if(errors === _errs510){
+if(data240 && typeof data240 == "object" && !Array.isArray(data240)){
 let missing57;
-if((data239.period === undefined) && (missing57 = "period")){
+if((data240.period === undefined) && (missing57 = "period")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing57},message:"must have required property '"+missing57+"'"}];
 return false;
 }
 else {
-if(data239.period !== undefined){
-let data240 = data239.period;
-if(typeof data240 !== "string"){
+if(data240.period !== undefined){
+let data241 = data240.period;
+if(typeof data241 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data240 === "day") || (data240 === "month"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_3c62475a46a3.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
+if(!((data241 === "day") || (data241 === "month"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_52db73d4e2fc.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 }
@@ -14715,108 +14743,108 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceede
 return false;
 }
 }
-var valid0 = _errs507 === errors;
+var valid0 = _errs510 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.created"] !== undefined){
-let data241 = data["automation.created"];
-const _errs511 = errors;
-if(errors === _errs511){
-if(!(data241 && typeof data241 == "object" && !Array.isArray(data241))){
+let data242 = data["automation.created"];
+const _errs514 = errors;
+if(errors === _errs514){
+if(!(data242 && typeof data242 == "object" && !Array.isArray(data242))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs511 === errors;
+var valid0 = _errs514 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.changed"] !== undefined){
-let data242 = data["automation.changed"];
-const _errs513 = errors;
-if(errors === _errs513){
-if(!(data242 && typeof data242 == "object" && !Array.isArray(data242))){
+let data243 = data["automation.changed"];
+const _errs516 = errors;
+if(errors === _errs516){
+if(!(data243 && typeof data243 == "object" && !Array.isArray(data243))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs513 === errors;
+var valid0 = _errs516 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.paused"] !== undefined){
-let data243 = data["automation.paused"];
-const _errs515 = errors;
-if(errors === _errs515){
-if(!(data243 && typeof data243 == "object" && !Array.isArray(data243))){
+let data244 = data["automation.paused"];
+const _errs518 = errors;
+if(errors === _errs518){
+if(!(data244 && typeof data244 == "object" && !Array.isArray(data244))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs515 === errors;
+var valid0 = _errs518 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.resumed"] !== undefined){
-let data244 = data["automation.resumed"];
-const _errs517 = errors;
-if(errors === _errs517){
-if(!(data244 && typeof data244 == "object" && !Array.isArray(data244))){
+let data245 = data["automation.resumed"];
+const _errs520 = errors;
+if(errors === _errs520){
+if(!(data245 && typeof data245 == "object" && !Array.isArray(data245))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs517 === errors;
+var valid0 = _errs520 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.deleted"] !== undefined){
-let data245 = data["automation.deleted"];
-const _errs519 = errors;
-if(errors === _errs519){
-if(!(data245 && typeof data245 == "object" && !Array.isArray(data245))){
+let data246 = data["automation.deleted"];
+const _errs522 = errors;
+if(errors === _errs522){
+if(!(data246 && typeof data246 == "object" && !Array.isArray(data246))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs519 === errors;
+var valid0 = _errs522 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.created"] !== undefined){
-let data246 = data["automation_run.created"];
-const _errs521 = errors;
-if(errors === _errs521){
-if(data246 && typeof data246 == "object" && !Array.isArray(data246)){
+let data247 = data["automation_run.created"];
+const _errs524 = errors;
+if(errors === _errs524){
+if(data247 && typeof data247 == "object" && !Array.isArray(data247)){
 let missing58;
-if(((data246.runId === undefined) && (missing58 = "runId")) || ((data246.cause === undefined) && (missing58 = "cause"))){
+if(((data247.runId === undefined) && (missing58 = "runId")) || ((data247.cause === undefined) && (missing58 = "cause"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing58},message:"must have required property '"+missing58+"'"}];
 return false;
 }
 else {
-if(data246.runId !== undefined){
-let data247 = data246.runId;
-const _errs523 = errors;
-const _errs524 = errors;
-if(typeof data247 === "string"){
-func_223810ecdb56(data247, data246, "runId");
+if(data247.runId !== undefined){
+let data248 = data247.runId;
+const _errs526 = errors;
+const _errs527 = errors;
+if(typeof data248 === "string"){
+func_223810ecdb56(data248, data247, "runId");
 }
-if(errors === _errs524){
-if(typeof data247 === "string"){
-if(!pattern_7048d6116204.test(data247)){
+if(errors === _errs527){
+if(typeof data248 === "string"){
+if(!pattern_7048d6116204.test(data248)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14826,27 +14854,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid133 = _errs523 === errors;
+var valid134 = _errs526 === errors;
 }
 else {
-var valid133 = true;
+var valid134 = true;
 }
-if(valid133){
-if(data246.cause !== undefined){
-let data248 = data246.cause;
-const _errs526 = errors;
-if(typeof data248 !== "string"){
+if(valid134){
+if(data247.cause !== undefined){
+let data249 = data247.cause;
+const _errs529 = errors;
+if(typeof data249 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((data248 === "schedule") || (data248 === "interval")) || (data248 === "event")) || (data248 === "webhook")) || (data248 === "user"))){
+if(!(((((data249 === "schedule") || (data249 === "interval")) || (data249 === "event")) || (data249 === "webhook")) || (data249 === "user"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema_1cc7928049bb.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid133 = _errs526 === errors;
+var valid134 = _errs529 === errors;
 }
 else {
-var valid133 = true;
+var valid134 = true;
 }
 }
 }
@@ -14856,33 +14884,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs521 === errors;
+var valid0 = _errs524 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.held"] !== undefined){
-let data249 = data["automation_run.held"];
-const _errs529 = errors;
-if(errors === _errs529){
-if(data249 && typeof data249 == "object" && !Array.isArray(data249)){
+let data250 = data["automation_run.held"];
+const _errs532 = errors;
+if(errors === _errs532){
+if(data250 && typeof data250 == "object" && !Array.isArray(data250)){
 let missing59;
-if(((data249.runId === undefined) && (missing59 = "runId")) || ((data249.heldBy === undefined) && (missing59 = "heldBy"))){
+if(((data250.runId === undefined) && (missing59 = "runId")) || ((data250.heldBy === undefined) && (missing59 = "heldBy"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing59},message:"must have required property '"+missing59+"'"}];
 return false;
 }
 else {
-if(data249.runId !== undefined){
-let data250 = data249.runId;
-const _errs531 = errors;
-const _errs532 = errors;
-if(typeof data250 === "string"){
-func_223810ecdb56(data250, data249, "runId");
+if(data250.runId !== undefined){
+let data251 = data250.runId;
+const _errs534 = errors;
+const _errs535 = errors;
+if(typeof data251 === "string"){
+func_223810ecdb56(data251, data250, "runId");
 }
-if(errors === _errs532){
-if(typeof data250 === "string"){
-if(!pattern_7048d6116204.test(data250)){
+if(errors === _errs535){
+if(typeof data251 === "string"){
+if(!pattern_7048d6116204.test(data251)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14892,27 +14920,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid136 = _errs531 === errors;
+var valid137 = _errs534 === errors;
 }
 else {
-var valid136 = true;
+var valid137 = true;
 }
-if(valid136){
-if(data249.heldBy !== undefined){
-let data251 = data249.heldBy;
-const _errs534 = errors;
-if(typeof data251 !== "string"){
+if(valid137){
+if(data250.heldBy !== undefined){
+let data252 = data250.heldBy;
+const _errs537 = errors;
+if(typeof data252 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data251 === "pause") || (data251 === "dailyLimit")) || (data251 === "overload"))){
+if(!(((data252 === "pause") || (data252 === "dailyLimit")) || (data252 === "overload"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/enum",keyword:"enum",params:{allowedValues: schema_d557c4e0fc15.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid136 = _errs534 === errors;
+var valid137 = _errs537 === errors;
 }
 else {
-var valid136 = true;
+var valid137 = true;
 }
 }
 }
@@ -14922,69 +14950,69 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs529 === errors;
+var valid0 = _errs532 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.released"] !== undefined){
-const _errs537 = errors;
+const _errs540 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs537 === errors;
+var valid0 = _errs540 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.started"] !== undefined){
-const _errs538 = errors;
+const _errs541 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs538 === errors;
+var valid0 = _errs541 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.waiting"] !== undefined){
-const _errs539 = errors;
+const _errs542 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs539 === errors;
+var valid0 = _errs542 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.decided"] !== undefined){
-let data255 = data["automation_run.decided"];
-const _errs540 = errors;
-if(errors === _errs540){
-if(data255 && typeof data255 == "object" && !Array.isArray(data255)){
+let data256 = data["automation_run.decided"];
+const _errs543 = errors;
+if(errors === _errs543){
+if(data256 && typeof data256 == "object" && !Array.isArray(data256)){
 let missing60;
-if(((data255.runId === undefined) && (missing60 = "runId")) || ((data255.approved === undefined) && (missing60 = "approved"))){
+if(((data256.runId === undefined) && (missing60 = "runId")) || ((data256.approved === undefined) && (missing60 = "approved"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing60},message:"must have required property '"+missing60+"'"}];
 return false;
 }
 else {
-if(data255.runId !== undefined){
-let data256 = data255.runId;
-const _errs542 = errors;
-const _errs543 = errors;
-if(typeof data256 === "string"){
-func_223810ecdb56(data256, data255, "runId");
+if(data256.runId !== undefined){
+let data257 = data256.runId;
+const _errs545 = errors;
+const _errs546 = errors;
+if(typeof data257 === "string"){
+func_223810ecdb56(data257, data256, "runId");
 }
-if(errors === _errs543){
-if(typeof data256 === "string"){
-if(!pattern_7048d6116204.test(data256)){
+if(errors === _errs546){
+if(typeof data257 === "string"){
+if(!pattern_7048d6116204.test(data257)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14994,22 +15022,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid139 = _errs542 === errors;
+var valid140 = _errs545 === errors;
 }
 else {
-var valid139 = true;
+var valid140 = true;
 }
-if(valid139){
-if(data255.approved !== undefined){
-const _errs545 = errors;
-if(typeof data255.approved !== "boolean"){
+if(valid140){
+if(data256.approved !== undefined){
+const _errs548 = errors;
+if(typeof data256.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid139 = _errs545 === errors;
+var valid140 = _errs548 === errors;
 }
 else {
-var valid139 = true;
+var valid140 = true;
 }
 }
 }
@@ -15019,45 +15047,45 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs540 === errors;
+var valid0 = _errs543 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.succeeded"] !== undefined){
-const _errs547 = errors;
+const _errs550 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs547 === errors;
+var valid0 = _errs550 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.posted"] !== undefined){
-let data259 = data["automation_run.posted"];
-const _errs548 = errors;
-if(errors === _errs548){
-if(data259 && typeof data259 == "object" && !Array.isArray(data259)){
+let data260 = data["automation_run.posted"];
+const _errs551 = errors;
+if(errors === _errs551){
+if(data260 && typeof data260 == "object" && !Array.isArray(data260)){
 let missing61;
-if(((data259.runId === undefined) && (missing61 = "runId")) || ((data259.url === undefined) && (missing61 = "url"))){
+if(((data260.runId === undefined) && (missing61 = "runId")) || ((data260.url === undefined) && (missing61 = "url"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing61},message:"must have required property '"+missing61+"'"}];
 return false;
 }
 else {
-if(data259.runId !== undefined){
-let data260 = data259.runId;
-const _errs550 = errors;
-const _errs551 = errors;
-if(typeof data260 === "string"){
-func_223810ecdb56(data260, data259, "runId");
+if(data260.runId !== undefined){
+let data261 = data260.runId;
+const _errs553 = errors;
+const _errs554 = errors;
+if(typeof data261 === "string"){
+func_223810ecdb56(data261, data260, "runId");
 }
-if(errors === _errs551){
-if(typeof data260 === "string"){
-if(!pattern_7048d6116204.test(data260)){
+if(errors === _errs554){
+if(typeof data261 === "string"){
+if(!pattern_7048d6116204.test(data261)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15067,18 +15095,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid141 = _errs550 === errors;
+var valid142 = _errs553 === errors;
 }
 else {
-var valid141 = true;
+var valid142 = true;
 }
-if(valid141){
-if(data259.url !== undefined){
-let data261 = data259.url;
-const _errs553 = errors;
-if(errors === _errs553){
-if(typeof data261 === "string"){
-if(data261.length > 2000 && func_0044e423799d(data261) > 2000){
+if(valid142){
+if(data260.url !== undefined){
+let data262 = data260.url;
+const _errs556 = errors;
+if(errors === _errs556){
+if(typeof data262 === "string"){
+if(data262.length > 2000 && func_0044e423799d(data262) > 2000){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/url",schemaPath:"#/properties/automation_run.posted/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -15088,10 +15116,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid141 = _errs553 === errors;
+var valid142 = _errs556 === errors;
 }
 else {
-var valid141 = true;
+var valid142 = true;
 }
 }
 }
@@ -15101,33 +15129,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs548 === errors;
+var valid0 = _errs551 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
-let data262 = data["automation_run.failed"];
-const _errs555 = errors;
-if(errors === _errs555){
-if(data262 && typeof data262 == "object" && !Array.isArray(data262)){
+let data263 = data["automation_run.failed"];
+const _errs558 = errors;
+if(errors === _errs558){
+if(data263 && typeof data263 == "object" && !Array.isArray(data263)){
 let missing62;
-if(((data262.runId === undefined) && (missing62 = "runId")) || ((data262.code === undefined) && (missing62 = "code"))){
+if(((data263.runId === undefined) && (missing62 = "runId")) || ((data263.code === undefined) && (missing62 = "code"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing62},message:"must have required property '"+missing62+"'"}];
 return false;
 }
 else {
-if(data262.runId !== undefined){
-let data263 = data262.runId;
-const _errs557 = errors;
-const _errs558 = errors;
-if(typeof data263 === "string"){
-func_223810ecdb56(data263, data262, "runId");
+if(data263.runId !== undefined){
+let data264 = data263.runId;
+const _errs560 = errors;
+const _errs561 = errors;
+if(typeof data264 === "string"){
+func_223810ecdb56(data264, data263, "runId");
 }
-if(errors === _errs558){
-if(typeof data263 === "string"){
-if(!pattern_7048d6116204.test(data263)){
+if(errors === _errs561){
+if(typeof data264 === "string"){
+if(!pattern_7048d6116204.test(data264)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15137,27 +15165,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid143 = _errs557 === errors;
+var valid144 = _errs560 === errors;
 }
 else {
-var valid143 = true;
+var valid144 = true;
 }
-if(valid143){
-if(data262.code !== undefined){
-let data264 = data262.code;
-const _errs560 = errors;
-if(typeof data264 !== "string"){
+if(valid144){
+if(data263.code !== undefined){
+let data265 = data263.code;
+const _errs563 = errors;
+if(typeof data265 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data264 === "INVALID_JSON") || (data264 === "INVALID_MESSAGE")) || (data264 === "INVALID_REQUEST")) || (data264 === "METHOD_NOT_FOUND")) || (data264 === "REQUEST_CANCELLED")) || (data264 === "MESSAGE_TOO_LARGE")) || (data264 === "UNAUTHENTICATED")) || (data264 === "AUTH_FAILED")) || (data264 === "AUTH_TIMEOUT")) || (data264 === "AUTH_RATE_LIMITED")) || (data264 === "FORBIDDEN")) || (data264 === "STEP_UP_REQUIRED")) || (data264 === "RATE_LIMITED")) || (data264 === "PROTOCOL_VERSION_MISMATCH")) || (data264 === "SESSION_NOT_FOUND")) || (data264 === "SESSION_ARCHIVED")) || (data264 === "INVALID_STATE")) || (data264 === "TURN_IN_PROGRESS")) || (data264 === "NO_ACTIVE_TURN")) || (data264 === "QUESTION_NOT_FOUND")) || (data264 === "FILE_NOT_FOUND")) || (data264 === "ITERATION_NOT_FOUND")) || (data264 === "PATH_OUTSIDE_WORKSPACE")) || (data264 === "FILE_TOO_LARGE")) || (data264 === "RANGE_NOT_SATISFIABLE")) || (data264 === "QUOTA_EXCEEDED")) || (data264 === "UNSUPPORTED_MEDIA_TYPE")) || (data264 === "OBJECTS_UNAVAILABLE")) || (data264 === "QUEUE_FULL")) || (data264 === "TURN_NOT_QUEUED")) || (data264 === "TURN_STOPPED")) || (data264 === "TURN_TIMED_OUT")) || (data264 === "OUTPUT_INVALID")) || (data264 === "AGENT_NOT_FOUND")) || (data264 === "AGENT_UNAVAILABLE")) || (data264 === "AGENT_FAILED")) || (data264 === "UPSTREAM_TIMEOUT")) || (data264 === "GATEWAY_RESTARTED")) || (data264 === "INSUFFICIENT_CREDITS")) || (data264 === "BUDGET_EXCEEDED")) || (data264 === "ROOM_NOT_FOUND")) || (data264 === "ROOM_EXISTS")) || (data264 === "ROOM_FULL")) || (data264 === "JOIN_DENIED")) || (data264 === "EVENT_NOT_ALLOWED")) || (data264 === "VALIDATION_FAILED")) || (data264 === "MEMBER_NOT_FOUND")) || (data264 === "LAST_OWNER")) || (data264 === "TENANT_SUSPENDED")) || (data264 === "TENANT_ARCHIVED")) || (data264 === "NOT_FOUND")) || (data264 === "CONFLICT")) || (data264 === "VERSION_CONFLICT")) || (data264 === "PRECONDITION_FAILED")) || (data264 === "INTEGRATION_NOT_CONNECTED")) || (data264 === "INTEGRATION_REFUSED")) || (data264 === "INTEGRATION_UNAVAILABLE")) || (data264 === "CONFIG_UNAVAILABLE")) || (data264 === "COMPACTED")) || (data264 === "SLOW_CONSUMER")) || (data264 === "SHUTTING_DOWN")) || (data264 === "OWNER_UNAVAILABLE")) || (data264 === "OUTCOME_UNKNOWN")) || (data264 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data265 === "INVALID_JSON") || (data265 === "INVALID_MESSAGE")) || (data265 === "INVALID_REQUEST")) || (data265 === "METHOD_NOT_FOUND")) || (data265 === "REQUEST_CANCELLED")) || (data265 === "MESSAGE_TOO_LARGE")) || (data265 === "UNAUTHENTICATED")) || (data265 === "AUTH_FAILED")) || (data265 === "AUTH_TIMEOUT")) || (data265 === "AUTH_RATE_LIMITED")) || (data265 === "FORBIDDEN")) || (data265 === "STEP_UP_REQUIRED")) || (data265 === "RATE_LIMITED")) || (data265 === "PROTOCOL_VERSION_MISMATCH")) || (data265 === "SESSION_NOT_FOUND")) || (data265 === "SESSION_ARCHIVED")) || (data265 === "INVALID_STATE")) || (data265 === "TURN_IN_PROGRESS")) || (data265 === "NO_ACTIVE_TURN")) || (data265 === "QUESTION_NOT_FOUND")) || (data265 === "FILE_NOT_FOUND")) || (data265 === "ITERATION_NOT_FOUND")) || (data265 === "PATH_OUTSIDE_WORKSPACE")) || (data265 === "FILE_TOO_LARGE")) || (data265 === "RANGE_NOT_SATISFIABLE")) || (data265 === "QUOTA_EXCEEDED")) || (data265 === "UNSUPPORTED_MEDIA_TYPE")) || (data265 === "OBJECTS_UNAVAILABLE")) || (data265 === "QUEUE_FULL")) || (data265 === "TURN_NOT_QUEUED")) || (data265 === "TURN_STOPPED")) || (data265 === "TURN_TIMED_OUT")) || (data265 === "OUTPUT_INVALID")) || (data265 === "AGENT_NOT_FOUND")) || (data265 === "AGENT_UNAVAILABLE")) || (data265 === "AGENT_FAILED")) || (data265 === "UPSTREAM_TIMEOUT")) || (data265 === "GATEWAY_RESTARTED")) || (data265 === "INSUFFICIENT_CREDITS")) || (data265 === "BUDGET_EXCEEDED")) || (data265 === "ROOM_NOT_FOUND")) || (data265 === "ROOM_EXISTS")) || (data265 === "ROOM_FULL")) || (data265 === "JOIN_DENIED")) || (data265 === "EVENT_NOT_ALLOWED")) || (data265 === "VALIDATION_FAILED")) || (data265 === "MEMBER_NOT_FOUND")) || (data265 === "LAST_OWNER")) || (data265 === "TENANT_SUSPENDED")) || (data265 === "TENANT_ARCHIVED")) || (data265 === "NOT_FOUND")) || (data265 === "CONFLICT")) || (data265 === "VERSION_CONFLICT")) || (data265 === "PRECONDITION_FAILED")) || (data265 === "INTEGRATION_NOT_CONNECTED")) || (data265 === "INTEGRATION_REFUSED")) || (data265 === "INTEGRATION_UNAVAILABLE")) || (data265 === "CONFIG_UNAVAILABLE")) || (data265 === "COMPACTED")) || (data265 === "SLOW_CONSUMER")) || (data265 === "SHUTTING_DOWN")) || (data265 === "OWNER_UNAVAILABLE")) || (data265 === "OUTCOME_UNKNOWN")) || (data265 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid143 = _errs560 === errors;
+var valid144 = _errs563 === errors;
 }
 else {
-var valid143 = true;
+var valid144 = true;
 }
 }
 }
@@ -15167,56 +15195,17 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs555 === errors;
+var valid0 = _errs558 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.cancelled"] !== undefined){
-const _errs563 = errors;
+const _errs566 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
-}
-var valid0 = _errs563 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.created"] !== undefined){
-const _errs564 = errors;
-if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
-vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs564 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.completed"] !== undefined){
-const _errs565 = errors;
-if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
-vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs565 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.failed"] !== undefined){
-let data268 = data["export.failed"];
-const _errs566 = errors;
-if(errors === _errs566){
-if(!(data268 && typeof data268 == "object" && !Array.isArray(data268))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
 }
 var valid0 = _errs566 === errors;
 }
@@ -15224,27 +15213,66 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["import.created"] !== undefined){
-let data269 = data["import.created"];
+if(data["export.created"] !== undefined){
+const _errs567 = errors;
+if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
+vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs567 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["export.completed"] !== undefined){
 const _errs568 = errors;
-if(errors === _errs568){
-if(data269 && typeof data269 == "object" && !Array.isArray(data269)){
+if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
+vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs568 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["export.failed"] !== undefined){
+let data269 = data["export.failed"];
+const _errs569 = errors;
+if(errors === _errs569){
+if(!(data269 && typeof data269 == "object" && !Array.isArray(data269))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs569 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["import.created"] !== undefined){
+let data270 = data["import.created"];
+const _errs571 = errors;
+if(errors === _errs571){
+if(data270 && typeof data270 == "object" && !Array.isArray(data270)){
 let missing63;
-if(((data269.fileId === undefined) && (missing63 = "fileId")) || ((data269.dryRun === undefined) && (missing63 = "dryRun"))){
+if(((data270.fileId === undefined) && (missing63 = "fileId")) || ((data270.dryRun === undefined) && (missing63 = "dryRun"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing63},message:"must have required property '"+missing63+"'"}];
 return false;
 }
 else {
-if(data269.fileId !== undefined){
-let data270 = data269.fileId;
-const _errs570 = errors;
-const _errs571 = errors;
-if(typeof data270 === "string"){
-func_223810ecdb56(data270, data269, "fileId");
+if(data270.fileId !== undefined){
+let data271 = data270.fileId;
+const _errs573 = errors;
+const _errs574 = errors;
+if(typeof data271 === "string"){
+func_223810ecdb56(data271, data270, "fileId");
 }
-if(errors === _errs571){
-if(typeof data270 === "string"){
-if(!pattern_7048d6116204.test(data270)){
+if(errors === _errs574){
+if(typeof data271 === "string"){
+if(!pattern_7048d6116204.test(data271)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15254,22 +15282,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid146 = _errs570 === errors;
+var valid147 = _errs573 === errors;
 }
 else {
-var valid146 = true;
+var valid147 = true;
 }
-if(valid146){
-if(data269.dryRun !== undefined){
-const _errs573 = errors;
-if(typeof data269.dryRun !== "boolean"){
+if(valid147){
+if(data270.dryRun !== undefined){
+const _errs576 = errors;
+if(typeof data270.dryRun !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid146 = _errs573 === errors;
+var valid147 = _errs576 === errors;
 }
 else {
-var valid146 = true;
+var valid147 = true;
 }
 }
 }
@@ -15279,34 +15307,34 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid0 = _errs568 === errors;
+var valid0 = _errs571 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.completed"] !== undefined){
-const _errs575 = errors;
+const _errs578 = errors;
 if(!(validate_type_TransferEntryData(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs575 === errors;
+var valid0 = _errs578 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.failed"] !== undefined){
-let data273 = data["import.failed"];
-const _errs576 = errors;
-if(errors === _errs576){
-if(!(data273 && typeof data273 == "object" && !Array.isArray(data273))){
+let data274 = data["import.failed"];
+const _errs579 = errors;
+if(errors === _errs579){
+if(!(data274 && typeof data274 == "object" && !Array.isArray(data274))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs576 === errors;
+var valid0 = _errs579 === errors;
 }
 else {
 var valid0 = true;

@@ -3102,6 +3102,7 @@ function logCheckpointFailed(value: LogBody<CheckpointFailed>, head: string): st
 function logFilesLost(value: LogBody<FilesLost>, head: string): string {
   let json = "{\"type\":\"files_lost\"" + head + ",\"afterSeq\":" + jsonNumber(value.afterSeq);
   if (value.storedAt !== undefined) json += ",\"storedAt\":" + jsonNumber(value.storedAt);
+  if (value.lostEvents !== undefined) json += ",\"lostEvents\":" + jsonNumber(value.lostEvents);
   return json + "}";
 }
 

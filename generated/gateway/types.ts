@@ -3873,8 +3873,8 @@ export interface FileVersion {
 }
 
 /**
- * The session has lost its worker, which may have had changes that were not stored yet. It continues with the files that were stored last.
- * No event is lost, but file versions and checkpoints of the events between `afterSeq` and this one may be missing.
+ * The session has lost its worker, which may have had changes that were not stored yet, or its database. It continues with what was stored.
+ * File versions and checkpoints of the events between `afterSeq` and this one may be missing. No event is lost, unless there is `lostEvents`.
  */
 export interface FilesLost {
   type: "files_lost";
@@ -3886,6 +3886,11 @@ export interface FilesLost {
   afterSeq: Count;
   /** The files include all changes before this time. Absent if nothing was stored. */
   storedAt?: UnixMillis;
+  /**
+   * Number of events after `afterSeq` that are lost, because the database of the session was missing or was replaced by an older copy. The
+   * log then has a new `epoch`, and the files may be missing, older or newer than the log.
+   */
+  lostEvents?: Count;
 }
 
 /** The turn changed files whose versions could not be stored. The next turn stores them if it can. */
@@ -5267,10 +5272,12 @@ export interface JournalData {
   "session.changes_restored": {
     discardId: DiscardId;
   };
-  /** The session lost its worker, and may have lost changes to files. See `files_lost`. */
+  /** The session lost its worker or its database, and may have lost changes to files. See `files_lost`. */
   "session.files_lost": {
     /** The files include the effects of all events up to this one. */
     afterSeq: Count;
+    /** Number of events that were lost with the database. */
+    lostEvents?: Count;
   };
   /** A user committed files of the workspace. */
   "session.committed": {
@@ -8955,7 +8962,7 @@ export interface SandboxLimitExceeded {
   turnId?: TurnId;
   /**
    * - `processes`: processes and threads.
-   * - `memory`: memory of the processes, and temporary files.
+   * - `memory`: memory of the processes, and temporary files. The limit is lower while the sessions of a gateway use up its memory.
    * - `disk`: the session has written to a disk whose free space is below the reserve.
    */
   resource: "processes" | "memory" | "disk";

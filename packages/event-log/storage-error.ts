@@ -8,6 +8,8 @@ export type StorageFailure =
   | "away"
   /** A database or the write-ahead log is corrupt. */
   | "corrupt"
+  /** A database was missing, or older than the other data. Work continues with what is there. */
+  | "lost"
   /** The writer has to check and migrate the database before it can be read. */
   | "outdated"
   /** A condition of the request was not met. */

@@ -114,6 +114,8 @@ export async function joinCluster({
 }
 
 function faultLogger(logger: Logger): FaultListener {
-  return ({ sessionId, tenantId, error }) =>
-    logger.error({ sessionId, tenantId, failure: error.failure, reason: error.message }, "storage operation failed");
+  return ({ sessionId, tenantId, error }) => {
+    if (error.failure === "lost") logger.warn({ sessionId, tenantId, reason: error.message }, "a database is missing or outdated");
+    else logger.error({ sessionId, tenantId, failure: error.failure, reason: error.message }, "storage operation failed");
+  };
 }

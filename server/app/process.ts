@@ -6,6 +6,8 @@ import { createLogger, type Logger, standardOutputAnd } from "../core/observabil
 import { Metrics } from "../core/observability/metrics.ts";
 import type { Telemetry } from "../core/observability/otlp.ts";
 import { NO_TRACING } from "../core/observability/tracing.ts";
+import { Layout } from "../core/storage/data-folder/layout.ts";
+import { missingDatabases } from "../core/storage/data-folder/missing-databases.ts";
 import { ALONE, type Gateways } from "../core/util/gateways.ts";
 import { ownVersion } from "../core/util/own-version.ts";
 import type { SmallFiles } from "../core/util/small-files.ts";
@@ -60,6 +62,9 @@ export async function main({ config, listener }: Bootstrap, onBuilt?: () => Prom
   });
   if (cluster !== null) (await import("../cluster/guard/guard-agents.ts")).guardAgents(cluster, logger);
   await bundleAuthorities(config.dataDir).catch((error: unknown) => logger.warn({ error }, "writing the certificate bundle failed"));
+  // Before any store is opened, which would create it. Opening the storage reports a folder that cannot be read.
+  const missing = cluster === null ? await missingDatabases(new Layout(config.dataDir)).catch(() => []) : [];
+  for (const path of missing) logger.warn({ path }, "a database is missing or outdated");
   const files = cluster?.storage.files.keys;
   const identity = await identityFor(config, cluster ?? ALONE, files, logger);
   const verifier = identity ?? (await verifierFor(config, cluster ?? ALONE, files, logger));

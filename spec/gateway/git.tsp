@@ -329,8 +329,8 @@ model CheckpointFailed {
 }
 
 /**
- * The session has lost its worker, which may have had changes that were not stored yet. It continues with the files that were stored last.
- * No event is lost, but file versions and checkpoints of the events between `afterSeq` and this one may be missing.
+ * The session has lost its worker, which may have had changes that were not stored yet, or its database. It continues with what was stored.
+ * File versions and checkpoints of the events between `afterSeq` and this one may be missing. No event is lost, unless there is `lostEvents`.
  */
 @event
 @durable
@@ -343,6 +343,12 @@ model FilesLost {
 
   /** The files include all changes before this time. Absent if nothing was stored. */
   storedAt?: UnixMillis;
+
+  /**
+   * Number of events after `afterSeq` that are lost, because the database of the session was missing or was replaced by an older copy. The
+   * log then has a new `epoch`, and the files may be missing, older or newer than the log.
+   */
+  lostEvents?: Count;
 }
 
 /** ID of a discard, assigned by the gateway. */

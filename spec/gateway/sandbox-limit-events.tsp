@@ -17,7 +17,7 @@ model SandboxLimitExceeded {
 
   /**
    * - `processes`: processes and threads.
-   * - `memory`: memory of the processes, and temporary files.
+   * - `memory`: memory of the processes, and temporary files. The limit is lower while the sessions of a gateway use up its memory.
    * - `disk`: the session has written to a disk whose free space is below the reserve.
    */
   resource: "processes" | "memory" | "disk";

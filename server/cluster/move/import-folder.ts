@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { lockFolder } from "../../core/storage/data-folder/folder-lock.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
+import type { Fault } from "../../core/storage/fault.ts";
 import { DatabasePool } from "../../core/storage/sqlite/database-pool.ts";
 import { LogApplier } from "../../core/storage/wal/log-applier.ts";
 import { readCrashedLogs } from "../../core/storage/wal/open-logs.ts";
@@ -54,7 +55,9 @@ export async function importFolder(options: MoveOptions): Promise<MovedCounts> {
 export async function importDatabases(query: Query, { dataDir, report }: MoveOptions): Promise<{ tenantIds: string[]; sessions: number }> {
   const layout = new Layout(dataDir);
   const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: OPEN_DATABASES, readonly: false });
-  const applier = new LogApplier({ pool, layout, onFault: ({ error }) => report(error.message) });
+  const onFault = ({ sessionId, error }: Fault): void =>
+    report(sessionId === "" ? error.message : `Session ${sessionId}: ${error.message}`);
+  const applier = new LogApplier({ pool, layout, onFault });
   try {
     const [fault] = applier.recover().faults;
     if (fault !== undefined) throw damaged(fault.sessionId, fault.error);

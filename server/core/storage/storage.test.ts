@@ -274,19 +274,46 @@ test("a session database restored from a backup starts a new epoch, and others k
   expect((await restored.storage.hydrate("acme", id))?.row.epoch).toBe(renewed);
 });
 
-test("a log that is shorter than in the registry starts a new epoch", async () => {
-  const first = await openTestStorage();
-  const { id, epoch } = await registerSession(first.storage);
-  const session = new SessionLog(first.log, "acme", id, 0);
-  session.append(state);
-  await session.whenCommitted(1);
-  await first.storage.applyWal({ sessionId: id });
-  await first.close();
-  await rm(new Layout(first.root).session(id), { recursive: true });
-  const second = await openTestStorage(first.root);
-  const hydrated = await second.storage.hydrate("acme", id);
-  expect(hydrated?.row.lastSeq).toBe(0);
+/** Opens the storage of a session with three events, in which a file is missing or as it was after the first event. */
+async function withDamage(pathOf: (layout: Layout, id: string) => string, isOlder: boolean) {
+  let opened = await openTestStorage();
+  const { id, epoch } = await registerSession(opened.storage);
+  const path = pathOf(new Layout(opened.root), id);
+  const append = async (lastSeq: number, count: number) => {
+    const session = new SessionLog(opened.log, "acme", id, lastSeq);
+    for (let index = 0; index < count; index++) session.append(delta("text"));
+    await opened.close();
+  };
+  await append(0, 1);
+  const older = await readFile(path);
+  opened = await openTestStorage(opened.root);
+  await append(1, 2);
+  await (isOlder ? writeFile(path, older) : rm(path));
+  return { ...(await openTestStorage(opened.root)), id, epoch };
+}
+
+test.each([
+  ["missing", 0],
+  ["older", 1],
+])("a session database that is %s starts a new epoch, and the loss is reported once", async (_, afterSeq) => {
+  const { storage, faults, id, epoch } = await withDamage((layout, id) => layout.sessionDatabase(id), afterSeq > 0);
+  // As in a fork, whose copied events need no entries in the journal.
+  await storage.transact({ kind: "registry", tenantId: "acme" }, [{ sql: "UPDATE sessions SET copied_seq = 3", params: [] }]);
+  const hydrated = await storage.hydrate("acme", id);
   expect(hydrated?.row.epoch).not.toBe(epoch);
+  expect(await storage.hydrate("acme", id)).toEqual(hydrated);
+  const loss = { afterSeq, lostEvents: 3 - afterSeq };
+  expect((await storedEvents(storage, id)).slice(afterSeq)).toMatchObject([{ type: "files_lost", seq: afterSeq + 1, ...loss }]);
+  expect(faults).toMatchObject([{ sessionId: id, error: { failure: "lost" } }]);
+  const sql = "SELECT last_seq, copied_seq, data FROM sessions, journal WHERE type = 'session.files_lost'";
+  const rows = await storage.query({ kind: "registry", tenantId: "acme" }, sql, []);
+  expect(rows).toEqual([{ last_seq: afterSeq + 1, copied_seq: afterSeq + 1, data: JSON.stringify(loss) }]);
+});
+
+test("a registry that is older than a session database is reported once, and the log stays as it is", async () => {
+  const { storage, faults, id, epoch } = await withDamage((layout) => layout.registry("acme"), true);
+  for (let count = 0; count < 2; count++) expect((await storage.hydrate("acme", id))?.row).toMatchObject({ epoch, lastSeq: 3 });
+  expect(faults).toMatchObject([{ sessionId: id, error: { failure: "lost", message: expect.stringContaining("registry of the tenant") } }]);
 });
 
 test("a second gateway with the same data folder is rejected", async () => {

@@ -87,7 +87,7 @@ export class JournalWatch {
       case "budget.exceeded":
         return this.#budgetExceeded(tenantId, subject, (data as JournalData["budget.exceeded"]).period, time);
       case "session.files_lost":
-        return this.#filesLost(tenantId, subject, time);
+        return this.#filesLost(tenantId, subject, time, data as JournalData["session.files_lost"]);
       case "job.dead":
         return this.#jobDead(tenantId, subject, data as JournalData["job.dead"]);
       case "webhook.disabled":
@@ -162,10 +162,13 @@ export class JournalWatch {
   }
 
   /** Notifies the creator of a session and the user of its last turn. */
-  async #filesLost(tenantId: string, subject: string, time: number): Promise<Statement[]> {
+  async #filesLost(tenantId: string, subject: string, time: number, loss: JournalData["session.files_lost"]): Promise<Statement[]> {
     const session = await readSession(this.#options.storage, tenantId, subject.slice("sessions/".length));
     if (session === null) return [];
-    const text = "The session has lost its worker. The latest changes to its files may be missing.";
+    const text =
+      loss.lostEvents === undefined
+        ? "The session has lost its worker. The latest changes to its files may be missing."
+        : "The database of the session was missing or outdated. Events are lost, and its files may be missing.";
     const users = new Set([session.createdBy, session.turnUser ?? session.createdBy]);
     return [...users].flatMap((userId) => notify({ userId, kind: "filesLost", title: session.name, text, subject, key: `lost ${time}` }));
   }

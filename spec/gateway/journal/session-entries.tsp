@@ -88,11 +88,14 @@ model SessionEntries {
     discardId: DiscardId;
   };
 
-  /** The session lost its worker, and may have lost changes to files. See `files_lost`. */
+  /** The session lost its worker or its database, and may have lost changes to files. See `files_lost`. */
   @withoutContent
   `session.files_lost`: {
     /** The files include the effects of all events up to this one. */
     afterSeq: Count;
+
+    /** Number of events that were lost with the database. */
+    lostEvents?: Count;
   };
 
   /** A user committed files of the workspace. */

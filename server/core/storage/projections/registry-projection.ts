@@ -16,12 +16,17 @@ export interface ProjectedSession extends SessionTotals {
   queuedTurns: number;
   /** Sections of the log that lead to this state. Those that the registry does not include yet are recorded in the journal. */
   sections?: readonly Section[];
+  /** Whether the log has lost its end. Its new events need entries, although lost ones have had their numbers. */
+  isShortened?: boolean;
 }
 
 const UPDATE = `
   UPDATE sessions SET status = ?, last_seq = ?, updated_at = max(updated_at, ?), queued_turns = ?, epoch = coalesce(?, epoch),
     input_tokens = ?, output_tokens = ?, cost_amount = ?, cost_currency = ?
   WHERE id = ?`;
+
+/** A fork or an import stays recognizable by a `copied_seq` above 0. */
+const SHORTEN = "UPDATE sessions SET copied_seq = min(copied_seq, max(?, 1)) WHERE id = ?";
 
 const SELECT = `
   SELECT status, last_seq, updated_at, queued_turns, epoch, input_tokens, output_tokens, cost_amount, cost_currency
@@ -50,7 +55,8 @@ export function projectSessions(pool: DatabasePool, tenantId: string, sessions: 
   registry.transaction(() => {
     for (const session of sessions) {
       const { sessionId, sections = [] } = session;
-      const { entries, accounts } = newEntries(registry, sessionId, sections);
+      if (session.isShortened) registry.statement(SHORTEN).run(session.lastSeq, sessionId);
+      const { entries, accounts } = newEntries(registry, sessionId, sections, session.isShortened);
       const answers = sections.flatMap(answerStatements);
       insert(registry, [updateTotals(session), ...entries, ...answers, ...accounts]);
       registry.countRows(1 + entries.length + answers.length + accounts.length);
@@ -93,6 +99,7 @@ function newEntries(
   registry: OpenDatabase,
   sessionId: string,
   sections: readonly Section[],
+  areAllNew = false,
 ): { entries: readonly Statement[]; accounts: readonly Statement[] } {
   const recorded = recordedEvents(sections);
   if (recorded.length === 0) return NOTHING_NEW;
@@ -100,7 +107,7 @@ function newEntries(
     | JournaledRow
     | undefined;
   if (row === undefined) return NOTHING_NEW;
-  const events = recorded.filter(({ seq }) => seq > row.journaled);
+  const events = recorded.filter(({ seq }) => areAllNew || seq > row.journaled);
   const accounts = events.flatMap((event) => (isSecondEnd(registry, event) ? [] : accountingStatements(event)));
   return { entries: journalStatements(events, row.agent_type), accounts };
 }

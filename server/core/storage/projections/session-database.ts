@@ -1,7 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { existsSync, statSync } from "node:fs";
-import type { QueueUpdated } from "../../../../generated/gateway/types.ts";
+import type { FilesLost, QueueUpdated } from "../../../../generated/gateway/types.ts";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
+import { textFrames } from "../../../../packages/event-log/text-frame.ts";
 import { SECTION, type Section } from "../../../../packages/event-log/wal-format.ts";
 import type { AcceptedTurn } from "../accepted-turn.ts";
 import type { OpenDatabase } from "../sqlite/database-pool.ts";
@@ -58,6 +59,13 @@ export function renewEpoch(database: OpenDatabase, epoch: string = randomUUID())
     database.statement("UPDATE session SET epoch = ?, file_identity = ?").run(epoch, readFileIdentity(database.path)),
   );
   return epoch;
+}
+
+/** Returns the section that reports to the readers of a log that the events after its end are lost. */
+export function lossSection(tenantId: string, sessionId: string, afterSeq: number, lostEvents: number): Section {
+  const firstSeq = afterSeq + 1;
+  const event: FilesLost = { type: "files_lost", sessionId, seq: firstSeq, ts: Date.now(), afterSeq, lostEvents };
+  return { kind: SECTION.events, tenantId, logId: sessionId, firstSeq, payload: textFrames([JSON.stringify(event)]) };
 }
 
 /** Returns an identifier of a file. A restored copy has a different one, even with the same path. */

@@ -158,7 +158,10 @@ function toEventEntry(event: DurableEvent): EventEntry | null {
       return { type: `session.${event.type}`, data: { iteration }, before: null, after: { iteration, size, hash }, userId };
     }
     case "files_lost":
-      return { type: "session.files_lost", data: { afterSeq: event.afterSeq } };
+      return {
+        type: "session.files_lost",
+        data: { afterSeq: event.afterSeq, ...(event.lostEvents !== undefined && { lostEvents: event.lostEvents }) },
+      };
     case "changes.discarded":
     case "changes.restored": {
       const data = { discardId: event.discardId };

@@ -6,7 +6,7 @@ import { StorageError, toStorageError } from "../../../../packages/event-log/sto
 import { decodeBatches, encodeSections, SECTION } from "../../../../packages/event-log/wal-format.ts";
 import { syncUpToBlocking } from "../../util/files.ts";
 import type { Layout } from "../data-folder/layout.ts";
-import type { Fault } from "../fault.ts";
+import { type Fault, lossFault } from "../fault.ts";
 import { type Actor, BY_GATEWAY } from "../journal-entry.ts";
 import { addToRegistered, type ProjectedSession, projectSessions, registeredSession } from "../projections/registry-projection.ts";
 import {
@@ -14,6 +14,7 @@ import {
   countQueuedTurns,
   createSession,
   type HydratedSession,
+  lossSection,
   readFileIdentity,
   readOpenTurns,
   readSession,
@@ -76,6 +77,7 @@ export class LogApplier {
   readonly rooms: RoomApplier;
   readonly #pool: DatabasePool;
   readonly #layout: Layout;
+  readonly #onFault: LogApplierOptions["onFault"];
   readonly #wal: WalReader;
   readonly #deletions: Deletions;
   readonly #backlogs = new Map<string, Backlog>();
@@ -91,6 +93,7 @@ export class LogApplier {
     const { pool, layout, onFault } = options;
     this.#pool = pool;
     this.#layout = layout;
+    this.#onFault = onFault;
     const onRemoveError = ({ failure, message }: StorageError) => {
       onFault({
         sessionId: "",
@@ -261,7 +264,7 @@ export class LogApplier {
 
   /**
    * Opens the database of a session and applies its pending events. Starts a new epoch of the log if the file was replaced or is older
-   * than the registry, or if a crash of the machine may have lost events.
+   * than the registry, or if a crash of the machine may have lost events. Reports the events that the database or the registry lacks.
    *
    * @returns null if the session was deleted
    * @throws StorageError if the database is corrupt
@@ -294,13 +297,20 @@ export class LogApplier {
 
   #hydrate(tenantId: string, sessionId: string, mayHaveLostEvents: boolean): HydratedSession {
     const database = this.#pool.get({ kind: "session", sessionId });
-    const row = this.#sessionRow(tenantId, sessionId);
+    let row = this.#sessionRow(tenantId, sessionId);
     const replaced = row.fileIdentity !== readFileIdentity(database.path);
-    const rolledBack = (this.#registered(tenantId, sessionId)?.lastSeq ?? 0) > row.lastSeq;
-    if (mayHaveLostEvents || replaced || rolledBack) {
+    // A cluster has no registry that could differ from a log.
+    const missing = this.#layout.hasCopies ? 0 : (this.#registered(tenantId, sessionId)?.lastSeq ?? 0) - row.lastSeq;
+    if (mayHaveLostEvents || replaced || missing > 0) {
       row.epoch = renewEpoch(database, mayHaveLostEvents ? epochAfterLoss(row.epoch, row.lastSeq) : undefined);
-      projectSessions(this.#pool, tenantId, [projectionOf(database, sessionId, row)]);
     }
+    if (mayHaveLostEvents || replaced || missing !== 0) {
+      // After a power cut, the epoch shows from where the log differs.
+      const sections = missing > 0 && !mayHaveLostEvents ? [lossSection(tenantId, sessionId, row.lastSeq, missing)] : [];
+      if (sections.length > 0) row = applySections(database, () => row, sections);
+      projectSessions(this.#pool, tenantId, [{ ...projectionOf(database, sessionId, row), sections, isShortened: missing > 0 }]);
+    }
+    if (missing !== 0) this.#onFault(lossFault(tenantId, sessionId, missing));
     const turns = readOpenTurns(database);
     database.releaseCache();
     return { row, ...turns };

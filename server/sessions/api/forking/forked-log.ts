@@ -96,7 +96,7 @@ export async function isOfFormerAgent(storage: Storage, sessionId: string, seq: 
 export async function inheritedLoss(storage: Storage, sessionId: string, seq: number): Promise<DurableEventBody[]> {
   const query = await upToDateQuery(storage, sessionId);
   return (await query<{ json: string }>(LATER_LOSS, [seq, seq])).map(({ json }) => {
-    const { type, afterSeq, storedAt } = JSON.parse(json) as FilesLost;
-    return { type, afterSeq, ...(storedAt !== undefined && { storedAt }) };
+    const { type, afterSeq, storedAt, lostEvents } = JSON.parse(json) as FilesLost;
+    return { type, afterSeq, ...(storedAt !== undefined && { storedAt }), ...(lostEvents !== undefined && { lostEvents }) };
   });
 }

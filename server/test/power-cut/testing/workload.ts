@@ -101,7 +101,7 @@ export class Workload {
   async checkCut(survives: Survival): Promise<SeenLog[]> {
     if (this.#sync === "commit") this.promise();
     const root = await this.#whileStopped(() => this.#disk.cut(survives));
-    const faults: unknown[] = [];
+    const faults: { error: { failure: string } }[] = [];
     const { storage } = await Storage.open({ root, migrations: MIGRATIONS, openDatabases: 40, onFault: (fault) => faults.push(fault) });
     const renewed: SeenLog[] = [];
     try {
@@ -111,7 +111,8 @@ export class Workload {
     } finally {
       await storage.close();
     }
-    expect(faults).toEqual([]);
+    // The registry may have recorded events that the log has lost.
+    expect(faults.filter(({ error }) => error.failure !== "lost" || renewed.length === 0)).toEqual([]);
     if (this.#sync === "commit") expect(renewed).toEqual([]);
     return renewed;
   }

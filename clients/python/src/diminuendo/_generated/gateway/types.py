@@ -1473,7 +1473,7 @@ class SandboxLimitExceeded(TypedDict):
     """The running turn. Absent if a program in the background has exceeded the limit between turns."""
     resource: Literal["processes", "memory", "disk"]
     """- `processes`: processes and threads.
-    - `memory`: memory of the processes, and temporary files.
+    - `memory`: memory of the processes, and temporary files. The limit is lower while the sessions of a gateway use up its memory.
     - `disk`: the session has written to a disk whose free space is below the reserve.
     """
     limit: Count
@@ -2141,8 +2141,8 @@ class CheckpointFailed(TypedDict):
 
 
 class FilesLost(TypedDict):
-    """The session has lost its worker, which may have had changes that were not stored yet. It continues with the files that were stored last.
-    No event is lost, but file versions and checkpoints of the events between `afterSeq` and this one may be missing.
+    """The session has lost its worker, which may have had changes that were not stored yet, or its database. It continues with what was stored.
+    File versions and checkpoints of the events between `afterSeq` and this one may be missing. No event is lost, unless there is `lostEvents`.
     """
 
     type: Literal["files_lost"]
@@ -2154,6 +2154,10 @@ class FilesLost(TypedDict):
     """The files include the effects of all events up to this one."""
     storedAt: NotRequired[UnixMillis]
     """The files include all changes before this time. Absent if nothing was stored."""
+    lostEvents: NotRequired[Count]
+    """Number of events after `afterSeq` that are lost, because the database of the session was missing or was replaced by an older copy. The
+    log then has a new `epoch`, and the files may be missing, older or newer than the log.
+    """
 
 
 DiscardId: TypeAlias = str

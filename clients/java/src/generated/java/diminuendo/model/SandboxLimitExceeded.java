@@ -13,7 +13,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param turnId The running turn. Absent if a program in the background has exceeded the limit between turns. Optional.
  * @param resource <ul>
  * <li>{@code processes}: processes and threads.
- * <li>{@code memory}: memory of the processes, and temporary files.
+ * <li>{@code memory}: memory of the processes, and temporary files. The limit is lower while the sessions of a gateway use up its memory.
  * <li>{@code disk}: the session has written to a disk whose free space is below the reserve.
  * </ul>
  * @param limit Maximum number of processes and threads, maximum bytes of memory, or bytes that must stay free on the disk.
