@@ -1,7 +1,8 @@
 import { once } from "node:events";
 import { Agent, type IncomingMessage, type ServerResponse, request as send } from "node:http";
-import { json } from "node:stream/consumers";
+import { text } from "node:stream/consumers";
 import type { ErrorCode } from "../../../generated/gateway/types.ts";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError, type GatewayErrorData } from "../../core/request/gateway-error.ts";
@@ -93,7 +94,7 @@ export class PeerCalls {
     // After the response has begun, its stream reports the error.
     sent.on("error", () => undefined);
     const [response] = (await once(sent.end(JSON.stringify({ request })), "response")) as [IncomingMessage];
-    if (response.statusCode === 200) return (await json(response)) as Outcome;
+    if (response.statusCode === 200) return parseExact(await text(response)) as Outcome;
     response.resume();
     throw new Error(response.statusCode === 401 ? "It has another PEER_KEY." : `It answered with status ${response.statusCode}.`);
   }
@@ -106,7 +107,7 @@ export class PeerCalls {
     try {
       const answer = this.#answers.get(decodeURIComponent(request.url?.slice(CALLS.length) ?? ""));
       if (answer === undefined || request.headers[TO_HEADER] !== id) return void response.writeHead(503, { connection: "close" }).end();
-      const [sent] = await Promise.all([json(request), sync()]);
+      const [sent] = await Promise.all([text(request).then(parseExact), sync()]);
       body = JSON.stringify({ result: await answer((sent as { request: never }).request, closed.signal) });
     } catch (error) {
       if (closed.signal.aborted) return;
