@@ -5,6 +5,7 @@ import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { GATEWAY_LEAF } from "./cgroup-subtree.ts";
 import { freeMemory } from "./container-memory.ts";
 import { exceededShare } from "./exceeded-limit.ts";
+import { limitWatcher } from "./limit-watcher.ts";
 import { UsageCheck } from "./usage-check.ts";
 import type { WatchedSandbox } from "./watched-sandbox.ts";
 
@@ -71,6 +72,30 @@ test.each([
   const { stops, peak } = await grow(speeds, targets);
   expect(stops).toEqual(expected);
   expect(peak).toBeLessThanOrEqual(7168);
+});
+
+test("the watcher of a resting sandbox hurries while others use up the container", async () => {
+  vi.useFakeTimers({ toFake: ["performance"] });
+  const hurry = vi.spyOn(limitWatcher, "hurry");
+  let [running, free] = [Promise.resolve(), 3000 * MIB];
+  const sandbox = {
+    limits: { memory: 4096 * MIB, processes: 100 },
+    tree: async () => [],
+    run: (check: Promise<void>) => {
+      running = check;
+    },
+  };
+  const meter = { measure: async () => ({ total: 3000 * MIB, files: 0, byProcess: new Map() }) };
+  const check = new UsageCheck(sandbox as unknown as WatchedSandbox, meter, () => free);
+  const hurries: number[] = [];
+  for (const [round, taken] of [0, 0, 2000].entries()) {
+    hurry.mockClear();
+    free -= taken * MIB;
+    expect(check.poll({ started: 0, allocated: (round + 1) * 2000 * MIB })).toBe(true);
+    await running;
+    hurries.push(hurry.mock.calls.length);
+  }
+  expect(hurries).toEqual([1, 0, 1]);
 });
 
 test("the event for an exceeded share does not blame the limit of the session", () => {

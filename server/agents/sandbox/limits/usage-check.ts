@@ -27,7 +27,7 @@ export class UsageCheck implements LimitCheck {
   readonly #task = new PacedTask(BUDGET);
   /** Values of the machine's counters up to which the sandbox is within its limits. */
   #safe = { started: 0, allocated: 0 };
-  #last = { threads: 0, bytes: 0 };
+  #last = { threads: 0, bytes: 0, free: 0 };
   #isStopping = false;
 
   /** @param freeMemory returns the bytes that are left in the container that the sandbox shares with others */
@@ -49,10 +49,12 @@ export class UsageCheck implements LimitCheck {
     const usage = await this.#task.run(() => this.#measure());
     const { threads, memory, maxBytes } = usage;
     const bytes = memory?.total ?? 0;
-    if (threads > this.#last.threads || bytes - this.#last.bytes > limits.memory * ACTIVE_GROWTH) limitWatcher.hurry();
-    this.#last = { threads, bytes };
     // Read again: another sandbox may have released its memory during the measurement.
     const free = this.#freeMemory();
+    // The share of a resting sandbox shrinks while others grow, and another process may watch those.
+    const hasGrown = [bytes - this.#last.bytes, this.#last.free - free].some((growth) => growth > limits.memory * ACTIVE_GROWTH);
+    if (threads > this.#last.threads || hasGrown) limitWatcher.hurry();
+    this.#last = { threads, bytes, free };
     const room = Math.min(limits.memory - bytes, roomInShare(free, bytes));
     this.#safe = { started: counters.started + limits.processes - threads, allocated: counters.allocated + room };
     if (memory !== null && (bytes <= maxBytes || room >= 0)) return;
