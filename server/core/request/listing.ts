@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Logger } from "../observability/logger.ts";
 import type { Storage } from "../storage/storage.ts";
-import { decodeCursor, encodeCursor } from "./paging.ts";
+import { CURSOR_SEPARATOR, decodeCursor, encodeCursor } from "./paging.ts";
 
 /** The services that a `Listing` needs. */
 export interface ListingContext {
@@ -41,7 +41,7 @@ export class Listing {
 
   /** @throws GatewayError INVALID_MESSAGE for an invalid cursor */
   constructor(context: ListingContext, tenantId: string, cursor: string | undefined) {
-    const [position, trail] = cursor?.split(".") ?? [];
+    const [position, trail] = cursor?.split(CURSOR_SEPARATOR) ?? [];
     [this.start, this.#previous] = trail === undefined ? [0, ""] : decodeCursor<[number, string]>(trail, ["number", "string"]);
     this.position = position;
     this.#context = context;
@@ -70,6 +70,7 @@ export class Listing {
         ])
         .catch((error: unknown) => logger.warn({ tenantId: this.#registry.tenantId, error }, "storing a page of a list failed"));
     }
-    return `${encodeCursor(position)}.${encodeCursor([this.position === undefined ? Math.max(0, start) : this.start, name])}`;
+    const trail = [this.position === undefined ? Math.max(0, start) : this.start, name];
+    return encodeCursor(position) + CURSOR_SEPARATOR + encodeCursor(trail);
   }
 }

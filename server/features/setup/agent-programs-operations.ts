@@ -5,7 +5,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { platformEvent } from "../../core/platform/platform-entry.ts";
 import type { Call } from "../../core/request/call.ts";
 import { askWorker, requireWorker } from "../../core/request/on-worker.ts";
-import { pageByKey } from "../../core/request/paging.ts";
+import { CURSOR_SEPARATOR, pageByKey } from "../../core/request/paging.ts";
 import { found } from "../../core/request/resource.ts";
 import type { ManagedPrograms } from "./managed-programs.ts";
 
@@ -30,10 +30,11 @@ export class AgentProgramsOperations implements rest.AgentProgramsOperations<Cal
   async list({ limit, cursor }: rest.AgentProgramsListInput) {
     const programs = (await this.#listOfWorker()) ?? (await this.#options.programs.list());
     // Installed programs come first. The cursor names those of the first page's time, so that an installation moves none.
-    const [position, first = programs.flatMap(({ id, installed }) => (installed ? [id] : [])).join("~")] = cursor?.split(".") ?? [];
+    const installedNow = programs.flatMap(({ id, installed }) => (installed ? [id] : [])).join("~");
+    const [position, first = installedNow] = cursor?.split(CURSOR_SEPARATOR) ?? [];
     const keyOf = ({ id }: AgentProgram) => `${first.split("~").includes(id) ? 0 : 1}${id}`;
     const { items, nextCursor } = pageByKey({ limit, cursor: position }, programs, keyOf);
-    return { status: 200, body: { items, nextCursor: nextCursor && `${nextCursor}.${first}` } } as const;
+    return { status: 200, body: { items, nextCursor: nextCursor && nextCursor + CURSOR_SEPARATOR + first } } as const;
   }
 
   async readNewest({ programId }: rest.AgentProgramsReadNewestInput) {
