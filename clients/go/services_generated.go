@@ -2826,11 +2826,12 @@ func (s *GatewaysService) Read(ctx context.Context, gatewayID string, options ..
 
 // Drain shuts a gateway down after its running turns have ended. Its `/ready` fails at once, and it starts no further turn. Its clients receive
 // `server_shutdown` and resume at other gateways; without others they stay connected until the end. Turns that still run after
-// `DRAIN_TIME` end as in a shutdown. A drain cannot be cancelled. Fails with `CONFLICT` if the gateway does not answer.
+// `DRAIN_TIME` end as in a shutdown. A gateway keeps running while it has `unstoredSessions`. A drain cannot be cancelled. Fails with
+// `CONFLICT` if the gateway does not answer.
 //
 // `POST /api/v1/gateways/{gatewayId}/drain`.
-func (s *GatewaysService) Drain(ctx context.Context, gatewayID string, options ...CallOption) (*GatewayStatus, error) {
-	return fetch[*GatewayStatus](ctx, s.client, &call{route: "POST /api/v1/gateways/{gatewayId}/drain", path: []any{gatewayID}, statuses: []int{202}, mode: modeKeyed, options: options})
+func (s *GatewaysService) Drain(ctx context.Context, gatewayID string, params GatewaysDrainParams, options ...CallOption) (*GatewayStatus, error) {
+	return fetch[*GatewayStatus](ctx, s.client, &call{route: "POST /api/v1/gateways/{gatewayId}/drain", path: []any{gatewayID}, params: params, statuses: []int{202}, mode: modeKeyed, options: options})
 }
 
 // ListClaims lists what the gateways own.

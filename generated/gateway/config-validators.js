@@ -9752,8 +9752,8 @@ vErrors.push(err11);
 }
 errors++;
 }
-if("mcp_server.failed" !== data4){
-const err12 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/6/const",keyword:"const",params:{allowedValue: "mcp_server.failed"},message:"must be equal to constant"};
+if("files_unstored" !== data4){
+const err12 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/6/const",keyword:"const",params:{allowedValue: "files_unstored"},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err12];
 }
@@ -9776,8 +9776,8 @@ vErrors.push(err13);
 }
 errors++;
 }
-if("sandbox.limit_exceeded" !== data4){
-const err14 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/7/const",keyword:"const",params:{allowedValue: "sandbox.limit_exceeded"},message:"must be equal to constant"};
+if("mcp_server.failed" !== data4){
+const err14 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/7/const",keyword:"const",params:{allowedValue: "mcp_server.failed"},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err14];
 }
@@ -9800,8 +9800,8 @@ vErrors.push(err15);
 }
 errors++;
 }
-if("project.unavailable" !== data4){
-const err16 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/8/const",keyword:"const",params:{allowedValue: "project.unavailable"},message:"must be equal to constant"};
+if("sandbox.limit_exceeded" !== data4){
+const err16 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/8/const",keyword:"const",params:{allowedValue: "sandbox.limit_exceeded"},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err16];
 }
@@ -9812,6 +9812,31 @@ errors++;
 }
 var _valid0 = _errs32 === errors;
 valid6 = valid6 || _valid0;
+if(!valid6){
+const _errs34 = errors;
+if(typeof data4 !== "string"){
+const err17 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/9/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err17];
+}
+else {
+vErrors.push(err17);
+}
+errors++;
+}
+if("project.unavailable" !== data4){
+const err18 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/9/const",keyword:"const",params:{allowedValue: "project.unavailable"},message:"must be equal to constant"};
+if(vErrors === null){
+vErrors = [err18];
+}
+else {
+vErrors.push(err18);
+}
+errors++;
+}
+var _valid0 = _errs34 === errors;
+valid6 = valid6 || _valid0;
+}
 }
 }
 }
@@ -9821,12 +9846,12 @@ valid6 = valid6 || _valid0;
 }
 }
 if(!valid6){
-const err17 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+const err19 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
-vErrors = [err17];
+vErrors = [err19];
 }
 else {
-vErrors.push(err17);
+vErrors.push(err19);
 }
 errors++;
 validate_whole_AcpUpdateMeta.errors = vErrors;
@@ -9850,12 +9875,12 @@ var valid0 = true;
 }
 if(valid0){
 if(data.parentToolCallId !== undefined){
-const _errs34 = errors;
+const _errs36 = errors;
 if(typeof data.parentToolCallId !== "string"){
 validate_whole_AcpUpdateMeta.errors = [{instancePath:instancePath+"/parentToolCallId",schemaPath:"#/properties/parentToolCallId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid0 = _errs34 === errors;
+var valid0 = _errs36 === errors;
 }
 else {
 var valid0 = true;

@@ -39,6 +39,8 @@ import type {
   FileSaved,
   FilesLost,
   FilesSkipped,
+  FilesStored,
+  FilesUnstored,
   FlagsChanged,
   GetEvents,
   GetFileAtIteration,
@@ -238,6 +240,8 @@ export type AnyServerEvent =
   | CheckpointCreated
   | CheckpointFailed
   | FilesLost
+  | FilesUnstored
+  | FilesStored
   | ChangesDiscarded
   | ChangesRestored
   | CommitCreated
@@ -321,6 +325,8 @@ export const DURABLE_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   "checkpoint.created",
   "checkpoint.failed",
   "files_lost",
+  "files_unstored",
+  "files_stored",
   "changes.discarded",
   "changes.restored",
   "commit.created",

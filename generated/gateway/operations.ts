@@ -3135,6 +3135,8 @@ export type GatewaysReadResult = { status: 200; body: GatewayStatus };
 
 export interface GatewaysDrainInput {
   gatewayId: GatewayId;
+  /** Lets the gateway exit although it has `unstoredSessions`. Also applies to a drain that has begun. */
+  acceptLoss?: boolean;
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
@@ -5103,7 +5105,8 @@ export interface GatewaysOperations<Call> {
   /**
    * Shuts a gateway down after its running turns have ended. Its `/ready` fails at once, and it starts no further turn. Its clients receive
    * `server_shutdown` and resume at other gateways; without others they stay connected until the end. Turns that still run after
-   * `DRAIN_TIME` end as in a shutdown. A drain cannot be cancelled. Fails with `CONFLICT` if the gateway does not answer.
+   * `DRAIN_TIME` end as in a shutdown. A gateway keeps running while it has `unstoredSessions`. A drain cannot be cancelled. Fails with
+   * `CONFLICT` if the gateway does not answer.
    */
   readonly drain: (input: GatewaysDrainInput, call: Call) => Promise<GatewaysDrainResult>;
 

@@ -380,6 +380,7 @@ export declare const FlagsWrite_header: Validator;
 export declare const GatewaysList_query: Validator;
 export declare const GatewaysRead_path: Validator;
 export declare const GatewaysDrain_path: Validator;
+export declare const GatewaysDrain_query: Validator;
 export declare const GatewaysDrain_header: Validator;
 export declare const GatewaysListClaims_query: Validator;
 export declare const GatewaysListTakeovers_query: Validator;

@@ -379,6 +379,7 @@ export const FlagsWrite_header = validate_157a5d516afe;
 export const GatewaysList_query = validate_5e24f24b2cd1;
 export const GatewaysRead_path = validate_5cd349166079;
 export const GatewaysDrain_path = validate_5cd349166079;
+export const GatewaysDrain_query = validate_18119fe4c027;
 export const GatewaysDrain_header = validate_8308e4d4dcc9;
 export const GatewaysListClaims_query = validate_2bd728f5fa9f;
 export const GatewaysListTakeovers_query = validate_5e24f24b2cd1;
@@ -1713,6 +1714,45 @@ return false;
 }
 }
 validate_1772a206196c.errors = vErrors;
+return errors === 0;
+}
+
+function validate_18119fe4c027(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.acceptLoss !== undefined){
+let data0 = data.acceptLoss;
+if(typeof data0 !== "boolean"){
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(data0 === "false" || data0 === 0 || data0 === null){
+coerced0 = false;
+}
+else if(data0 === "true" || data0 === 1){
+coerced0 = true;
+}
+else {
+validate_18119fe4c027.errors = [{instancePath:instancePath+"/acceptLoss",schemaPath:"#/properties/acceptLoss/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["acceptLoss"] = coerced0;
+}
+}
+}
+}
+}
+else {
+validate_18119fe4c027.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_18119fe4c027.errors = vErrors;
 return errors === 0;
 }
 

@@ -140,6 +140,8 @@ import type {
   FileVersion,
   FilesLost,
   FilesSkipped,
+  FilesStored,
+  FilesUnstored,
   Finding,
   FindingRun,
   FindingTest,
@@ -720,6 +722,7 @@ export function serializeSession(value: Session): string {
   if (value.changes !== undefined) json += ",\"changes\":" + serializeChangeTotals(value.changes);
   if (value.pullRequest !== undefined) json += ",\"pullRequest\":" + serializeSessionPullRequest(value.pullRequest);
   if (value.isPersonal !== undefined) json += ",\"isPersonal\":" + value.isPersonal;
+  if (value.hasUnstoredFiles !== undefined) json += ",\"hasUnstoredFiles\":" + value.hasUnstoredFiles;
   return json + "}";
 }
 
@@ -1543,6 +1546,8 @@ export function serializeGatewayStatus(value: GatewayStatus): string {
   if (value.role !== undefined) json += ",\"role\":" + (JSON.stringify(value.role) ?? "null");
   if (value.labels !== undefined) json += ",\"labels\":" + (JSON.stringify(value.labels) ?? "null");
   if (value.load !== undefined) json += ",\"load\":" + serializeGatewayLoad(value.load);
+  if (value.unstoredSessions !== undefined) json += ",\"unstoredSessions\":" + (JSON.stringify(value.unstoredSessions) ?? "null");
+  if (value.isDrainBlocked !== undefined) json += ",\"isDrainBlocked\":" + value.isDrainBlocked;
   return json + "}";
 }
 
@@ -2438,7 +2443,9 @@ export function serializeGatewayClaim(value: GatewayClaim): string {
 }
 
 export function serializeTakeover(value: Takeover): string {
-  return "{\"gateway\":" + serializeGatewayReference(value.gateway) + ",\"cause\":\"" + value.cause + "\",\"lastBeatAt\":\"" + value.lastBeatAt + "\",\"endedAt\":\"" + value.endedAt + "\",\"receivers\":" + `[${value.receivers.map(serializeTakeoverReceiver).join(",")}]` + "}";
+  let json = "{\"gateway\":" + serializeGatewayReference(value.gateway) + ",\"cause\":\"" + value.cause + "\",\"lastBeatAt\":\"" + value.lastBeatAt + "\",\"endedAt\":\"" + value.endedAt + "\",\"receivers\":" + `[${value.receivers.map(serializeTakeoverReceiver).join(",")}]`;
+  if (value.unstoredSessions !== undefined) json += ",\"unstoredSessions\":" + (JSON.stringify(value.unstoredSessions) ?? "null");
+  return json + "}";
 }
 
 export function serializeTakeoverMove(value: TakeoverMove): string {
@@ -3106,6 +3113,14 @@ function logFilesLost(value: LogBody<FilesLost>, head: string): string {
   return json + "}";
 }
 
+function logFilesUnstored(_value: LogBody<FilesUnstored>, head: string): string {
+  return "{\"type\":\"files_unstored\"" + head + "}";
+}
+
+function logFilesStored(_value: LogBody<FilesStored>, head: string): string {
+  return "{\"type\":\"files_stored\"" + head + "}";
+}
+
 function logChangesDiscarded(value: LogBody<ChangesDiscarded>, head: string): string {
   let json = "{\"type\":\"changes.discarded\"" + head + ",\"discardId\":\"" + value.discardId + "\",\"path\":" + JSON.stringify(value.path) + ",\"before\":" + JSON.stringify(value.before) + ",\"after\":" + JSON.stringify(value.after) + ",\"userId\":" + JSON.stringify(value.userId);
   if (value.oldPath !== undefined) json += ",\"oldPath\":" + JSON.stringify(value.oldPath);
@@ -3297,6 +3312,10 @@ export function serializeDurable(event: DurableEventBody, head: string): string 
       return logCheckpointFailed(event, head);
     case "files_lost":
       return logFilesLost(event, head);
+    case "files_unstored":
+      return logFilesUnstored(event, head);
+    case "files_stored":
+      return logFilesStored(event, head);
     case "changes.discarded":
       return logChangesDiscarded(event, head);
     case "changes.restored":

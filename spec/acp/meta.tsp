@@ -115,6 +115,7 @@ union AcpNotice {
   agentNotice: "agent.notice",
   contextRestored: "context.restored",
   filesSkipped: "files_skipped",
+  filesUnstored: "files_unstored",
   mcpServerFailed: "mcp_server.failed",
   sandboxLimitExceeded: "sandbox.limit_exceeded",
   projectUnavailable: "project.unavailable",

@@ -331,6 +331,7 @@ model CheckpointFailed {
 /**
  * The session has lost its worker, which may have had changes that were not stored yet, or its database. It continues with what was stored.
  * File versions and checkpoints of the events between `afterSeq` and this one may be missing. No event is lost, unless there is `lostEvents`.
+ * A session also reports this if it was restored from a backup that lacks such changes.
  */
 @event
 @durable
@@ -349,6 +350,26 @@ model FilesLost {
    * log then has a new `epoch`, and the files may be missing, older or newer than the log.
    */
   lostEvents?: Count;
+}
+
+/**
+ * Changes to the session's files are only on the disk of its worker, because the bucket has failed or has not answered in time. Work
+ * continues, and the worker keeps trying. The event precedes the end of each turn, and the reply to each change, whose files are not stored.
+ * The warning lasts until `files_stored` or `files_lost`.
+ */
+@event
+@durable
+@chapter("Git")
+model FilesUnstored {
+  ...SessionEvent<"files_unstored">;
+}
+
+/** The bucket has the changes that `files_unstored` has warned of. */
+@event
+@durable
+@chapter("Git")
+model FilesStored {
+  ...SessionEvent<"files_stored">;
 }
 
 /** ID of a discard, assigned by the gateway. */

@@ -222,8 +222,8 @@ model Session {
 
   /**
    * Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
-   * `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
-   * restarts or somebody reads their changes. Archiving by a retention policy does not count either.
+   * `deactivating` or `inactive`, `sandbox.removed`, `checkpoint.created`, `files_unstored` and `files_stored` do not count, so sessions
+   * keep their order when the gateway restarts or somebody reads their changes. Archiving by a retention policy does not count either.
    */
   updatedAt: Instant;
 
@@ -279,4 +279,7 @@ model Session {
    * `FORBIDDEN` for other members, API keys and automations. They can still read, stop, fork, archive and delete it.
    */
   isPersonal?: boolean;
+
+  /** True while changes to its files are only on one disk; absent otherwise. See `files_unstored`. Lists of sessions may omit it. */
+  hasUnstoredFiles?: boolean;
 }

@@ -671,6 +671,8 @@ union DurableEvent {
   CheckpointCreated,
   CheckpointFailed,
   FilesLost,
+  FilesUnstored,
+  FilesStored,
   ChangesDiscarded,
   ChangesRestored,
   CommitCreated,

@@ -101,6 +101,12 @@ model GatewayStatus {
 
   /** Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2.0. */
   load?: GatewayLoad;
+
+  /** Sessions with changes that are only on its disk, because the bucket fails; the first 1,000 by ID. Absent if there are none. */
+  unstoredSessions?: SessionId[];
+
+  /** True if `DRAIN_TIME` is over, and it keeps running because of `unstoredSessions`; absent otherwise. */
+  isDrainBlocked?: boolean;
 }
 
 /** A page of running gateways, ordered by name. */
@@ -161,6 +167,9 @@ model Takeover {
 
   /** Gateways that have taken over its claims, ordered by name. Empty if it owned nothing that had to continue. */
   receivers: TakeoverReceiver[];
+
+  /** Sessions with changes that are still only on its disk; the first 1,000 by ID. Absent if there are none. */
+  unstoredSessions?: SessionId[];
 }
 
 /** A page of takeovers, newest first. */
@@ -199,14 +208,22 @@ interface Gateways {
   /**
    * Shuts a gateway down after its running turns have ended. Its `/ready` fails at once, and it starts no further turn. Its clients receive
    * `server_shutdown` and resume at other gateways; without others they stay connected until the end. Turns that still run after
-   * `DRAIN_TIME` end as in a shutdown. A drain cannot be cancelled. Fails with `CONFLICT` if the gateway does not answer.
+   * `DRAIN_TIME` end as in a shutdown. A gateway keeps running while it has `unstoredSessions`. A drain cannot be cancelled. Fails with
+   * `CONFLICT` if the gateway does not answer.
    */
   @summary("Drains a gateway")
   @post
   @route("/api/v1/gateways/{gatewayId}/drain")
   @forOperators
   @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
-  drain(@path gatewayId: GatewayId, ...IdempotentRequest): {
+  drain(
+    @path gatewayId: GatewayId,
+
+    /** Lets the gateway exit although it has `unstoredSessions`. Also applies to a drain that has begun. */
+    @query acceptLoss?: boolean,
+
+    ...IdempotentRequest,
+  ): {
     @statusCode _: 202;
     @body body: GatewayStatus;
   } | Problem;

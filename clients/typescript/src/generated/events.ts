@@ -31,6 +31,8 @@ import type {
   FileSaved,
   FilesLost,
   FilesSkipped,
+  FilesStored,
+  FilesUnstored,
   FlagsChanged,
   Heartbeat,
   History,
@@ -159,6 +161,8 @@ export interface EventMap {
   "checkpoint.created": CheckpointCreated;
   "checkpoint.failed": CheckpointFailed;
   files_lost: FilesLost;
+  files_unstored: FilesUnstored;
+  files_stored: FilesStored;
   "changes.discarded": ChangesDiscarded;
   "changes.restored": ChangesRestored;
   "commit.created": CommitCreated;
@@ -247,6 +251,8 @@ export type DurableEventMap = Pick<
   | "checkpoint.created"
   | "checkpoint.failed"
   | "files_lost"
+  | "files_unstored"
+  | "files_stored"
   | "changes.discarded"
   | "changes.restored"
   | "commit.created"

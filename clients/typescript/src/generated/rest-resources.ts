@@ -2525,6 +2525,8 @@ export interface GatewaysReadParams {
 
 export interface GatewaysDrainParams {
   readonly gatewayId: GatewayId;
+  /** Lets the gateway exit although it has `unstoredSessions`. Also applies to a drain that has begun. */
+  readonly acceptLoss?: boolean;
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
@@ -6249,12 +6251,13 @@ export class GatewaysRest {
   /**
    * Shuts a gateway down after its running turns have ended. Its `/ready` fails at once, and it starts no further turn. Its clients receive
    * `server_shutdown` and resume at other gateways; without others they stay connected until the end. Turns that still run after
-   * `DRAIN_TIME` end as in a shutdown. A drain cannot be cancelled. Fails with `CONFLICT` if the gateway does not answer.
+   * `DRAIN_TIME` end as in a shutdown. A gateway keeps running while it has `unstoredSessions`. A drain cannot be cancelled. Fails with
+   * `CONFLICT` if the gateway does not answer.
    *
    * `POST /api/v1/gateways/{gatewayId}/drain`.
    */
   drain(input: GatewaysDrainParams, options?: RequestOptions): Promise<Answer<GatewayStatus>> {
-    return this.#rest.request<GatewayStatus>({"method":"POST","path":"/api/v1/gateways/{gatewayId}/drain","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
+    return this.#rest.request<GatewayStatus>({"method":"POST","path":"/api/v1/gateways/{gatewayId}/drain","body":"json","query":["acceptLoss"],"headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
   }
 
   /**

@@ -47,7 +47,19 @@ public final class GatewaysService {
   /**
    * Shuts a gateway down after its running turns have ended. Its {@code /ready} fails at once, and it starts no further turn. Its clients receive
    * {@code server_shutdown} and resume at other gateways; without others they stay connected until the end. Turns that still run after
-   * {@code DRAIN_TIME} end as in a shutdown. A drain cannot be cancelled. Fails with {@code CONFLICT} if the gateway does not answer.
+   * {@code DRAIN_TIME} end as in a shutdown. A gateway keeps running while it has {@code unstoredSessions}. A drain cannot be cancelled. Fails with
+   * {@code CONFLICT} if the gateway does not answer.
+   * <p><code>POST /api/v1/gateways/{gatewayId}/drain</code>.
+   */
+  public GatewayStatus drain(String gatewayId, GatewaysDrainParams params, CallOption... options) {
+    return caller.fetch(GatewayStatus.class, new Call("POST", "/api/v1/gateways/{gatewayId}/drain", Call.Mode.KEYED, options, 202).path("gatewayId", gatewayId).query("acceptLoss", params.acceptLoss()));
+  }
+
+  /**
+   * Shuts a gateway down after its running turns have ended. Its {@code /ready} fails at once, and it starts no further turn. Its clients receive
+   * {@code server_shutdown} and resume at other gateways; without others they stay connected until the end. Turns that still run after
+   * {@code DRAIN_TIME} end as in a shutdown. A gateway keeps running while it has {@code unstoredSessions}. A drain cannot be cancelled. Fails with
+   * {@code CONFLICT} if the gateway does not answer.
    * <p><code>POST /api/v1/gateways/{gatewayId}/drain</code>.
    */
   public GatewayStatus drain(String gatewayId, CallOption... options) {

@@ -11849,16 +11849,19 @@ class SyncGatewaysOperations:
         self,
         *,
         gateway_id: GatewayId,
+        accept_loss: Optional[bool] = None,
         idempotency_key: Optional[str] = None,
     ) -> GatewayStatus:
         """Shuts a gateway down after its running turns have ended. Its `/ready` fails at once, and it starts no further turn. Its clients receive
         `server_shutdown` and resume at other gateways; without others they stay connected until the end. Turns that still run after
-        `DRAIN_TIME` end as in a shutdown. A drain cannot be cancelled. Fails with `CONFLICT` if the gateway does not answer.
+        `DRAIN_TIME` end as in a shutdown. A gateway keeps running while it has `unstoredSessions`. A drain cannot be cancelled. Fails with
+        `CONFLICT` if the gateway does not answer.
 
         `POST /api/v1/gateways/{gatewayId}/drain`.
 
         Arguments:
 
+        - accept_loss: Lets the gateway exit although it has `unstoredSessions`. Also applies to a drain that has begun.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
           different request, or if the first request is still being processed.
@@ -11869,6 +11872,12 @@ class SyncGatewaysOperations:
             path_parameters={
                 "gatewayId": gateway_id,
             },
+            query=gathered(
+                {},
+                {
+                    "acceptLoss": accept_loss,
+                },
+            ),
             headers=gathered(
                 {},
                 {

@@ -51,6 +51,8 @@ import diminuendo.Variant;
 @Variant(type = CheckpointCreated.class, field = "type", value = "checkpoint.created")
 @Variant(type = CheckpointFailed.class, field = "type", value = "checkpoint.failed")
 @Variant(type = FilesLost.class, field = "type", value = "files_lost")
+@Variant(type = FilesUnstored.class, field = "type", value = "files_unstored")
+@Variant(type = FilesStored.class, field = "type", value = "files_stored")
 @Variant(type = ChangesDiscarded.class, field = "type", value = "changes.discarded")
 @Variant(type = ChangesRestored.class, field = "type", value = "changes.restored")
 @Variant(type = CommitCreated.class, field = "type", value = "commit.created")
@@ -62,7 +64,7 @@ import diminuendo.Variant;
 @Variant(type = ProcessStarted.class, field = "type", value = "process.started")
 @Variant(type = ProcessOutput.class, field = "type", value = "process.output")
 @Variant(type = ProcessExited.class, field = "type", value = "process.exited")
-public sealed interface DurableEvent permits SessionState, TurnStarted, TextDelta, TurnComplete, TurnStopped, TurnError, Steered, ThinkingStart, ThinkingProgress, ThinkingComplete, ToolCallStart, ToolCallDelta, ToolCall, ToolCallUpdate, ToolResult, ToolError, QuestionRequested, PermissionRequested, QuestionAnswered, ApprovalResolved, TerminalStream, TerminalComplete, SandboxProvisioning, SandboxInit, SandboxRemoved, SandboxLimitExceeded, PlanUpdated, CommandsUpdated, SettingsUpdated, UsageUpdated, FileChanged, AgentStarting, AgentRetrying, QueueUpdated, FilesSkipped, SubagentText, AgentNotice, ContextRestored, McpServerFailed, FileRestored, FileSaved, SessionRewound, ConversationStarted, CheckpointCreated, CheckpointFailed, FilesLost, ChangesDiscarded, ChangesRestored, CommitCreated, CommitDelivered, BranchUpdated, PullRequestUpdated, ComparisonUpdated, ReviewUpdated, ProcessStarted, ProcessOutput, ProcessExited, Unknown {
+public sealed interface DurableEvent permits SessionState, TurnStarted, TextDelta, TurnComplete, TurnStopped, TurnError, Steered, ThinkingStart, ThinkingProgress, ThinkingComplete, ToolCallStart, ToolCallDelta, ToolCall, ToolCallUpdate, ToolResult, ToolError, QuestionRequested, PermissionRequested, QuestionAnswered, ApprovalResolved, TerminalStream, TerminalComplete, SandboxProvisioning, SandboxInit, SandboxRemoved, SandboxLimitExceeded, PlanUpdated, CommandsUpdated, SettingsUpdated, UsageUpdated, FileChanged, AgentStarting, AgentRetrying, QueueUpdated, FilesSkipped, SubagentText, AgentNotice, ContextRestored, McpServerFailed, FileRestored, FileSaved, SessionRewound, ConversationStarted, CheckpointCreated, CheckpointFailed, FilesLost, FilesUnstored, FilesStored, ChangesDiscarded, ChangesRestored, CommitCreated, CommitDelivered, BranchUpdated, PullRequestUpdated, ComparisonUpdated, ReviewUpdated, ProcessStarted, ProcessOutput, ProcessExited, Unknown {
   /** Name of the variant in JSON. */
   String type();
 

@@ -20,6 +20,8 @@ import java.util.List;
  * @param role Absent for a gateway without {@code DATABASE_URL}. See {@link GatewayRole}. Optional.
  * @param labels Its {@code WORKER_LABELS}. Absent for a gateway without {@code DATABASE_URL}. Optional.
  * @param load Absent for a gateway without {@code DATABASE_URL}, for one that is starting, and for version 0.2.0. Optional.
+ * @param unstoredSessions Sessions with changes that are only on its disk, because the bucket fails; the first 1,000 by ID. Absent if there are none. Optional.
+ * @param isDrainBlocked True if {@code DRAIN_TIME} is over, and it keeps running because of {@code unstoredSessions}; absent otherwise. Optional.
  */
 public record GatewayStatus(
     String id,
@@ -33,4 +35,6 @@ public record GatewayStatus(
     Long runningTurns,
     String role,
     List<String> labels,
-    GatewayLoad load) {}
+    GatewayLoad load,
+    List<String> unstoredSessions,
+    Boolean isDrainBlocked) {}

@@ -12,8 +12,8 @@ import java.util.List;
  * @param archived True if the session is archived. It then accepts no turns.
  * @param createdAt Creation time.
  * @param updatedAt Time of the last change to the session or of the last event in its log, whichever is later. A {@code session_state} with
- * {@code deactivating} or {@code inactive}, {@code sandbox.removed} and {@code checkpoint.created} do not count, so sessions keep their order when the gateway
- * restarts or somebody reads their changes. Archiving by a retention policy does not count either.
+ * {@code deactivating} or {@code inactive}, {@code sandbox.removed}, {@code checkpoint.created}, {@code files_unstored} and {@code files_stored} do not count, so sessions
+ * keep their order when the gateway restarts or somebody reads their changes. Archiving by a retention policy does not count either.
  * @param createdBy User who created the session.
  * @param members Users who are invited. Absent if there are none. Optional.
  * @param excludesCreator True for a private attempt that its creator cannot see, because they have lost access to the session {@code attemptOf}; absent otherwise. Optional.

@@ -20,8 +20,8 @@ import java.util.Map;
  * @param archived True if the session is archived. It then accepts no turns.
  * @param createdAt Creation time.
  * @param updatedAt Time of the last change to the session or of the last event in its log, whichever is later. A {@code session_state} with
- * {@code deactivating} or {@code inactive}, {@code sandbox.removed} and {@code checkpoint.created} do not count, so sessions keep their order when the gateway
- * restarts or somebody reads their changes. Archiving by a retention policy does not count either.
+ * {@code deactivating} or {@code inactive}, {@code sandbox.removed}, {@code checkpoint.created}, {@code files_unstored} and {@code files_stored} do not count, so sessions
+ * keep their order when the gateway restarts or somebody reads their changes. Archiving by a retention policy does not count either.
  * @param lastSeq {@code seq} of the newest event of the log; 0 if the log is empty.
  * @param createdBy User who created the session.
  * @param visibility Audience of the session. Absent if it is {@code tenant}. See {@link SessionVisibility}. Optional.
@@ -40,6 +40,7 @@ import java.util.Map;
  * @param pullRequest The newest pull request of the session, as the gateway has seen it last. Absent if it has none. Optional.
  * @param isPersonal True once the session has used a personal key or sign-in of its creator; absent before. Requests that direct its agent then fail with
  * {@code FORBIDDEN} for other members, API keys and automations. They can still read, stop, fork, archive and delete it. Optional.
+ * @param hasUnstoredFiles True while changes to its files are only on one disk; absent otherwise. See {@code files_unstored}. Lists of sessions may omit it. Optional.
  */
 public record Session(
     String id,
@@ -66,4 +67,5 @@ public record Session(
     SessionSource source,
     ChangeTotals changes,
     SessionPullRequest pullRequest,
-    Boolean isPersonal) {}
+    Boolean isPersonal,
+    Boolean hasUnstoredFiles) {}

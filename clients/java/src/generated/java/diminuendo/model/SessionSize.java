@@ -10,8 +10,8 @@ import java.time.Instant;
  * @param id Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
  * @param archived True if the session is archived. It then accepts no turns.
  * @param updatedAt Time of the last change to the session or of the last event in its log, whichever is later. A {@code session_state} with
- * {@code deactivating} or {@code inactive}, {@code sandbox.removed} and {@code checkpoint.created} do not count, so sessions keep their order when the gateway
- * restarts or somebody reads their changes. Archiving by a retention policy does not count either.
+ * {@code deactivating} or {@code inactive}, {@code sandbox.removed}, {@code checkpoint.created}, {@code files_unstored} and {@code files_stored} do not count, so sessions
+ * keep their order when the gateway restarts or somebody reads their changes. Archiving by a retention policy does not count either.
  * @param createdBy User who created the session.
  * @param name Null for a private session that the caller cannot see.
  * @param totalBytes Size of its workspace and its history.

@@ -12,10 +12,12 @@ import java.util.List;
  * @param lastBeatAt Time at which the gateway last reported that it was alive.
  * @param endedAt Time from which the gateway could no longer write.
  * @param receivers Gateways that have taken over its claims, ordered by name. Empty if it owned nothing that had to continue.
+ * @param unstoredSessions Sessions with changes that are still only on its disk; the first 1,000 by ID. Absent if there are none. Optional.
  */
 public record Takeover(
     GatewayReference gateway,
     String cause,
     Instant lastBeatAt,
     Instant endedAt,
-    List<TakeoverReceiver> receivers) {}
+    List<TakeoverReceiver> receivers,
+    List<String> unstoredSessions) {}
