@@ -43,7 +43,7 @@ export interface App {
   /** Text for whoever started the gateway, null if there is none. It may contain a secret, so keep it out of the log. */
   notice: string | null;
   /** Lets running turns end before a shutdown. Call `close` when it is done. */
-  drain: Pick<Drain, "begin" | "done">;
+  drain: Pick<Drain, "begin" | "done" | "whenBlocked" | "hasBegun">;
   /**
    * Shuts down gracefully: notifies clients, ends turns, and flushes the event log.
    *

@@ -18,7 +18,8 @@ import { bundleAuthorities } from "./authority-bundle.ts";
 import { type Bootstrap, EXIT_CONFIG, EXIT_FAILURE, orExit } from "./bootstrap.ts";
 import { configuredAgents, configuredRooms } from "./configured-files.ts";
 import { joinCluster } from "./core.ts";
-import { recordProcess, recordRejectedRestart } from "./gateway-process.ts";
+import { type DrainReport, isLossAccepted, writeDrainReport } from "./drain-report.ts";
+import { readProcess, recordProcess, recordRejectedRestart } from "./gateway-process.ts";
 import { HANDS_OVER } from "./handover/channel.ts";
 import { prepareHolder } from "./handover/start-holder.ts";
 import { checkSandboxSettings, checkSandboxSupport, prepareCgroups } from "./sandbox-setup.ts";
@@ -84,7 +85,7 @@ export async function main({ config, listener }: Bootstrap, onBuilt?: () => Prom
     metrics,
     logger,
   }).catch(startupFailed);
-  endOnSignals(app, { config, listener }, logger);
+  endOnSignals(app, { config, listener }, logger, () => cluster?.storage.files.sessions.unstored() ?? []);
   const { address, port } = app.address;
   const host = address.includes(":") ? `[${address}]` : address;
   const url = `http://${host}:${port}`;
@@ -128,14 +129,27 @@ async function telemetryFor({ otlp, serviceName }: Config, version: string, metr
   return openOtlp({ config: otlp, serviceName, version, metrics });
 }
 
-function endOnSignals(app: App, { config, listener }: Bootstrap, logger: Logger): void {
+/** @param unstored returns the sessions with changes that are only on this disk */
+function endOnSignals(app: App, { config, listener }: Bootstrap, logger: Logger, unstored: () => string[]): void {
   let ending = false;
+  const report = (state: DrainReport["state"], sessionIds: string[] = []) => writeDrainReport(config.dataDir, { state, sessionIds });
+  const reportExit = () => {
+    const sessionIds = unstored();
+    if (sessionIds.length > 0) logger.error({ sessionIds }, "exiting with files that are only on this disk");
+    if (app.drain.hasBegun) report("exited", sessionIds);
+  };
+  // Before the logger flushes its output.
+  process.prependListener("exit", reportExit);
   const end = async (signal?: NodeJS.Signals, handsOver = false) => {
     // A second signal forces an immediate exit.
     if (ending) process.exit(EXIT_FAILURE);
     ending = true;
     const isRestart = signal === "SIGUSR2";
-    const exit = isRestart ? startAgain : () => process.exit(0);
+    const exit = () => {
+      if (!isRestart) process.exit(0);
+      reportExit();
+      startAgain();
+    };
     logger.info({ signal }, isRestart ? "restarting" : "shutting down");
     if (handsOver) {
       await prepareHolder(config)
@@ -160,7 +174,12 @@ function endOnSignals(app: App, { config, listener }: Bootstrap, logger: Logger)
       logger.warn({ error }, "recording the rejection failed"),
     );
   });
-  process.on("SIGQUIT", () => app.drain.begin());
+  process.on("SIGQUIT", async () => {
+    app.drain.begin(isLossAccepted(config.dataDir, await readProcess(config.dataDir).catch(() => null)));
+    report("draining");
+    const sessionIds = await app.drain.whenBlocked();
+    if (sessionIds.length > 0) report("blocked", sessionIds);
+  });
   void app.drain.done.then(() => (ending ? undefined : end()));
 }
 

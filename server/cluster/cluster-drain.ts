@@ -1,7 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { waitAtMost } from "../../packages/async/timeout.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
+import type { DrainedFiles } from "../features/gateways/drain.ts";
 import type { SessionDirectory } from "../sessions/directory/session-directory.ts";
 import type { SessionRuntime } from "../sessions/runtime/session-runtime.ts";
+import { listOverdue } from "./bucket/sessions/unstored-claims.ts";
 import type { Cluster } from "./cluster.ts";
 import { RUNNING_TURNS } from "./operators/cluster-register.ts";
 import type { SessionMover } from "./sessions/session-mover.ts";
@@ -26,9 +29,11 @@ export interface ClusterDrainOptions extends Pick<ModuleContext, "logger"> {
 const LOOK_MS = 100;
 /** Interval at which the last front asks the workers for their turns, and time limit of that, in ms. */
 const ASK_MS = 500;
+/** Time limit of PostgreSQL, in ms. */
+const DATABASE_MS = 2000;
 
 /** Moves the clients and sessions of this gateway to the others, each session when its turn has ended. */
-export class ClusterDrain {
+export class ClusterDrain implements DrainedFiles {
   readonly #options: ClusterDrainOptions;
 
   constructor(options: ClusterDrainOptions) {
@@ -48,8 +53,18 @@ export class ClusterDrain {
     await Promise.all([this.#moveSessions(connections), this.#closeClients(connections), services]);
     // Services may have created sessions.
     await this.#moveSessions(connections);
-    // The disk may end with this gateway.
-    while (cluster.storage.files.sessions.failing().length > 0) await delay(LOOK_MS);
+  }
+
+  store(): Promise<void> {
+    return this.#options.cluster.storage.files.sessions.storeAllOrWarn();
+  }
+
+  async failing(): Promise<string[]> {
+    const { config, database, membership, storage } = this.#options.cluster;
+    if (config.filesBucket === null) return [];
+    // A former gateway of this disk may have left sessions that this one has not loaded.
+    const recorded = await waitAtMost(listOverdue(database.query, membership.self.disk), DATABASE_MS).catch(() => undefined);
+    return [...new Set([...storage.files.sessions.failing(), ...(recorded ?? [])])];
   }
 
   /** The last gateway that serves clients keeps them while turns run: they could neither answer a question nor see the end elsewhere. */

@@ -6,7 +6,6 @@ import { waitAtMost } from "../../packages/async/timeout.ts";
 import type { ClusterConfig } from "../core/config/cluster.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import { removeTree } from "../core/storage/data-folder/remove-tree.ts";
-import type { ObjectStore } from "../core/storage/file-store/object-store.ts";
 import type { Claim, CounterIncrement, Gateways, Peer, WindowCount } from "../core/util/gateways.ts";
 import { type Queue, SerialQueue } from "../core/util/queues.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
@@ -39,8 +38,7 @@ export interface ClusterParts extends Pick<ModuleContext, "logger"> {
   readonly membership: Membership;
   readonly peerServer: PeerServer;
   readonly storage: SharedStorage;
-  /** Null with `FILES_DIR`. */
-  readonly bucket: Pick<ObjectStore, "close"> | null;
+  readonly closeBucket: () => void;
   readonly inheritance: InheritedState;
   /** Releases the lock of the data folder. */
   readonly unlock: () => void;
@@ -302,7 +300,7 @@ export class Cluster implements Gateways {
     this.peerServer.close();
     this.#calls.close();
     this.database.close();
-    this.#parts.bucket?.close();
+    this.#parts.closeBucket();
   }
 
   /** Removes old data of this gateway and of the cluster. @param now on the clock of `performance.now()` */

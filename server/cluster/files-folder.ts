@@ -3,7 +3,9 @@ import { existsSync } from "node:fs";
 import { mkdir, readFile, rename, writeFile } from "node:fs/promises";
 import { devNull } from "node:os";
 import { dirname, join } from "node:path";
+import { withTimeout } from "../../packages/async/timeout.ts";
 import { StorageError } from "../../packages/event-log/storage-error.ts";
+import type { Logger } from "../core/observability/logger.ts";
 import { Layout } from "../core/storage/data-folder/layout.ts";
 import { syncUpTo } from "../core/util/files.ts";
 import type { S3Store } from "../files/uploads/objects/s3-store.ts";
@@ -14,6 +16,10 @@ import type { Query } from "./database/database.ts";
 export const CLUSTER_FILE = "cluster-id";
 /** Folder of a bucket with an empty object whose name is the hash of that ID. No tenant can have this name. */
 const NO_TENANT = ".cluster";
+/** Lists the mark of a new cluster like an object before its upload. While it is listed, a bucket without a mark may get it. */
+const ANNOUNCE_MARK = "INSERT INTO unused_segments (hash, tenant_id, remove_at) VALUES ($1, $2, 'infinity') ON CONFLICT DO NOTHING";
+/** Time for which a gateway that starts waits for the bucket, in ms. */
+const START_MS = 3000;
 const SET_STORE = "UPDATE cluster SET has_bucket = $1";
 export const IN_BUCKET = "The files of this cluster are in a bucket. Remove FILES_DIR, and set OBJECTS_URL.";
 const IN_FOLDER = "The files of this cluster are in a shared folder. Set FILES_DIR, or run `diminuendo cluster move-files`.";
@@ -27,9 +33,15 @@ export async function isUsed(query: Query): Promise<boolean> {
  * Checks that a folder, or a bucket, is the one that the other gateways use. The first gateway marks it.
  *
  * @param folder with a bucket, the folder of the local copies; null for a command, which has none
+ * @param checkBucket replaces the check of the bucket's mark
  * @throws StorageError if it is not, for example because it is not mounted
  */
-export async function checkFileStore(query: Query, folder: string | null, bucket: S3Store | null = null): Promise<void> {
+export async function checkFileStore(
+  query: Query,
+  folder: string | null,
+  bucket: S3Store | null = null,
+  checkBucket: typeof checkBucketMark = checkBucketMark,
+): Promise<void> {
   if (folder !== null && existsSync(new Layout(folder).unfinishedRestore)) {
     throw failure("A restore of the cluster is not complete. Run `diminuendo restore` again, with --replace.");
   }
@@ -42,13 +54,13 @@ export async function checkFileStore(query: Query, folder: string | null, bucket
     if (wasUsed && bucket === null) throw failure("FILES_DIR is not the folder that the other gateways use. Check that it is mounted.");
     await markFolder(folder, id);
   }
-  if (bucket !== null) await checkBucketMark(bucket, id, !wasUsed);
+  if (bucket !== null) await checkBucket(query, bucket, id, !wasUsed);
   if (isOtherStore) await query(SET_STORE, [bucket !== null]);
 }
 
 /** Makes a bucket the store of a cluster that has had a folder. @throws StorageError if it belongs to another cluster */
 export async function switchToBucket(query: Query, bucket: S3Store): Promise<void> {
-  await checkBucketMark(bucket, (await readStore(query)).id, true);
+  await checkBucketMark(query, bucket, (await readStore(query)).id, true);
   await query(SET_STORE, [true]);
 }
 
@@ -58,15 +70,55 @@ export async function readStore(query: Query): Promise<{ id: string; hasBucket: 
   return { id: row?.id ?? "", hasBucket: row?.has_bucket ?? false };
 }
 
-async function checkBucketMark(bucket: S3Store, id: string, mayMark: boolean): Promise<void> {
+/** The bucket does not answer, or rejects the request. */
+class BucketUnavailableError extends StorageError {}
+
+async function checkBucketMark(query: Query, bucket: S3Store, id: string, isNew: boolean): Promise<void> {
   const [marks, own] = [bucket.in("id"), hash("sha256", id)];
-  const found = await Array.fromAsync(marks.list(NO_TENANT)).catch(() => {
-    throw failure("The bucket of OBJECTS_URL cannot be listed. `diminuendo doctor` shows why.");
-  });
+  const unavailable = (action: string) => () => {
+    throw new BucketUnavailableError("failed", `The bucket of OBJECTS_URL cannot be ${action}. \`diminuendo doctor\` shows why.`);
+  };
+  // Before the marks are read: a gateway that ends the announcement meanwhile has written its mark.
+  const mayMark = isNew || (await query("SELECT FROM unused_segments WHERE hash = $1", [own])).length > 0;
+  const found = await Array.fromAsync(marks.list(NO_TENANT)).catch(unavailable("listed"));
   if (found.some((mark) => mark.hash === own)) return;
   if (found.length > 0) throw foreign("OBJECTS_URL", `prefix. If that database is lost, delete the folder ${NO_TENANT} of the bucket`);
   if (!mayMark) throw failure("OBJECTS_URL is not the bucket that the other gateways use. Check its name and prefix.");
-  await marks.put(NO_TENANT, own, devNull);
+  await marks.put(NO_TENANT, own, devNull).catch(unavailable("written"));
+}
+
+/**
+ * Returns the check of the bucket's mark for a gateway, which has to start in an outage, too: its disk may have the only copy of files. If
+ * the bucket is unavailable, each use repeats the check until it has passed.
+ *
+ * @param probe a second client of the bucket, whose requests do not wait for the check
+ */
+export function checkMarkAtFirstUse(probe: S3Store, logger: Logger): typeof checkBucketMark {
+  let isSetUp = false;
+  return async (query, bucket, id, isNew) => {
+    if (isSetUp) return;
+    isSetUp = true;
+    const own = hash("sha256", id);
+    if (isNew) await query(ANNOUNCE_MARK, [own, NO_TENANT]);
+    const run = async () => {
+      await checkBucketMark(query, probe, id, false);
+      await query("DELETE FROM unused_segments WHERE hash = $1", [own]);
+    };
+    let checking: Promise<void> | undefined;
+    const check = () => {
+      checking ??= run().catch((error: unknown) => {
+        checking = undefined;
+        throw error;
+      });
+      return checking;
+    };
+    bucket.requireBeforeUse(check);
+    const late = () => new BucketUnavailableError("failed", "The bucket of OBJECTS_URL does not answer.");
+    await withTimeout(check(), START_MS, late).catch((error: unknown) => {
+      if (!(error instanceof BucketUnavailableError)) throw error;
+      logger.warn({ error }, "starting without the bucket");
+    });
+  };
 }
 
 /** @throws StorageError if the folder has the mark of another cluster */

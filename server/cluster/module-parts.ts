@@ -65,12 +65,15 @@ export function moduleParts(cluster: Cluster, logger: Logger, connections: () =>
     },
     gateway({ config, metrics, logger }, { directory, demandOf, agentLimit }, name) {
       const mover = new SessionMover({ cluster, directory, evict: (sessionId) => connections().evict(sessionId), logger });
-      cluster.placement.attach({ demandOf, agentLimit, mover });
       // No load balancer has to notice the drain of a worker.
       const delayMs = Math.max(config.role === "worker" ? 0 : config.drainDelay, ANSWER_MS);
       const moves = new ClusterDrain({ cluster, directory, mover, delayMs, logger });
-      const drain = new Drain(() => moves.finish(connections()), config.drainTime, logger);
-      const register = new ClusterRegister(cluster, { runningTurns: () => countRunningTurns(directory), drain: () => drain.begin() });
+      const drain = new Drain(() => moves.finish(connections()), config.drainTime, logger, moves);
+      cluster.placement.attach({ demandOf, agentLimit, mover, isDrainLate: () => drain.isLate });
+      const register = new ClusterRegister(cluster, {
+        runningTurns: () => countRunningTurns(directory),
+        drain: (acceptsLoss) => drain.begin(acceptsLoss),
+      });
       const health = new ClusterHealth(cluster, metrics);
       const dependencies = [
         { name: "database", required: true, check: () => health.checkDatabase() },

@@ -25,7 +25,7 @@ import { explainFailure, isMistake } from "./database/explain-failure.ts";
 import { migrate, pendingMigrations } from "./database/schema.ts";
 import { watchDisk } from "./disk/watch-disk.ts";
 import { Fence } from "./fence.ts";
-import { checkFileStore, isUsed } from "./files-folder.ts";
+import { checkFileStore, checkMarkAtFirstUse, isUsed } from "./files-folder.ts";
 import { askOthersWhileSilent } from "./membership/ask-others.ts";
 import { connectionName, Membership } from "./membership/membership.ts";
 import { convertSnapshots } from "./move/convert-snapshots.ts";
@@ -92,10 +92,17 @@ export async function openCluster({
     const prepare = () => prepareDatabase(database, { ...config, hasAccounts }).catch((error: Error) => withMistake(error, databaseUrl));
     for (const { message, remedy } of await database.persist(prepare, START_MS))
       logger.warn({ problem: message, remedy }, "database check warns");
-    const bucket = filesBucket && new (await import("../files/uploads/objects/s3-store.ts")).S3Store({ bucket: filesBucket, logger });
-    undo.push(() => bucket?.close());
+    const openBucket = async () =>
+      filesBucket && new (await import("../files/uploads/objects/s3-store.ts")).S3Store({ bucket: filesBucket, logger });
+    const [bucket, probe] = [await openBucket(), await openBucket()];
+    const closeBucket = () => {
+      bucket?.close();
+      probe?.close();
+    };
+    undo.push(closeBucket);
+    const checkMark = probe === null ? undefined : checkMarkAtFirstUse(probe, logger);
     const checkSettings = async () => {
-      await checkFileStore(database.query, filesDir, bucket);
+      await checkFileStore(database.query, filesDir, bucket, checkMark);
       if (keys !== undefined) await checkKeys(database, config, keys);
     };
     const pending = await pendingMigrations(database.query);
@@ -154,7 +161,7 @@ export async function openCluster({
     await storage.changes.start();
     await storage.tables.load();
     if (fenced !== undefined) throw fenced;
-    cluster = new Cluster({ id, config, database, fence, membership, peerServer, storage, bucket, inheritance, unlock, logger });
+    cluster = new Cluster({ id, config, database, fence, membership, peerServer, storage, closeBucket, inheritance, unlock, logger });
     if (bucket !== null && keys !== undefined) {
       await keyFiles.join(cluster);
       await removeLeftSignIns(layout, inheritance.claims, logger);

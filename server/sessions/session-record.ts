@@ -49,6 +49,8 @@ export interface SessionRecord {
   readonly inPlaceFolder: string | null;
   /** Set when the session is loaded if its tenant may no longer use `inPlaceFolder`. Not stored. */
   readonly isProjectDenied?: boolean;
+  /** Whether the warning of `files_unstored` applies. Only the log stores it. */
+  hasUnstoredFiles?: boolean;
   /** The repository that the session has from the tenant's GitHub integration; null if it has none. */
   repository: SessionRepository | null;
   /** The registered repository that the session began with; null if there is none. */
@@ -150,6 +152,7 @@ export function toSession(record: SessionRecord): Session {
     ...omitNull({ attemptOf, instructions, restrictions, cwd, repository, source, changes, pullRequest }),
     ...(record.inPlaceFolder === null ? {} : { inPlace: true }),
     ...(record.credentialScope === "personal" ? { isPersonal: true } : {}),
+    ...(record.hasUnstoredFiles ? { hasUnstoredFiles: true } : {}),
   };
 }
 

@@ -29,7 +29,7 @@ const CHANGEABLE: Columns<Required<SessionChange>> = {
   members: json("members"),
 };
 
-const RECORD: Columns<Omit<SessionRecord, "isProjectDenied">> = {
+const RECORD: Columns<Omit<SessionRecord, "isProjectDenied" | "hasUnstoredFiles">> = {
   ...CHANGEABLE,
   id: "id",
   agentType: "agent_type",
@@ -63,7 +63,7 @@ const RECORD: Columns<Omit<SessionRecord, "isProjectDenied">> = {
   cost: group({ amount: "cost_amount", currency: "cost_currency" }),
 };
 
-const COLUMNS: Columns<Omit<StoredSession, "isProjectDenied">> = {
+const COLUMNS: Columns<Omit<StoredSession, "isProjectDenied" | "hasUnstoredFiles">> = {
   ...RECORD,
   isCopying: flag("is_copying"),
   copiedSeq: "copied_seq",

@@ -19,6 +19,7 @@ import { usageCost } from "../../shared/cost-text.ts";
 import { type DiffLine, diffLines } from "../../shared/line-diff.ts";
 import { readableTitle, subjectOf } from "../../shared/request-subject.ts";
 import { failureText, lossText, RETRY_REASONS, withoutFence } from "../../shared/turn-text.ts";
+import { UNSTORED_WARNING } from "../../shared/unstored-text.ts";
 import { fewLines, harmless, oneLine, type Style } from "../style.ts";
 
 const TITLE_LENGTH = 200;
@@ -170,6 +171,10 @@ function eventLines(
       return style("yellow", `No checkpoint was stored. ${harmless(event.message)}`);
     case "files_lost":
       return style("yellow", lossText(event));
+    case "files_unstored":
+      return style("yellow", UNSTORED_WARNING);
+    case "files_stored":
+      return style("dim", "  The files are stored again.");
     case "changes.discarded":
       return style("dim", `  ${harmless(`${event.userId} discarded changes of ${event.path} (${event.discardId})`)}`);
     case "changes.restored":

@@ -12,6 +12,10 @@ export const DATA_DIR_OPTION = {
   "data-dir": { type: "string", value: "FOLDER", about: "folder for all data (default: DATA_DIR, or ./data)", variable: "DATA_DIR" },
 } as const satisfies Options;
 
+export const ACCEPT_LOSS_OPTION = {
+  "accept-loss": { type: "boolean", about: "continue although files of sessions are only on a worker's disk, and not in the bucket" },
+} as const satisfies Options;
+
 export const REPOSITORY_OPTION = {
   type: "string",
   value: "OWNER/NAME[@REF]",

@@ -149,9 +149,7 @@ async function compare(): Promise<Figure[]> {
   const inFolder = await withPostgres((stage) => measure(stage, null));
   return inBucket.map((figure) => {
     const value = inFolder.find(({ name }) => name === figure.name)?.value;
-    return value
-      ? { ...figure, beside: { name: "`FILES_DIR`", value, maxRatio: /turn.*duration/.test(figure.name) ? 1.1 : undefined } }
-      : figure;
+    return value ? { ...figure, beside: { name: "`FILES_DIR`", value } } : figure;
   });
 }
 

@@ -5,9 +5,10 @@ import { CommandFailure } from "./command-failure.ts";
  * Sends a signal to the gateway of a data folder, and returns the ID of its process.
  *
  * @param record see `readProcess`
+ * @param signal 0 only checks that one can be sent
  * @throws CommandFailure if none runs, or it cannot be reached
  */
-export function signalGateway(dataDir: string, record: string | null, signal: NodeJS.Signals): number {
+export function signalGateway(dataDir: string, record: string | null, signal: NodeJS.Signals | 0): number {
   const pid = Number.parseInt(record ?? "", 10);
   if (!(pid > 0) || !isFolderLocked(dataDir)) {
     throw new CommandFailure("No gateway runs on this data folder. Name its folder with --data-dir, or start it with: diminuendo start");

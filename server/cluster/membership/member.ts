@@ -24,6 +24,8 @@ export interface Load extends SlotLoad {
   /** Whether its disk has room. */
   readonly hasRoom: boolean;
   readonly waiting: readonly WaitingTurns[];
+  /** Whether the time of its drain is over. Version 0.3 does not report it. */
+  readonly isDrainLate?: boolean;
 }
 
 /** Turns of one gateway that a further worker with the same labels would help. */

@@ -20,20 +20,21 @@ import {
   checkSameVersion,
   checkStoreOf,
   DATA_PARTS,
-  inMove,
   type MovedCounts,
   type MoveOptions,
   OPEN_DATABASES,
   STATEMENT_MS,
   sessionsOf,
   tenantsIn,
+  whileStopped,
 } from "./move.ts";
+import { findLaggingSessions, recordLosses, unstoredIds } from "./unstored-files.ts";
 
 /**
  * Writes the data of a cluster that is stopped to an empty data folder, which stays empty if that fails. The cluster changes only as it
  * does when this version starts with it.
  *
- * @throws StorageError if gateways are running, or the folder is not empty
+ * @throws StorageError if gateways are running, the folder is not empty, or files are only on the disks of workers
  */
 export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
   const layout = new Layout(options.dataDir);
@@ -44,12 +45,18 @@ export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
   try {
     const logger = createLogger("info", { write: (line) => options.report(line.trimEnd()) });
     const conversion = convertSnapshots(join(layout.root, "copies"), logger);
-    return await inMove({ ...options, conversion }, async (query) => {
+    return await whileStopped({ ...options, conversion }, async (query) => {
       await checkIsUsed(query);
+      const lagging = await findLaggingSessions(query, options.acceptsLoss ?? false);
+      await checkStoreOf(query, options);
       options.report("Copying the files …");
       if (options.transfer === undefined) await copyFiles(options.filesDir, layout.root);
       const [damaged] = (await options.transfer?.fetch(query, layout.root)) ?? [];
       if (damaged !== undefined) throw new StorageError("corrupt", damaged.problem);
+      await recordLosses(layout, lagging);
+      const unstored = unstoredIds(lagging);
+      if (unstored.length > 0)
+        options.report(`The export lacks the latest changes of these sessions, which will report that: ${unstored.join(", ")}.`);
       await reportLeft(options.filesDir, options.report);
       const counts = await exportDatabases(query, options);
       await syncTarget(layout.root);
@@ -65,29 +72,32 @@ export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
  * Writes the databases of a cluster, as they are at one moment, to a new data folder. Gateways may be running. Changes nothing in the
  * cluster, and leaves out the files of a shared folder, but not those of a bucket.
  *
- * @returns the problems of sessions and mirrors whose files are incomplete
+ * @returns the problems of sessions and mirrors whose files are incomplete, and the IDs of the sessions whose loss was accepted
  * @throws StorageError
  */
-export async function exportSnapshot(options: MoveOptions, signal: AbortSignal): Promise<string[]> {
+export async function exportSnapshot(options: MoveOptions, signal: AbortSignal): Promise<{ problems: string[]; unstored: string[] }> {
   await mkdir(options.dataDir);
   await withDatabase(options, (query) => query("SELECT FROM cluster"));
   const read = async (query: Query) => {
     await query("SET LOCAL idle_in_transaction_session_timeout = 0");
     await checkSameVersion(query, "Use the newest version of Diminuendo that has run in the cluster.");
     await checkIsUsed(query);
+    const lagging = await findLaggingSessions(query, options.acceptsLoss ?? false);
     await checkStoreOf(query, options);
     const damaged = (await options.transfer?.fetch(query, options.dataDir)) ?? [];
+    await recordLosses(new Layout(options.dataDir), lagging);
     await exportDatabases(query, options);
-    return damaged;
+    return { damaged, unstored: unstoredIds(lagging) };
   };
   const settings = { mode: "ISOLATION LEVEL REPEATABLE READ READ ONLY", answerMs: STATEMENT_MS };
   return withConnection(options, async (database) => {
     const problems: string[] = [];
-    for (const { sessionId, problem } of await database.transaction((query) => read(abortable(query, signal)), settings)) {
+    const { damaged, unstored } = await database.transaction((query) => read(abortable(query, signal)), settings);
+    for (const { sessionId, problem } of damaged) {
       const wasDeleted = sessionId && (await database.once("SELECT FROM session_files WHERE session_id = $1", [sessionId])).length === 0;
       if (!wasDeleted) problems.push(problem);
     }
-    return problems;
+    return { problems, unstored };
   });
 }
 

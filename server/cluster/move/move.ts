@@ -25,6 +25,8 @@ export interface MoveOptions {
   /** Set if the files of the cluster are in a bucket. */
   readonly transfer?: BucketTransfer | undefined;
   readonly databaseUrl: string;
+  /** Whether an export may leave out the changes that are only on the disks of workers. */
+  readonly acceptsLoss?: boolean | undefined;
   /** Prints a line for the operator. */
   readonly report: (line: string) => void;
 }

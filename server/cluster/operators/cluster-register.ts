@@ -7,6 +7,7 @@ import type {
   RegisteredGateway,
   TakeoverPosition,
 } from "../../features/gateways/gateway-register.ts";
+import { overdueOn } from "../bucket/sessions/unstored-claims.ts";
 import { LOCK } from "../claims/claims.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Member } from "../membership/member.ts";
@@ -15,7 +16,11 @@ import { countWaiting } from "../placement/choose-worker.ts";
 /** This gateway, as other gateways ask it. */
 export interface OwnGateway {
   runningTurns(): Promise<number>;
-  drain(): void;
+  drain(acceptsLoss: boolean): void;
+}
+
+interface UnstoredColumn {
+  readonly unstored: string[] | null;
 }
 
 /** Names of calls. */
@@ -40,7 +45,7 @@ const IS_SHOWN = `key NOT LIKE '${LOCK}/%'`;
 const GATEWAYS = `
   SELECT id, ${gatewayNameSql("gateways")} AS name, address, version,
     CASE WHEN at < now() - least(takeover_ms / 3, 2000) * interval '1 ms' THEN 'silent' WHEN draining THEN 'draining' ELSE 'serving' END AS state,
-    ${instant("started_at")} AS "startedAt", ${instant("at")} AS "lastBeatAt"
+    ${instant("started_at")} AS "startedAt", ${instant("at")} AS "lastBeatAt", ${overdueOn("gateways.disk")} AS unstored
   FROM beats JOIN gateways ON id = gateway`;
 const COUNTS = `SELECT owner, ${KIND} AS kind, count(*) FROM claims WHERE ${IS_SHOWN} GROUP BY 1, 2 ORDER BY 2`;
 
@@ -57,7 +62,8 @@ const TAKEOVERS = `
     ${instant("coalesce(last_beat_at, gone_at)")} AS "lastBeatAt", ${instant("gone_at")} AS "endedAt",
     (SELECT coalesce(json_agg(receiver ORDER BY name, id), '[]') FROM (
       SELECT taker.id, ${gatewayNameSql("taker")} AS name, count(*) FROM takeovers JOIN gateways AS taker ON taker.id = to_gateway
-      WHERE from_gateway = ended.id GROUP BY taker.id) AS receiver) AS receivers
+      WHERE from_gateway = ended.id GROUP BY taker.id) AS receiver) AS receivers,
+    ${overdueOn("ended.disk")} AS unstored
   FROM gateways AS ended WHERE gone AND ($1::bigint IS NULL OR (${ENDED_MS}, id::text) < ($1, $2))
   ORDER BY ${ENDED_MS} DESC, id::text DESC LIMIT $3`;
 
@@ -75,7 +81,8 @@ export class ClusterRegister implements GatewayRegister {
     this.#cluster = cluster;
     this.#own = own;
     cluster.serve(RUNNING_TURNS, () => own.runningTurns());
-    cluster.serve(DRAIN, () => this.#drainThis());
+    // Version 0.3 sends null.
+    cluster.serve<boolean | null>(DRAIN, (acceptsLoss) => this.#drainThis(acceptsLoss === true));
   }
 
   /** Stores the name of this gateway. */
@@ -85,14 +92,17 @@ export class ClusterRegister implements GatewayRegister {
 
   async gateways(): Promise<RegisteredGateway[]> {
     const [gateways, counts] = await Promise.all([
-      this.#query<Omit<RegisteredGateway, "owns">>(GATEWAYS),
+      this.#query<Omit<RegisteredGateway, "owns"> & UnstoredColumn>(GATEWAYS),
       this.#query<ClaimCount & { owner: string }>(COUNTS),
     ]);
     const owned = Map.groupBy(counts, ({ owner }) => owner);
-    const capacities = new Map(this.#cluster.placement.members.map((member) => [member.id, capacityOf(member)]));
-    return gateways.map((gateway) => ({
+    const { members } = this.#cluster.placement;
+    const capacities = new Map(members.map((member) => [member.id, capacityOf(member)]));
+    const late = new Set(members.flatMap(({ id, load }) => (load?.isDrainLate ? [id] : [])));
+    return gateways.map(({ unstored, ...gateway }) => ({
       ...gateway,
       ...capacities.get(gateway.id),
+      ...(unstored !== null && { unstoredSessions: unstored, ...(late.has(gateway.id) && { isDrainBlocked: true }) }),
       owns: (owned.get(gateway.id) ?? []).map(({ kind, count }) => ({ kind, count })),
     }));
   }
@@ -105,16 +115,17 @@ export class ClusterRegister implements GatewayRegister {
     });
   }
 
-  drain(gateway: RegisteredGateway): Promise<void> {
-    return gateway.id === this.#cluster.id ? this.#drainThis() : this.#call(gateway, DRAIN, DRAIN_MS);
+  drain(gateway: RegisteredGateway, acceptsLoss: boolean): Promise<void> {
+    return gateway.id === this.#cluster.id ? this.#drainThis(acceptsLoss) : this.#call(gateway, DRAIN, DRAIN_MS, acceptsLoss);
   }
 
   claims({ after, limit, gatewayId, kind }: OwnedQuery): Promise<GatewayClaim[]> {
     return this.#query(CLAIMS, [storable(after), limit, gatewayId, kind]);
   }
 
-  takeovers(before: TakeoverPosition | null, limit: number): Promise<Takeover[]> {
-    return this.#query(TAKEOVERS, [before?.[0], storable(before?.[1] ?? ""), limit]);
+  async takeovers(before: TakeoverPosition | null, limit: number): Promise<Takeover[]> {
+    const rows = await this.#query<Takeover & UnstoredColumn>(TAKEOVERS, [before?.[0], storable(before?.[1] ?? ""), limit]);
+    return rows.map(({ unstored, ...takeover }) => ({ ...takeover, ...(unstored !== null && { unstoredSessions: unstored }) }));
   }
 
   async moves(gatewayId: string, { after, limit }: ClaimQuery): Promise<TakeoverMove[] | null> {
@@ -123,13 +134,13 @@ export class ClusterRegister implements GatewayRegister {
   }
 
   /** Resolves when the list shows the drain. */
-  #drainThis(): Promise<void> {
-    this.#own.drain();
+  #drainThis(acceptsLoss: boolean): Promise<void> {
+    this.#own.drain(acceptsLoss);
     return this.#cluster.announceDrain();
   }
 
-  #call<Result>({ id, address }: RegisteredGateway, name: string, withinMs: number): Promise<Result> {
-    return this.#cluster.callWithin({ id, address: address ?? "" }, name, null, withinMs);
+  #call<Result>({ id, address }: RegisteredGateway, name: string, withinMs: number, request: unknown = null): Promise<Result> {
+    return this.#cluster.callWithin({ id, address: address ?? "" }, name, request, withinMs);
   }
 
   #query<Row>(sql: string, params: readonly unknown[] = []): Promise<Row[]> {

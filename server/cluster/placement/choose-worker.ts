@@ -32,9 +32,10 @@ export function fits(member: Member, labels: readonly string[]): boolean {
  * Chooses the worker of a session: the one with its files, else one with a free slot, else a full one. Undefined if none fits. Among equals
  * a gateway prefers itself, so that a request which was passed to it stays there. At the same load, workers with more labels are kept free.
  */
-export function chooseWorker(members: readonly Member[], demand: Demand, { self, disk, recent = [] }: Chooser): Member | undefined {
+export function chooseWorker(members: readonly Member[], demand: Demand, { self, disk: former, recent = [] }: Chooser): Member | undefined {
+  const disk = demand.disk ?? former;
   const homes = members.filter((member) => member.disk === disk && !member.draining && canRun(member, demand.labels));
-  const candidates = homes.length > 0 ? homes : members.filter((member) => fits(member, demand.labels));
+  const candidates = homes.length > 0 || demand.disk !== undefined ? homes : members.filter((member) => fits(member, demand.labels));
   return lowest(candidates, ({ id, labels, slots, load }) => {
     const { busy = 0, reserved = 0, claims = 0 } = load ?? {};
     const fullness = demand.needsSlot ? Number(busy + reserved >= (slots ?? 0)) + Number(busy >= (slots ?? 0)) : 0;

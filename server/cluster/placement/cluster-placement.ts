@@ -1,3 +1,4 @@
+import { waitAtMost } from "../../../packages/async/timeout.ts";
 import type { ClusterConfig } from "../../core/config/cluster.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { workerWith } from "../../core/request/on-worker.ts";
@@ -7,6 +8,7 @@ import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
 import { canRun, type Demand, type DemandReader, type Destination, type Placeable, type Placement } from "../../sessions/placement.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { readSession } from "../../sessions/session-store.ts";
+import { findOnlyCopy } from "../bucket/sessions/unstored-claims.ts";
 import type { Claims } from "../claims/claims.ts";
 import type { Database } from "../database/database.ts";
 import type { Load, Member } from "../membership/member.ts";
@@ -42,6 +44,8 @@ interface PlacementParts {
   readonly demandOf: DemandReader;
   readonly agentLimit: Pick<AgentLimit, "load">;
   readonly mover: Mover;
+  /** Whether the time of a drain is over. */
+  readonly isDrainLate: () => boolean;
 }
 
 /** A session of this gateway. */
@@ -57,6 +61,8 @@ export interface Resident {
 const RESERVE_MS = 10_000;
 /** Time after which the load of a worker includes a session that was passed to it, in ms. */
 const RECENT_MS = 1000;
+/** Time after which the bucket counts as unreachable, in ms. */
+const BUCKET_MS = 2000;
 const NO_DEMAND: Demand = { labels: [], needsSlot: false };
 
 /** Applies the rules of `chooseWorker` to the sessions that this gateway creates or is asked for. */
@@ -96,9 +102,14 @@ export class ClusterPlacement implements Placement {
   get load(): Load | null {
     if (!this.#serves || this.#parts === undefined) return null;
     const { claims, storage } = this.#cluster;
-    const { agentLimit, mover } = this.#parts;
+    const { agentLimit, mover, isDrainLate } = this.#parts;
     const [reserved, hasRoom] = [this.#reserved.size, storage.disk.fullMs === null];
-    return { ...agentLimit.load, reserved, claims: claims.count, hasRoom, waiting: summarize(mover.waitingTurns()) };
+    const waiting = summarize(mover.waitingTurns());
+    return { ...agentLimit.load, reserved, claims: claims.count, hasRoom, waiting, isDrainLate: isDrainLate() };
+  }
+
+  get hasOlderOwner(): boolean {
+    return this.members.some(({ load }) => load !== null && load.isDrainLate === undefined);
   }
 
   /** All gateways, with the present state of this one. */
@@ -155,7 +166,8 @@ export class ClusterPlacement implements Placement {
 
   async review(session: SessionRuntime): Promise<void> {
     const resident = this.residentOf(session.record.id);
-    resident.demand = await this.#demandOf(session.log.tenantId, session.record);
+    const demand = await this.#demandOf(session.log.tenantId, session.record);
+    resident.demand = resident.isHeld ? await this.#withDisk(session.record.id, demand) : demand;
     resident.isHeld ||= !this.#canRun(resident.demand.labels);
     this.#reserved.delete(session.record.id);
     if (!resident.isHeld) return;
@@ -189,10 +201,11 @@ export class ClusterPlacement implements Placement {
 
   /** Decides whether a claimed session runs here. @param isNew whether it is held only from `settle` on, when it has its files */
   async arrive(key: SessionKey, session: Placeable, isNew = false): Promise<void> {
-    const demand = await this.#demandOf(key.tenantId, session);
-    const isHeld = !this.#canRun(demand.labels);
+    const anywhere = await this.#demandOf(key.tenantId, session);
+    const demand = isNew ? anywhere : await this.#withDisk(key.sessionId, anywhere);
+    const isHeld = !this.#canRun(demand.labels) || (demand.disk !== undefined && demand.disk !== this.#cluster.membership.self.disk);
     const since = isHeld || this.#isUniform ? 0 : await this.table.place(key, this.#cluster.membership.self.disk, false);
-    this.#residents.set(key.sessionId, { demand, isHeld: isHeld && !isNew, since });
+    this.#residents.set(key.sessionId, { demand: isHeld ? demand : anywhere, isHeld: isHeld && !isNew, since });
   }
 
   /** Forgets a session that this gateway releases. */
@@ -208,9 +221,25 @@ export class ClusterPlacement implements Placement {
     if (owner !== null) return owner;
     const row = await readSession(this.#cluster.storage, key.tenantId, key.sessionId);
     if (row === null) return undefined;
-    const demand = await this.#demandOf(key.tenantId, row);
+    const demand = await this.#withDisk(key.sessionId, await this.#demandOf(key.tenantId, row));
     await this.#refreshUnlessSelf(demand, disk);
     return this.pick(demand, disk);
+  }
+
+  /**
+   * Ties a session to the disk that has its overdue changes, because another worker would discard them. That ends if the disk stays away
+   * while the bucket can be read.
+   */
+  async #withDisk(sessionId: string, demand: Demand): Promise<Demand> {
+    const { database, membership, storage } = this.#cluster;
+    const objects = storage.files.objectsIn("sessions");
+    const copy = objects === null ? undefined : await findOnlyCopy(database.query, sessionId);
+    if (objects === null || copy === undefined) return demand;
+    const onDisk = membership.members.filter(({ disk }) => disk === copy.disk);
+    if (onDisk.length > 0 && !onDisk.some((member) => canRun(member, demand.labels))) return demand;
+    const canRead = () => objects.check().then(() => true);
+    const isGivenUp = !copy.isExpected && (await waitAtMost(canRead(), BUCKET_MS).catch(() => false));
+    return isGivenUp ? demand : { ...demand, disk: copy.disk };
   }
 
   /** Exchanges loads with PostgreSQL before work is passed on. The gateway that has sent it here then learns why it was declined. */

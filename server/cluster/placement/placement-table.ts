@@ -1,5 +1,6 @@
 import type { Peer } from "../../core/util/gateways.ts";
 import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
+import { OVERDUE_SESSIONS } from "../bucket/sessions/unstored-claims.ts";
 import type { Database, Prepared } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 
@@ -28,8 +29,10 @@ const ARRIVED = `
   WHERE placements.tenant_id = $2 AND session_id = $3 AND is_moving AND ${claimOf("session_id")} AND owner = $1`;
 
 const STRANDED = `
-  SELECT tenant_id AS "tenantId", session_id AS "sessionId" FROM placements
-  WHERE is_moving AND NOT EXISTS (SELECT FROM claims WHERE ${claimOf("session_id")}) ORDER BY since`;
+  SELECT tenant_id AS "tenantId", session_id AS "sessionId" FROM (
+    SELECT tenant_id, session_id, since FROM placements WHERE is_moving
+    UNION ALL SELECT tenant_id, session_id::text, 0 FROM ${OVERDUE_SESSIONS}) AS wanted
+  WHERE NOT EXISTS (SELECT FROM claims WHERE ${claimOf("session_id")}) ORDER BY since`;
 
 /** The gateway that owns a session and is not gone, and the disk of its worker. */
 interface Location {
@@ -63,7 +66,7 @@ export class PlacementTable {
     await this.#database.query(ARRIVED, [this.#id, tenantId, sessionId]);
   }
 
-  /** Lists the sessions that were handed over, and that no gateway has taken. */
+  /** Lists the sessions that need an owner and have none: those that were handed over, and those whose files have to be stored. */
   stranded(): Promise<SessionKey[]> {
     return this.#database.query<SessionKey>(STRANDED);
   }

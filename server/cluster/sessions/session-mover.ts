@@ -93,7 +93,7 @@ export class SessionMover {
     return [...this.#watched].flatMap(([sessionId, session]) => {
       const { demand, isHeld } = cluster.placement.residentOf(sessionId);
       // A move would end its clone or its terminals.
-      if (!session.slot.isBlocked || (!isHeld && directory.isKept(sessionId))) return [];
+      if (!session.slot.isBlocked || (!isHeld && directory.isKept(sessionId)) || demand.disk !== undefined) return [];
       return {
         session,
         gateway: cluster.id,

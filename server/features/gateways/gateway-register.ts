@@ -24,8 +24,8 @@ export interface GatewayRegister {
   gateways(): Promise<RegisteredGateway[]>;
   /** Returns the number of turns that a gateway runs; null if it does not answer. */
   runningTurns(gateway: RegisteredGateway): Promise<number | null>;
-  /** Begins the drain of a gateway. @throws Unreachable */
-  drain(gateway: RegisteredGateway): Promise<void>;
+  /** Begins the drain of a gateway. See `Drain.begin`. @throws Unreachable */
+  drain(gateway: RegisteredGateway, acceptsLoss: boolean): Promise<void>;
   claims(query: OwnedQuery): Promise<GatewayClaim[]>;
   /** Lists takeovers, newest first. @param before null for the newest ones */
   takeovers(before: TakeoverPosition | null, limit: number): Promise<Takeover[]>;

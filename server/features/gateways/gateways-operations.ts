@@ -29,17 +29,17 @@ export class GatewaysOperations implements rest.GatewaysOperations<Call> {
     return { status: 200, body: await this.#statusOf(await this.#find(gatewayId)) } as const;
   }
 
-  async drain({ gatewayId }: rest.GatewaysDrainInput, { actor }: Call) {
+  async drain({ gatewayId, acceptLoss = false }: rest.GatewaysDrainInput, { actor }: Call) {
     const { register, platform, now } = this.#options;
     const gateway = await this.#find(gatewayId);
     const status = await this.#statusOf(gateway);
-    if (gateway.state !== "draining") {
+    if (gateway.state !== "draining" || acceptLoss) {
       const silent = new GatewayError("CONFLICT", "The gateway does not answer. If it has ended, the others take over by themselves.");
       if (status.runningTurns === undefined) throw silent;
       // First, because a gateway without work exits at once.
       const draft = { type: "gateway.drain_requested", subject: `gateways/${gateway.id}`, data: { name: gateway.name } } as const;
       await platform.transact([platformEvent(actor, draft, now())]);
-      await register.drain(gateway).catch((error: unknown) => {
+      await register.drain(gateway, acceptLoss).catch((error: unknown) => {
         throw error instanceof Unreachable ? silent : error;
       });
     }

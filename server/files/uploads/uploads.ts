@@ -68,7 +68,8 @@ export class Uploads {
     this.#now = now;
     this.quota = new Quota(storage, now, quotaOf);
     const isUsed = async (tenantId: string, hash: string) => (await this.rows(tenantId, ["hash = ?", hash], 1)).length > 0;
-    this.objects = new Objects({ layout: storage.layout, bucket, gate, gateways, isUsed, logger });
+    const opened = storage.files.objectsIn("objects");
+    this.objects = new Objects({ layout: storage.layout, bucket, opened, gate, gateways, isUsed, logger });
   }
 
   /**

@@ -14,7 +14,7 @@ import type { DirectoryServices } from "../session-hooks.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { incompleteForks, readSession, type StoredSession } from "../session-store.ts";
 import type { OpenTurn } from "../state/open-turn.ts";
-import { reportLoss } from "./report-loss.ts";
+import { reportLosses, warnsOfUnstoredFiles } from "./report-loss.ts";
 
 /** Creates the sessions in memory, and loads stored ones. */
 export class SessionLoader {
@@ -63,10 +63,12 @@ export class SessionLoader {
     const { running } = hydrated;
     const { status, lastSeq, inputTokens, outputTokens, cost, epoch } = hydrated.row;
     const isDenied = row.inPlaceFolder !== null && !(await this.#services.hooks.permitsProject(tenantId, row.inPlaceFolder));
-    const record = { ...row, status, lastSeq, inputTokens, outputTokens, cost, epoch, ...(isDenied && { isProjectDenied: true }) };
+    const query: Query = (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
+    const hasUnstoredFiles = storage.layout.hasFileCopies && (await warnsOfUnstoredFiles(query));
+    const unsaved = { ...(isDenied && { isProjectDenied: true }), ...(hasUnstoredFiles && { hasUnstoredFiles }) };
+    const record = { ...row, status, lastSeq, inputTokens, outputTokens, cost, epoch, ...unsaved };
     const runtime = this.build(record, new SessionLog(eventLog, tenantId, sessionId, lastSeq), hydrated, false);
     const wasInterrupted = running !== null || LIVE_SESSION_STATUS.has(status);
-    const query: Query = (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
     const open = wasInterrupted ? await readOpenTurn(query) : null;
     // The entry of the agent may have changed since the former gateway started it.
     const canContinue = LIVE_SESSION_STATUS.has(status) && entry !== null && !runtime.isHeld;
@@ -92,7 +94,7 @@ export class SessionLoader {
     }
     await storage.files.sessions.afterRestore(sessionId, async (loss, isLate) => {
       if (isLate) await this.#finishRestore(tenantId, row);
-      if (loss !== null) await reportLoss(storage, runtime, loss);
+      await reportLosses(storage, runtime, loss);
       if (isLate && !runtime.isHeld) await this.#services.hooks.onLoaded(tenantId, runtime);
     });
     if (runtime.isHeld) placement.watch(runtime);

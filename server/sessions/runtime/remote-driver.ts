@@ -229,11 +229,18 @@ export class RemoteDriver implements SessionDriver, HostListener {
     this.#handle();
     this.#calls.fail({ kind: "agent", ...HOST_ENDED, isSafe: true });
     for (const answering of this.#answering.values()) answering.abort();
-    const { loop } = this.#options;
-    // The next agent may still wait for a slot, and then starts in another host.
-    if (loop.state.activations !== this.#activation) return;
-    if (loop.state.status === "activating") loop.dispatch({ kind: "activation_failed", ...HOST_ENDED });
-    else loop.dispatch({ kind: "agent_exited", failure: HOST_ENDED });
+    const { loop, workspace } = this.#options;
+    const activation = this.#activation;
+    const report = () => {
+      // The next agent may still wait for a slot, and then starts in another host.
+      if (loop.state.activations !== activation) return;
+      if (loop.state.status === "activating") loop.dispatch({ kind: "activation_failed", ...HOST_ENDED });
+      else loop.dispatch({ kind: "agent_exited", failure: HOST_ENDED });
+    };
+    const endsTurn = loop.state.status === "running" || loop.state.status === "waiting";
+    const stored = endsTurn ? workspace.storeOrWarn() : null;
+    if (stored === null) report();
+    else void stored.then(report);
   }
 
   get #sessionId(): string {

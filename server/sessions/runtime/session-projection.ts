@@ -57,6 +57,11 @@ export class SessionProjection {
       case "conversation.started":
         record.agentType = event.agentType;
         break;
+      case "files_unstored":
+      case "files_stored":
+      case "files_lost":
+        record.hasUnstoredFiles = event.type === "files_unstored";
+        break;
       case "turn_started":
         this.#failure = null;
         break;

@@ -158,12 +158,11 @@ export class SessionRuntime {
       now,
     });
     this.#loop = loop;
-    storage.files.sessions.follow(sessionId, () => ({
-      writer: this.#writer,
-      isEndingTurn: this.workspace.isEndingTurn,
-      seq: log.lastSeq,
-      isCloning: (record.source ?? record.repository)?.state === "cloning",
-    }));
+    storage.files.sessions.follow(
+      sessionId,
+      () => ({ writer: this.#writer, seq: log.lastSeq, isCloning: (record.source ?? record.repository)?.state === "cloning" }),
+      (isUnstored, isAwaited) => this.workspace.reportUnstored(isUnstored, isAwaited),
+    );
     const hosts = this.#hosts;
     for (const { turnId } of queued) hosts.open(turnId);
     this.turn = new TurnControl({ record, loop, log, hosts, approvers, hooks });
@@ -386,7 +385,8 @@ export class SessionRuntime {
   }
 
   /**
-   * Changes the session while no turn is running. Turns that are accepted in the meantime start afterwards.
+   * Changes the session while no turn is running. Turns that are accepted in the meantime start afterwards. Resolves when the change may be
+   * acknowledged: see `SessionFiles.storeOrWarn`.
    *
    * @param withoutAgent whether the agent is shut down first
    * @param usesWorkspace false if the change runs no program and reads no working file, so that it needs no worker
@@ -420,10 +420,13 @@ export class SessionRuntime {
       await change();
     } finally {
       this.#change = null;
-      this.#services.storage.files.sessions.touch(this.record.id, "person");
+      // It begins before the next turn, but neither that turn nor the next change waits for the bucket.
+      const stored = this.workspace.storeOrWarn();
       if (this.#loop.state.closing === "rewound") this.reopen();
       complete.resolve();
       if (how === "hold") this.#loop.dispatch({ kind: "hold", isHeld: false });
+      // Also after a failure, which may have changed some files.
+      await stored;
     }
   }
 
@@ -455,7 +458,7 @@ export class SessionRuntime {
       this.lastSettings.apply(event, appended);
       this.mayHaveDiscards ||= event.type === "session_rewound" || event.type === "files_lost" || event.type.startsWith("changes.");
       this.mayBeCleared ||= event.type === "conversation.started";
-      if (event.type !== "process.output") this.workspace.touchFolder();
+      if (event.type !== "process.output" && event.type !== "files_unstored") this.workspace.touchFolder();
     }
   }
 

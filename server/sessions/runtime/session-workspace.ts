@@ -1,4 +1,3 @@
-import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import type { AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
@@ -41,9 +40,6 @@ export interface SessionWorkspaceOptions {
   readonly logger: Logger;
 }
 
-/** Share of its duration for which the end of a turn waits for the bucket, and the shortest wait that can succeed, in ms. */
-const STORE_WAIT = { share: 0.08, minMs: 160 };
-
 /** The files of a session: restores and edits them, prepares them for its agent, and records them before and after each turn. */
 export class SessionWorkspace {
   readonly #options: SessionWorkspaceOptions;
@@ -52,6 +48,8 @@ export class SessionWorkspace {
   readonly #editor: FileEditor;
   /** ID of the last turn whose files were captured. */
   #captured: string | undefined;
+  /** Sequence number of the last `files_unstored` since the session was loaded. */
+  #warnedSeq: number | undefined;
 
   constructor(options: SessionWorkspaceOptions) {
     this.#options = options;
@@ -60,7 +58,7 @@ export class SessionWorkspace {
     this.#editor = new FileEditor(options.files);
   }
 
-  /** See `FileActivity`. */
+  /** Whether the agent has finished, and only the last event of its turn is missing. */
   get isEndingTurn(): boolean {
     return this.#captured !== undefined && this.#captured === this.#session.state.active?.turn.turnId;
   }
@@ -98,6 +96,38 @@ export class SessionWorkspace {
   /** See `SessionFiles.store`. */
   storeFolder(): Promise<void> {
     return this.#folders.store(this.#session.log.tenantId, this.#session.record.id);
+  }
+
+  /** See `SessionFiles.storeOrWarn`. */
+  storeOrWarn(stop?: AbortSignal): Promise<void> | null {
+    return this.#folders.storeOrWarn(this.#session.record.id, stop);
+  }
+
+  /** See `UnstoredListener`. */
+  async reportUnstored(isUnstored: boolean, isAwaited: boolean): Promise<void> {
+    const { record, log, deletion } = this.#session;
+    const isNews = isUnstored !== (record.hasUnstoredFiles ?? false) || (isAwaited && this.#warnedSeq !== log.lastSeq);
+    if (deletion !== null || !(isNews || isAwaited)) return;
+    try {
+      if (this.#options.services.placement.hasOlderOwner) this.#reportBesideOlderGateway(isUnstored, isAwaited);
+      else if (isNews) this.#session.append([{ type: isUnstored ? "files_unstored" : "files_stored" }]);
+      if (isUnstored) this.#warnedSeq = log.lastSeq;
+      if (isAwaited) await log.whenPersisted();
+    } catch (error) {
+      this.#options.logger.warn({ error }, "reporting the state of files failed");
+    }
+  }
+
+  /** Reports without the events, which version 0.3 does not know: by the field of the session, and by a notice in its turn. */
+  #reportBesideOlderGateway(isUnstored: boolean, isAwaited: boolean): void {
+    const { record, state } = this.#session;
+    record.hasUnstoredFiles = isUnstored;
+    if (!isAwaited || state.active === null) return;
+    const title = "The latest changes to files are only on one disk, because the bucket is unavailable.";
+    this.#options.loop.dispatch({
+      kind: "update",
+      event: { type: "agent.notice", turnId: state.active.turn.turnId, severity: "warning", title },
+    });
   }
 
   /** Records that a clone has filled the workspace. Before the first turn, the start of the agent reads all files anyway. */
@@ -221,7 +251,7 @@ export class SessionWorkspace {
     return this.#options.files.captureOne(path);
   }
 
-  /** Takes the checkpoint at the end of a turn, and stores the versions of all files that the turn has changed. */
+  /** Takes the checkpoint at the end of a turn, stores the versions of all files that the turn has changed, and waits for the bucket. */
   async captureAll(stop: AbortSignal, report: CaptureReport): Promise<void> {
     const { services, session, files } = this.#options;
     const turnId = session.state.active?.turn.turnId;
@@ -229,13 +259,10 @@ export class SessionWorkspace {
     const capturing = files.captureAll(stop, report, checkpoint.then(readingOf)).finally(() => checkpoint);
     // The end of the turn follows.
     session.log.deferCommit(capturing);
-    await capturing;
-    this.#captured = turnId;
-    this.#folders.touch(session.record.id, "turn");
-    const waitMs = STORE_WAIT.share * (services.now() - (session.state.active?.startedAt ?? services.now()));
-    if (waitMs < STORE_WAIT.minMs) return;
-    // The store reports and repeats what fails.
-    await waitAtMost(untilAborted(this.storeFolder(), stop), waitMs).catch(() => undefined);
+    await capturing.finally(() => {
+      this.#captured = turnId;
+      return this.storeOrWarn(stop);
+    });
   }
 
   /** Returns what the agent gets of the conversations before its own. Never rejects. */

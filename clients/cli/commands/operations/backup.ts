@@ -1,6 +1,6 @@
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
-import { HOST_OPTIONS } from "../../options/shared-options.ts";
+import { ACCEPT_LOSS_OPTION, HOST_OPTIONS } from "../../options/shared-options.ts";
 
 export const COMMANDS = [
   command({
@@ -19,6 +19,7 @@ export const COMMANDS = [
         choices: ["objects", "configuration"],
         about: "omit the objects in the bucket, or the configuration; repeat it for both",
       },
+      ...ACCEPT_LOSS_OPTION,
       ...HOST_OPTIONS,
     },
     program({ args: [file] }) {

@@ -1,6 +1,6 @@
 import { HELP_OPTION } from "../../arguments.ts";
 import { command } from "../../command.ts";
-import { HOST_OPTIONS, JSON_OPTION } from "../../options/shared-options.ts";
+import { ACCEPT_LOSS_OPTION, HOST_OPTIONS, JSON_OPTION } from "../../options/shared-options.ts";
 
 const FOR_CLUSTER = "Set the variables of the database, FILES_DIR or OBJECTS_URL, and ENCRYPTION_KEYS as for the gateways of the cluster.";
 
@@ -18,7 +18,7 @@ export const COMMANDS = [
     about: "write the data of a cluster to a new data folder",
     example: "diminuendo cluster export --data-dir /var/lib/diminuendo",
     details: `${FOR_CLUSTER} Stop all gateways first. The cluster keeps its data.`,
-    options: HOST_OPTIONS,
+    options: { ...ACCEPT_LOSS_OPTION, ...HOST_OPTIONS },
     program: () => "server/app/commands/cluster-move/main",
   }),
   command({

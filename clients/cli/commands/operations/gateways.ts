@@ -1,10 +1,11 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { GatewayStatus, RestClient, Takeover } from "#sdk";
 import { ConnectionLostError, GatewayError } from "#sdk/shared/errors";
+import { drainLossText, unstoredText } from "../../../shared/unstored-text.ts";
 import { waitingTexts } from "../../../shared/worker-labels.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
-import { COMMON, DATA_DIR_OPTION } from "../../options/shared-options.ts";
+import { ACCEPT_LOSS_OPTION, COMMON, DATA_DIR_OPTION } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
 import { oneLine, utcSecond } from "../../style.ts";
 import { gatewaysNamed } from "./gateway-names.ts";
@@ -54,9 +55,10 @@ export const COMMANDS = [
         gateway.lastBeatAt.slice(11, 19),
         gateway.address ?? "-",
       ]);
-      const note = waitingTexts(found)
-        .map((text) => oneLine(text, TEXT_LENGTH))
-        .join("\n");
+      const unstored = found.flatMap(({ name, unstoredSessions: ids }) =>
+        ids ? `${oneLine(name, TEXT_LENGTH)}: ${unstoredText(ids)}` : [],
+      );
+      const note = [...unstored, ...waitingTexts(found).map((text) => oneLine(text, TEXT_LENGTH))].join("\n");
       return note === "" ? result : { ...result, note };
     },
   }),
@@ -104,9 +106,14 @@ export const COMMANDS = [
     about: "shut a gateway down after its running turns have ended",
     example: "diminuendo drain gateway-2",
     details:
-      "GATEWAY is a name, a host name, or the prefix of an ID, and requires the token of an operator. Without it, the command drains the gateway of the data folder: run it on that host, as the gateway's user. The drain continues if the command is interrupted.",
+      "GATEWAY is a name, a host name, or the prefix of an ID, and requires the token of an operator. Without it, the command drains the gateway of the data folder: run it on that host, as the gateway's user. The drain continues if the command is interrupted. It fails if files of sessions are still only on the disk of the gateway after DRAIN_TIME; the gateway then keeps running.",
     arguments: [{ name: "GATEWAY", isOptional: true }],
-    options: { "no-wait": { type: "boolean", about: "do not wait until the gateway has exited" }, ...DATA_DIR_OPTION, ...COMMON },
+    options: {
+      "no-wait": { type: "boolean", about: "do not wait until the gateway has exited" },
+      ...ACCEPT_LOSS_OPTION,
+      ...DATA_DIR_OPTION,
+      ...COMMON,
+    },
     program({ args: [wanted], options }) {
       if (wanted !== "") return null;
       if (options.url !== undefined) throw new UsageError("Name the gateway to drain. List them with: diminuendo gateways list");
@@ -115,35 +122,57 @@ export const COMMANDS = [
     async run({ args: [wanted], options, rest }) {
       if (options["data-dir"] !== undefined) throw new UsageError("Give either GATEWAY or --data-dir.");
       const { gateways } = rest;
-      const { body: gateway } = await gateways.drain({ gatewayId: (await running(gateways, wanted)).id });
+      const acceptLoss = options["accept-loss"] === true;
+      const { body: gateway } = await gateways.drain({
+        gatewayId: (await running(gateways, wanted)).id,
+        ...(acceptLoss && { acceptLoss }),
+      });
       const name = oneLine(gateway.name, TEXT_LENGTH);
       const waits = !options["no-wait"];
       const inform = (text: string) => options.json || process.stderr.write(`${text}\n`);
       inform(`${name} is being drained. It exits when its running turns have ended.`);
-      if (waits) await whenEnded(gateways, gateway, (turns) => inform(`Running turns: ${turns}`));
+      const unstored = waits ? await whenEnded(gateways, gateway, acceptLoss, (turns) => inform(`Running turns: ${turns}`)) : [];
+      if (unstored.length > 0 && !acceptLoss) throw new CommandError(drainLossText(unstored, true));
+      if (unstored.length > 0) process.stderr.write(`${drainLossText(unstored, true)}\n`);
       return { json: { id: gateway.id, name: gateway.name, ended: waits }, ...(waits ? { text: `${name} has exited.` } : {}) };
     },
   }),
 ];
 
-/** Waits until a gateway has ended. @throws CommandError if no other gateway can report it */
-async function whenEnded(gateways: Gateways, { id, address }: GatewayStatus, onTurns: (turns: number) => void): Promise<void> {
+/**
+ * Waits until a gateway has ended. Returns the sessions with changes that are only on its disk.
+ *
+ * @throws CommandError if it keeps running because of them, or no other gateway can report its end
+ */
+async function whenEnded(
+  gateways: Gateways,
+  { id, address }: GatewayStatus,
+  acceptsLoss: boolean,
+  onTurns: (turns: number) => void,
+): Promise<string[]> {
   let reported = 0;
   for (let failures = 0; failures < ATTEMPTS; await delay(PROGRESS_MS)) {
     try {
-      const { runningTurns = 0 } = (await gateways.read({ gatewayId: id })).body;
+      const { runningTurns = 0, isDrainBlocked, unstoredSessions = [] } = (await gateways.read({ gatewayId: id })).body;
+      if (isDrainBlocked && !acceptsLoss) throw new CommandError(drainLossText(unstoredSessions, false));
       if (runningTurns > 0 && runningTurns !== reported) onTurns(runningTurns);
       reported = runningTurns;
       failures = 0;
     } catch (error) {
-      if (error instanceof GatewayError && error.code === "NOT_FOUND") return;
+      if (error instanceof GatewayError && error.code === "NOT_FOUND") return leftUnstored(gateways, id);
       const isLost = error instanceof ConnectionLostError;
-      if (isLost && address === null) return;
+      if (isLost && address === null) return [];
       if (!isLost && !(error instanceof GatewayError && error.retryable)) throw error;
       failures++;
     }
   }
   throw new CommandError("The drain continues, but no gateway at this URL reports its progress. Use the URL of the load balancer.");
+}
+
+async function leftUnstored(gateways: Gateways, gatewayId: string): Promise<string[]> {
+  for await (const { gateway, unstoredSessions = [] } of gateways.listTakeovers(PAGE))
+    if (gateway.id === gatewayId) return unstoredSessions;
+  return [];
 }
 
 /** @throws CommandError unless the text names exactly one running gateway */

@@ -3,6 +3,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/ho
 import { type ContextSize, GatewayError, type TurnStarted } from "#sdk";
 import type { SessionView, TurnView } from "#sdk/view";
 import { sessionChoice } from "../../../shared/sandbox-notes.ts";
+import { UNSTORED_WARNING } from "../../../shared/unstored-text.ts";
 import { comparedTurn } from "../comparisons/compared-turn.ts";
 import { AgentControls } from "../composer/agent-controls.tsx";
 import { ArchivedNote } from "../composer/archived-note.tsx";
@@ -257,6 +258,11 @@ function Dock({ opened, view, isArchived, isForeign, agentType }: DockProps): JS
   };
   return (
     <div class="dock">
+      {view?.hasUnstoredFiles && (
+        <p class="note bad" role="alert">
+          {UNSTORED_WARNING}
+        </p>
+      )}
       {view?.plan != null && isWorking && <PlanStrip entries={view.plan.entries} onOpen={() => open({ page: "plan", sessionId })} />}
       {view !== null && <RequestDock view={view} />}
       {view !== null && <QueueList sessionId={sessionId} queue={view.queue} />}

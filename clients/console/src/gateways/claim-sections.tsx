@@ -24,6 +24,7 @@ const SHOWN_MOVES = 10;
 export const CLAIM_NAMES: Readonly<Record<string, readonly [one: string, several: string]>> = {
   session: ["session", "sessions"],
   rooms: ["tenant’s rooms", "tenants’ rooms"],
+  unstored: ["unstored session", "unstored sessions"],
 };
 
 /** The sessions and other things that the gateways own. */

@@ -1,3 +1,4 @@
+import { unstoredText } from "../../../shared/unstored-text.ts";
 import { isStarting, waitingTexts } from "../../../shared/worker-labels.ts";
 import "../styles/gateways.css";
 import type { JSX } from "preact";
@@ -113,6 +114,11 @@ function GatewayRow({ gateway, latestHeartbeat, onDrain }: GatewayRowProps): JSX
         </p>
         {gateway.role !== undefined && <p class="breakable">{capacity(gateway).join(" · ")}</p>}
         {load.length > 0 && <p>{load.join(" · ")}</p>}
+        {gateway.unstoredSessions !== undefined && (
+          <p class="bad breakable" role="alert">
+            {unstoredText(gateway.unstoredSessions)} {state === "draining" && "It exits once they are stored."}
+          </p>
+        )}
         <p class="soft facts">{facts.join(" · ")}</p>
       </div>
       {state === "serving" && !isMute && (

@@ -28,6 +28,8 @@ type EventWithoutItems = Extract<
       | "usage.updated"
       | "file_changed"
       | "files_lost"
+      | "files_stored"
+      | "files_unstored"
       | "plan.updated"
       | "commands.updated"
       | "settings.updated"

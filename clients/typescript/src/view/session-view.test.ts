@@ -35,6 +35,16 @@ test("text is one item until something else comes between, or the agent begins a
   expect(items[1]).toMatchObject({ event: { content: "Hurry", userId: "eve" } });
 });
 
+test("the warning of unstored files follows the events, except those that a snapshot includes", () => {
+  const warned = viewOf({ type: "files_unstored" });
+  const fork = advance(EMPTY_VIEW, [snapshotOf({ lastSeq: 1 }), ...logOf({ type: "files_unstored" })]);
+  const rejoined = advance(warned, [snapshotOf({ lastSeq: 1, resume: "continued", replayFrom: 2 })]);
+  const ended = (["files_stored", "files_lost"] as const).map((type) =>
+    viewOf({ type: "files_unstored" }, { type, afterSeq: 0 } as EventBody),
+  );
+  expect([warned, fork, rejoined, ...ended].filter(({ hasUnstoredFiles }) => hasUnstoredFiles)).toEqual([warned]);
+});
+
 test("a limit that is exceeded between turns is a note of the latest turn", () => {
   const exceeded = { type: "sandbox.limit_exceeded", resource: "memory", limit: 1, killed: "sandbox", setting: "S", message: "M" } as const;
   const view = advance(viewOf(STARTED, DONE), [{ ...exceeded, sessionId: SESSION_ID, seq: 3, ts: 0 }]);

@@ -105,6 +105,8 @@ export interface SessionView {
   readonly commands: readonly AgentCommand[] | null;
   /** Latest size of the agent's context. Absent if it has reported none since the last rewind or new conversation. */
   readonly context?: ContextSize | undefined;
+  /** True while changes to the session's files are only on one disk. See `files_unstored`. */
+  readonly hasUnstoredFiles?: boolean | undefined;
   /** Total usage of all turns up to event `usageSeq`. Failed turns are not included. */
   readonly usage: SessionUsage;
   readonly usageSeq: number;

@@ -15,6 +15,8 @@ import { omitUndefined } from "./omit-undefined.ts";
 import { type ChangedFile, EMPTY_VIEW, type SessionView, type TurnView, type WorkspaceEvent } from "./session-view.ts";
 import { FileList, TurnDraft } from "./turn-draft.ts";
 
+const UNSTORED_EVENTS: ReadonlySet<string> = new Set(["files_unstored", "files_stored", "files_lost"]);
+
 /** A view while a batch of events changes it. Copies each of its parts once. */
 export class ViewDraft {
   #view: SessionView;
@@ -55,6 +57,7 @@ export class ViewDraft {
     }
     // The snapshot includes the usage of turns before the view.
     const total = snapshot.lastSeq < usageSeq ? {} : { usage: session.usage, usageSeq: snapshot.lastSeq };
+    if (this.#view.hasUnstoredFiles) this.#set({ hasUnstoredFiles: false });
     this.#set({ epoch, ...total, ...reportedBy(snapshot) });
   }
 
@@ -87,6 +90,8 @@ export class ViewDraft {
     const { firstSeq, lastSeq, usage, usageSeq, queue } = this.#view;
     if (seq <= lastSeq) return;
     this.#set({ lastSeq: seq, usageSeq: Math.max(seq, usageSeq), ...(lastSeq < firstSeq ? { firstSeq: seq } : {}) });
+    // A snapshot includes the earlier warnings. Those in the copied log of a fork do not apply.
+    if (seq > usageSeq && UNSTORED_EVENTS.has(event.type)) this.#set({ hasUnstoredFiles: event.type === "files_unstored" });
     switch (event.type) {
       case "session_state":
         this.#set({ status: event.status });
@@ -186,6 +191,7 @@ export class ViewDraft {
       settings: later.settings ?? settings,
       commands: later.commands ?? commands,
       ...omitUndefined({ context: later.context, checkpoint: later.checkpoint, review: later.review }),
+      ...omitUndefined({ hasUnstoredFiles: later.hasUnstoredFiles }),
     });
     this.#hasNewRequests = true;
   }
@@ -281,7 +287,7 @@ export class ViewDraft {
 }
 
 /** Returns the parts of a view that only a snapshot repeats, if the agent reported them earlier. */
-function reportedBy({ queuedTurns, settings, context, plan, replayFrom }: StateSnapshot): Partial<SessionView> {
+function reportedBy({ queuedTurns, settings, context, plan, replayFrom, session }: StateSnapshot): Partial<SessionView> {
   // Gateways of earlier versions do not send them.
   const { commands, ...reported }: StateSnapshot["settings"] = settings ?? { modes: null, options: [], commands: [] };
   return {
@@ -289,6 +295,7 @@ function reportedBy({ queuedTurns, settings, context, plan, replayFrom }: StateS
     ...(reported.modes === null && reported.options.length === 0 && reported.account === undefined ? {} : { settings: reported }),
     ...(commands.length === 0 ? {} : { commands }),
     ...(context === undefined ? {} : { context }),
+    ...(session.hasUnstoredFiles ? { hasUnstoredFiles: true } : {}),
     ...(plan === undefined || plan.seq >= replayFrom ? {} : { plan }),
   };
 }

@@ -28,6 +28,8 @@ export interface DataPlace {
 export interface BackUpOptions extends DataPlace, Pick<LiveCopyOptions, "includesKeys" | "keyVariable" | "without" | "signal"> {
   readonly file: string;
   readonly bucket: BucketConfig | null;
+  /** See `MoveOptions`. */
+  readonly acceptsLoss?: boolean;
 }
 
 export interface WrittenBackup {
@@ -35,6 +37,8 @@ export interface WrittenBackup {
   readonly bytes: number;
   /** Files that were changed while they were read. */
   readonly changed: readonly BytePath[];
+  /** Sessions whose latest changes were only on the disks of workers. */
+  readonly unstored: readonly string[];
 }
 
 /** Writes a backup of a gateway or cluster, which may run. The file exists only once it is complete and verified. @throws CommandFailure */
@@ -48,7 +52,8 @@ export async function backUp(options: BackUpOptions): Promise<WrittenBackup> {
   let bucket: BucketObjects | null = null;
   try {
     if (options.bucket !== null) bucket = await BucketObjects.open(options.bucket, signal);
-    const data = databaseUrl === undefined ? { layout: source } : await takeSnapshot(databaseUrl, options, scratch);
+    const { unstored, ...data } =
+      databaseUrl === undefined ? { layout: source, unstored: [] } : await takeSnapshot(databaseUrl, options, scratch);
     const copy = new LiveCopy({ ...options, ...data, scratch, bucket });
     const written = join(scratch, "archive");
     await writeArchive(written, copy.items(), () => ({ ...copy.manifest(), createdAt }), signal);
@@ -56,7 +61,7 @@ export async function backUp(options: BackUpOptions): Promise<WrittenBackup> {
     checkIsNew(file);
     await rename(written, file);
     await syncPath(dirname(file));
-    return { manifest, bytes: statSync(file).size, changed: copy.changed };
+    return { manifest, bytes: statSync(file).size, changed: copy.changed, unstored };
   } finally {
     bucket?.close();
     await removeTree(scratch);
@@ -66,14 +71,14 @@ export async function backUp(options: BackUpOptions): Promise<WrittenBackup> {
 /** Writes the databases of a cluster as a single gateway has them, so that both have the same kind of archive. */
 async function takeSnapshot(
   databaseUrl: string,
-  { transfer, signal, ...place }: BackUpOptions,
+  { transfer, acceptsLoss, signal, ...place }: BackUpOptions,
   scratch: string,
-): Promise<Pick<LiveCopyOptions, "layout" | "problems">> {
+): Promise<Pick<LiveCopyOptions, "layout" | "problems"> & Pick<WrittenBackup, "unstored">> {
   const { exportSnapshot } = await import("../../../cluster/move/export-folder.ts");
   const dataDir = join(scratch, "snapshot");
   const filesDir = transfer === undefined ? place.dataDir : dataDir;
-  const problems = await exportSnapshot({ databaseUrl, filesDir, dataDir, transfer, report: () => undefined }, signal);
-  return { layout: new Layout({ root: dataDir, shared: { root: filesDir, gatewayId: "" } }), problems };
+  const lacking = await exportSnapshot({ databaseUrl, filesDir, dataDir, transfer, acceptsLoss, report: () => undefined }, signal);
+  return { layout: new Layout({ root: dataDir, shared: { root: filesDir, gatewayId: "" } }), ...lacking };
 }
 
 async function checkPlaces(layout: Layout, { file, databaseUrl }: BackUpOptions): Promise<void> {

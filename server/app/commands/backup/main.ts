@@ -12,6 +12,7 @@ const { values, positionals } = parseArgs({
   options: {
     json: { type: "boolean", default: false },
     "include-keys": { type: "boolean", default: false },
+    "accept-loss": { type: "boolean", default: false },
     without: { type: "string", multiple: true, default: [] },
     "data-dir": { type: "string" },
   },
@@ -32,5 +33,5 @@ await runCommand(values.json, "No archive was written.", async (signal) => {
     );
   }
   const keys = { includesKeys: values["include-keys"], keyVariable: env["ENCRYPTION_KEYS"] ?? "" };
-  return backupReport(file, await backUp({ ...data, file, ...keys, without, bucket, signal }));
+  return backupReport(file, await backUp({ ...data, file, ...keys, without, bucket, acceptsLoss: values["accept-loss"], signal }));
 });

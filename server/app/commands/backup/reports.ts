@@ -23,8 +23,10 @@ const LACKS: Readonly<Record<OutsidePart, string>> = {
 /** Number of changed files that are named. */
 const NAMED_FILES = 5;
 
-export function backupReport(file: string, { manifest, bytes, changed }: WrittenBackup): Report {
+export function backupReport(file: string, { manifest, bytes, changed, unstored }: WrittenBackup): Report {
   const notes = [...keyNotes(manifest), ...lacking(manifest)];
+  if (unstored.length > 0)
+    notes.push(`The archive lacks the latest changes of these sessions, which report that after a restore: ${unstored.join(", ")}.`);
   if (changed.length > 0) {
     const names = changed.slice(0, NAMED_FILES).map(displayPath).join(", ");
     notes.push(`${counted(changed.length, "file")} changed while being read, and may be partly written: ${names}.`);

@@ -46,5 +46,10 @@ async function run(cluster: ClusterConfig): Promise<[moved: MovedCounts, done: s
     return [await importFolder(options), "Imported", `Start the gateways with DATABASE_URL and ${transfer ? "OBJECTS_URL" : "FILES_DIR"}.`];
   }
   const kept = transfer ? " Keep ENCRYPTION_KEYS and OBJECTS_URL: uploaded files stay in the bucket." : "";
-  return [await exportFolder(options), "Exported", `Start a gateway with this folder, and without DATABASE_URL.${kept}`];
+  const acceptsLoss = process.argv.includes("--accept-loss");
+  return [
+    await exportFolder({ ...options, acceptsLoss }),
+    "Exported",
+    `Start a gateway with this folder, and without DATABASE_URL.${kept}`,
+  ];
 }

@@ -1,7 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
+import { type DrainReport, prepareDrain, readDrainReport } from "../../drain-report.ts";
 import { readProcess } from "../../gateway-process.ts";
-import { explain } from "../command-failure.ts";
+import { CommandFailure, explain } from "../command-failure.ts";
 import { signalGateway } from "../signal-gateway.ts";
 
 const PAUSE_MS = 100;
@@ -9,17 +10,44 @@ const PAUSE_MS = 100;
 // `diminuendo` has checked the arguments, and has set DATA_DIR.
 const dataDir = process.env["DATA_DIR"] || "./data";
 const isJson = process.argv.includes("--json");
+const acceptsLoss = process.argv.includes("--accept-loss");
 try {
   const record = await readProcess(dataDir);
-  const pid = signalGateway(dataDir, record, "SIGQUIT");
+  const pid = signalGateway(dataDir, record, 0);
+  prepareDrain(dataDir, acceptsLoss ? record : null);
+  signalGateway(dataDir, record, "SIGQUIT");
   const waits = !process.argv.includes("--no-wait");
   if (!isJson) process.stderr.write("The gateway is being drained. It exits when its running turns have ended.\n");
-  while (waits && isRunning(pid) && (await readProcess(dataDir)) === record) await delay(PAUSE_MS);
+  if (waits) await whenExited(pid, record);
   if (isJson) process.stdout.write(`${JSON.stringify({ ended: waits })}\n`);
   else if (waits) process.stdout.write("The gateway has exited.\n");
 } catch (error) {
   process.stderr.write(`${explain(error)}\n`);
   process.exitCode = EXIT_FAILURE;
+}
+
+/** @throws CommandFailure if the gateway keeps running, was killed, or has left files that are only on its disk */
+async function whenExited(pid: number, record: string | null): Promise<void> {
+  while (isRunning(pid) && (await readProcess(dataDir)) === record) {
+    const report = readDrainReport(dataDir);
+    if (report?.state === "blocked" && !acceptsLoss) {
+      const remedy = "It exits once they are stored, or if you drain it with --accept-loss.";
+      throw new CommandFailure(`The gateway keeps running. ${unstoredText(report)} ${remedy}`);
+    }
+    await delay(PAUSE_MS);
+  }
+  const report = readDrainReport(dataDir);
+  if (report === null) return;
+  if (report.state !== "exited")
+    throw new CommandFailure("The gateway was killed before it was drained. Start it again on this data folder.");
+  if (report.sessionIds.length === 0) return;
+  const loss = `${unstoredText(report)} To keep them, start it again on this data folder.`;
+  if (!acceptsLoss) throw new CommandFailure(`The gateway has exited. ${loss}`);
+  process.stderr.write(`${loss}\n`);
+}
+
+function unstoredText({ sessionIds }: DrainReport): string {
+  return `Changes of these sessions are only on its disk, because the bucket is unavailable: ${sessionIds.join(", ")}.`;
 }
 
 /** Does not use the lock of the folder: testing it could keep the next gateway from starting. */

@@ -74,10 +74,28 @@ export class OwnedFolder {
     return isLost ? { afterSeq: seq, ...(storedAt !== null && { storedAt }) } : null;
   }
 
-  /** Call it when the session continues with the restored folder, and its log reports `loss`. */
+  /** Whether the folder may differ from the bucket. */
+  get mayDiffer(): boolean {
+    return this.#row.unstoredIn !== null;
+  }
+
+  /** See `StateRow.isOverdue`. */
+  get isOverdue(): boolean {
+    return this.#row.isOverdue;
+  }
+
+  /** Records for the other gateways, and for commands, whether this disk has changes that should have been stored by now. */
+  setOverdue(isOverdue: boolean): Promise<void> {
+    if (!isOverdue) return this.#write(() => (this.#row.isOverdue ? { isOverdue } : null));
+    // A store that is under way may lack these changes.
+    this.#announced++;
+    return this.#write(() => (this.#row.isOverdue ? null : { ...this.#unstoredFields(), isOverdue }));
+  }
+
+  /** Call it when the session continues with the restored folder, and its log reports `loss`. Also takes over the claim of `isOverdue`. */
   resume(): Promise<void> {
     if (this.#row.unstoredIn === null) this.#storedUntil = { seq: this.activity().seq, storedAt: Date.now() };
-    return this.#write(() => (this.#row.isLost ? { isLost: false } : null));
+    return this.#write(() => (this.#row.isLost || this.#row.isOverdue ? { isLost: false } : null));
   }
 
   /** Replaces the folder unless it is current. */
@@ -110,18 +128,23 @@ export class OwnedFolder {
     this.#listedUntil = 0;
   }
 
-  /** Stores the changes. @param isThorough whether to look for changes in the output of the set-up command, too */
-  async store(isThorough: boolean): Promise<void> {
-    const [announced, { writer, seq, isEndingTurn }, storedAt] = [this.#announced, this.activity(), Date.now()];
+  /**
+   * Stores the changes.
+   *
+   * @param isThorough whether to look for changes in the output of the set-up command, too
+   * @param isAwaited whether an acknowledgement waits, so that this output is left to the next store
+   */
+  async store(isThorough: boolean, isAwaited: () => boolean = () => false): Promise<void> {
+    const [announced, { writer, seq }, storedAt] = [this.#announced, this.activity(), Date.now()];
     if (writer !== null) await this.#markUnstored();
     const rests = () => writer === null && announced === this.#announced && this.activity().writer === null;
     const readsAll = isThorough || (this.#row.unstoredIn !== null && writer === null);
     const position = () => (this.#row.isLost ? {} : { seq, storedAt });
     const progress = (): Partial<StateRow> => ({ ...position(), ...(rests() && { unstoredIn: null }) });
-    // Reading the dependencies takes seconds, for which neither the other changes nor the end of a turn must wait.
+    // Reading the dependencies takes seconds, for which neither the other changes nor an acknowledgement must wait.
     if (readsAll && this.#selection?.rebuildable.some(hasDependencies)) {
       await this.#upload(false, rests, position);
-      if (!isThorough && (isEndingTurn || !rests())) return;
+      if (!isThorough && (isAwaited() || !rests())) return;
     }
     const hasChanged = await this.#upload(readsAll, rests, progress);
     if (!hasChanged && this.#row.unstoredIn !== null) await this.#write(progress);
@@ -233,7 +256,11 @@ export class OwnedFolder {
   }
 
   #markUnstored(): Promise<void> {
-    return this.#write(() => (this.#row.unstoredIn === null ? { ...this.#storedUntil, unstoredIn: this.#copyId } : null));
+    return this.#write(() => this.#unstoredFields());
+  }
+
+  #unstoredFields(): Partial<StateRow> | null {
+    return this.#row.unstoredIn === null ? { ...this.#storedUntil, unstoredIn: this.#copyId } : null;
   }
 
   /** Changes the row. The record comes first, so that the copy is current whether or not a killed gateway has committed. */
@@ -241,7 +268,7 @@ export class OwnedFolder {
     return this.#writes.run("", async () => {
       const [before, fields] = [this.#row, change()];
       if (fields === null) return;
-      const after = { ...before, ...fields };
+      const after = { ...before, ...fields, ...(fields.unstoredIn === null && { isOverdue: false }) };
       if (!this.#hasRecord || after.revision !== before.revision) await this.#record([before.revision, after.revision]);
       await writeRow(this.#services.query, [this.#services.id, this.tenantId, this.#sessionId], before, after);
       this.#row = after;

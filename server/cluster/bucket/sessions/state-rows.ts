@@ -1,6 +1,7 @@
 import type { Query } from "../../database/database.ts";
 import { WRITER } from "../../database/tables/core.ts";
 import { type Segment, totalBytes } from "./manifest.ts";
+import { unstoredKey } from "./unstored-claims.ts";
 
 /* Each statement has the same effect if it is repeated. */
 
@@ -20,9 +21,11 @@ export interface StateRow {
   readonly storedAt: number | null;
   readonly unstoredIn: string | null;
   readonly isLost: boolean;
+  /** Whether the session has a claim of the kind `UNSTORED`. Only with `unstoredIn`. */
+  readonly isOverdue: boolean;
 }
 
-export const NO_ROW: StateRow = { revision: "", state: null, seq: 0, storedAt: null, unstoredIn: null, isLost: false };
+export const NO_ROW: StateRow = { revision: "", state: null, seq: 0, storedAt: null, unstoredIn: null, isLost: false, isOverdue: false };
 
 /** Has a row if the gateway `$1` may write the files of the session `$3`: it has the claim, or nobody has had the session yet. */
 const OWNER = `${WRITER},
@@ -42,11 +45,17 @@ const WRITE = `
     WHERE stored.tenant_id = $2 AND stored.revision IN ($4, $5) RETURNING 1
   ),
   used AS (DELETE FROM unused_segments USING written WHERE hash = ANY ($12)),
-  replaced AS (INSERT INTO unused_segments (hash, tenant_id, session_id) SELECT unnest($13::text[]), $2, $3 FROM written ON CONFLICT DO NOTHING)
+  replaced AS (INSERT INTO unused_segments (hash, tenant_id, session_id) SELECT unnest($13::text[]), $2, $3 FROM written ON CONFLICT DO NOTHING),
+  overdue AS (
+    INSERT INTO claims (key, tenant_id, owner, serial) SELECT ${unstoredKey("$3")}, $2, $1, 0 FROM written WHERE $14
+    ON CONFLICT (key) DO UPDATE SET owner = $1
+  ),
+  caught_up AS (DELETE FROM claims USING written WHERE key = ${unstoredKey("$3")} AND NOT $14)
   SELECT FROM written`;
 
 const REMOVE = `
   WITH removed AS (DELETE FROM session_files WHERE tenant_id = $1 AND session_id = $2 RETURNING state),
+  unclaimed AS (DELETE FROM claims WHERE key = ${unstoredKey("$2")} AND tenant_id = $1),
   earlier AS (UPDATE unused_segments SET remove_at = now() WHERE tenant_id = $1 AND session_id = $2)
   INSERT INTO unused_segments (hash, tenant_id, session_id, remove_at)
   SELECT jsonb_array_elements(state -> 'segments') ->> 'hash', $1, $2, now() FROM removed ON CONFLICT DO NOTHING RETURNING 1`;
@@ -55,7 +64,8 @@ const REMOVE = `
 export class NotOwnerError extends Error {}
 
 export async function readRow(query: Query, tenantId: string, sessionId: string): Promise<StateRow> {
-  const sql = `SELECT revision, state, seq, stored_at AS "storedAt", unstored_in AS "unstoredIn", is_lost AS "isLost"
+  const sql = `SELECT revision, state, seq, stored_at AS "storedAt", unstored_in AS "unstoredIn", is_lost AS "isLost",
+      unstored_in IS NOT NULL AND EXISTS (SELECT FROM claims WHERE key = ${unstoredKey("$2")}) AS "isOverdue"
     FROM session_files WHERE tenant_id = $1 AND session_id = $2`;
   return (await query<StateRow>(sql, [tenantId, sessionId]))[0] ?? NO_ROW;
 }
@@ -65,13 +75,14 @@ export async function writeRow(
   query: Query,
   key: readonly [gateway: string, tenantId: string, sessionId: string],
   before: StateRow,
-  { revision, state, seq, storedAt, unstoredIn, isLost }: StateRow,
+  { revision, state, seq, storedAt, unstoredIn, isLost, isOverdue }: StateRow,
 ): Promise<void> {
   const hashesOf = (one: StoredState | null) => new Set(one?.segments.map(({ hash }) => hash));
   const [old, present] = [hashesOf(before.state), hashesOf(state)];
   const content = [state === before.state ? null : JSON.stringify(state), totalBytes(state?.segments ?? [])];
   const hashes = [[...present.difference(old)], [...old.difference(present)]];
-  const written = await query(WRITE, [...key, before.revision, revision, ...content, seq, storedAt, unstoredIn, isLost, ...hashes]);
+  const progress = [seq, storedAt, unstoredIn, isLost];
+  const written = await query(WRITE, [...key, before.revision, revision, ...content, ...progress, ...hashes, isOverdue]);
   if (written.length === 0) throw new NotOwnerError("This gateway does not own the files of the session.");
 }
 

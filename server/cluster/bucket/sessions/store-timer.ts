@@ -1,4 +1,4 @@
-import type { FileActivity, FileCause } from "../../../core/storage/file-store/session-files.ts";
+import type { FileActivity } from "../../../core/storage/file-store/session-files.ts";
 
 /** Time after a change within which further ones join its store, in ms. */
 const SOON_MS = 50;
@@ -6,8 +6,6 @@ const SOON_MS = 50;
 const LATER_MS = [500, 1500, 6000, 50_000];
 /** Interval of stores while something may be writing, in ms. */
 const WRITING_MS = { turn: 30_000, other: 10_000 };
-/** Time for which further turns can delay the store of one that has ended, in ms. */
-const ENDED_TURN_MS = 5000;
 const RETRY_MS = 5000;
 /** Longest pause that a slow store adds before the next one, in ms. */
 const MAX_PAUSE_MS = 1000;
@@ -19,7 +17,7 @@ interface TimedFolder {
   writer(): FileActivity["writer"];
 }
 
-/** Decides when the folder of a session is stored. */
+/** Decides when the folder of a session is stored while no acknowledgement waits for that. */
 export class StoreTimer {
   readonly #folder: TimedFolder;
   #timer: NodeJS.Timeout | undefined;
@@ -36,12 +34,9 @@ export class StoreTimer {
   }
 
   /** Reports that files may have changed. A running turn is not disturbed for its own changes. */
-  touch(cause?: FileCause): void {
-    const now = performance.now();
+  touch(): void {
     this.#looks = 0;
-    if (cause === "person") this.#dueInTurnAt = 0;
-    if (cause === "turn") [this.#dueInTurnAt, this.#pausedUntil] = [Math.min(this.#dueInTurnAt, now + ENDED_TURN_MS), 0];
-    this.#within(Math.max(SOON_MS, this.#pausedUntil - now));
+    this.#within(Math.max(SOON_MS, this.#pausedUntil - performance.now()));
   }
 
   /** Call it when any store begins. */

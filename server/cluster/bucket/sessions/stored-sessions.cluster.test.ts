@@ -92,7 +92,7 @@ test("a session continues on another disk, waits for a missing object, and is de
 });
 
 test.each(["its own", "another"])("changes that the bucket has missed, and a start on %s disk", async (disk) => {
-  const { bucket, first, client, id, workspace, stateAt, continueOn } = await startSession();
+  const { cluster, bucket, first, client, id, workspace, stateAt, continueOn } = await startSession();
   const stored = stateAt(first);
   bucket.cut();
   sh(workspace(first), "echo late > late; git add -A; git commit -qm Late");
@@ -100,6 +100,8 @@ test.each(["its own", "another"])("changes that the bucket has missed, and a sta
   await expect.poll(async () => (await fetch(`${first.url}/metrics`)).text()).toContain("unstored_sessions 1");
   const unstored = stateAt(first);
   await first.close();
+  // The session would wait for its disk for 30 seconds.
+  await cluster.query("UPDATE gateways SET last_beat_at = now() - interval '1 minute'");
 
   const next = await continueOn(disk === "another" ? undefined : first.dataDir);
   const end = await next.client.runTurn(id, "Four");

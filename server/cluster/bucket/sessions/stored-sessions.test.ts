@@ -43,10 +43,10 @@ class Tables {
     return [];
   }
 
-  #write([before, revision, json, _bytes, seq, storedAt, unstoredIn, isLost, used, replaced]: unknown[]): object[] {
+  #write([before, revision, json, _bytes, seq, storedAt, unstoredIn, isLost, used, replaced, isOverdue]: unknown[]): object[] {
     if (this.isTaken || before !== (this.row?.revision ?? "")) return [];
     const state = json === null ? (this.row?.state ?? null) : (JSON.parse(json as string) as StoredState);
-    this.row = { revision, state, seq, storedAt, unstoredIn, isLost } as StateRow;
+    this.row = { revision, state, seq, storedAt, unstoredIn, isLost, isOverdue } as StateRow;
     for (const hash of used as string[]) this.unused.delete(hash);
     for (const hash of replaced as string[]) this.unused.add(hash);
     return [{}];
@@ -89,10 +89,15 @@ async function startSession() {
   mkdirSync(first.layout.workspace(ID), { recursive: true });
   first.sh(FIRST);
   first.files.open("acme", ID, true);
-  first.files.follow(ID, () => activity);
+  const reports: boolean[] = [];
+  first.files.follow(
+    ID,
+    () => activity,
+    async (isUnstored) => void reports.push(isUnstored),
+  );
   await first.store();
   const segmentFiles = () => tables.row?.state?.segments.map(({ hash }) => bucket.object("acme", hash)) ?? [];
-  return { tables, objects, mirrors, first, activity, start, continueOn, segmentFiles };
+  return { tables, objects, mirrors, first, activity, reports, start, continueOn, segmentFiles };
 }
 
 test("another disk gets the commits, the index, ignored files, the conversation, and the changes up to the release", async () => {
@@ -126,6 +131,41 @@ test("the row names a segment only after the bucket has it and the mirror, and a
   mirrors.restore.mockImplementation(async () => void first.sh(`git clone -q --bare --template= . '${disk.mirror("acme", "shop")}'`));
   const next = await continueOn(disk);
   expect([next.state(), next.losses]).toEqual([first.state(), []]);
+});
+
+test("an acknowledgement waits for the bucket, and after ten seconds warns until its own change is stored", async () => {
+  const { tables, objects, first, reports, continueOn } = await startSession();
+  const put = objects.put.bind(objects);
+  /** Makes the next write hang until `answer` is called. */
+  const hang = () => {
+    const [asked, answered] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    vi.spyOn(objects, "put").mockImplementationOnce(async (...args) => {
+      asked.resolve();
+      return answered.promise.then(() => put(...args));
+    });
+    return { asked: asked.promise, answer: answered.resolve };
+  };
+  const [earlier, later] = [hang(), hang()];
+  first.sh("echo 2 > a");
+  const stored = first.files.storeOrWarn(ID);
+  await earlier.asked;
+  first.sh("echo 3 > a");
+  const acknowledged = Promise.all([stored, first.files.storeOrWarn(ID)]);
+  await vi.advanceTimersByTimeAsync(9000);
+  expect(reports).toEqual([]);
+  await vi.advanceTimersByTimeAsync(1000);
+  await acknowledged;
+  expect([reports.at(-1), tables.row?.isOverdue, first.files.failing()]).toEqual([true, true, [ID]]);
+
+  earlier.answer();
+  await later.asked;
+  expect([reports.at(-1), tables.row?.isOverdue]).toEqual([true, true]);
+  later.answer();
+  first.sh("echo 4 > a");
+  await first.files.storeOrWarn(ID);
+  expect([reports.at(-1), tables.row?.isOverdue, first.files.failing()]).toEqual([false, false, []]);
+  first.files.close();
+  expect((await continueOn()).sh("cat a")).toBe("4\n");
 });
 
 test.each(["its own", "another"])("changes that the bucket has missed stay on their disk, and a start on %s disk", async (disk) => {

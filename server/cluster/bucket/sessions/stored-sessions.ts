@@ -1,10 +1,11 @@
 import { mkdir, symlink } from "node:fs/promises";
 import { join } from "node:path";
+import { untilAborted, waitAtMost } from "../../../../packages/async/timeout.ts";
 import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { withTemporaryPath } from "../../../core/storage/data-folder/temporary-path.ts";
-import type { FileActivity, FileCause, RestoreListener, SessionFiles } from "../../../core/storage/file-store/session-files.ts";
+import type { FileActivity, RestoreListener, SessionFiles, UnstoredListener } from "../../../core/storage/file-store/session-files.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { CoalescedTask, SerialQueue } from "../../../core/util/queues.ts";
 import { CopyRecords } from "./copy-records.ts";
@@ -25,10 +26,19 @@ interface Owned {
   isRestored: boolean;
   restoring?: Promise<void>;
   resume?: (isLate: boolean) => Promise<void>;
+  report?: UnstoredListener;
   /** Whether the last store has failed. */
   isFailing: boolean;
+  /** Whether the bucket lacks changes that it should have by now. */
+  isOverdue: boolean;
+  /** Number of acknowledgements that wait for a store. */
+  waiting: number;
+  /** Acknowledgements are numbered from 1: the latest one, the latest one that is stored, and the latest one that had a warning. */
+  readonly acknowledgement: { latest: number; stored: number; warned: number };
 }
 
+/** Time for which an acknowledgement waits for the bucket, and the same once the session has warned, in ms. */
+const WAIT_MS = { usual: 10_000, overdue: 2000 };
 /** Number of manifests that `read` keeps. */
 const CACHED_MANIFESTS = 8;
 /** Age at which the parts of an unfinished upload are removed, in ms. */
@@ -49,13 +59,20 @@ export class StoredSessions implements SessionFiles {
   /** By revision. */
   readonly #manifests = new BoundedMap<string, Manifest>(CACHED_MANIFESTS);
   readonly #removals = new CoalescedTask(() => this.#removeUnused());
+  /** Result of `unstored` at the time of `close`. */
+  #leftBehind: string[] = [];
 
   constructor(services: Omit<FolderServices, "records">) {
     this.#services = { ...services, records: new CopyRecords(services.layout) };
   }
 
   failing(): string[] {
-    return [...this.#owned].flatMap(([id, { isFailing }]) => (isFailing ? [id] : []));
+    return [...this.#owned].flatMap(([id, { isOverdue }]) => (isOverdue ? [id] : []));
+  }
+
+  unstored(): string[] {
+    const differs = ({ isRestored, isOverdue, folder }: Owned) => isRestored && (isOverdue || folder.mayDiffer);
+    return [...this.#leftBehind, ...[...this.#owned].flatMap(([id, owned]) => (differs(owned) ? [id] : []))];
   }
 
   open(tenantId: string, sessionId: string, isNew: boolean): void {
@@ -67,7 +84,8 @@ export class StoredSessions implements SessionFiles {
       settled: () => stores.settled().catch(() => undefined),
       writer: () => folder.activity().writer,
     });
-    this.#owned.set(sessionId, { folder, timer, stores, isRestored: isNew, isFailing: false });
+    const progress = { isFailing: false, isOverdue: false, waiting: 0, acknowledgement: { latest: 0, stored: 0, warned: 0 } };
+    this.#owned.set(sessionId, { folder, timer, stores, isRestored: isNew, ...progress });
   }
 
   isMissing(sessionId: string): boolean {
@@ -81,9 +99,9 @@ export class StoredSessions implements SessionFiles {
     return owned.restoring;
   }
 
-  follow(sessionId: string, activity: () => FileActivity): void {
+  follow(sessionId: string, activity: () => FileActivity, onUnstored: UnstoredListener): void {
     const owned = this.#owned.get(sessionId);
-    if (owned !== undefined) owned.folder.activity = activity;
+    if (owned !== undefined) [owned.folder.activity, owned.report] = [activity, onUnstored];
     this.touch(sessionId);
   }
 
@@ -93,6 +111,7 @@ export class StoredSessions implements SessionFiles {
     owned.resume = async (isLate) => {
       await listener(owned.folder.loss, isLate);
       await owned.folder.resume();
+      await owned.report?.(owned.isOverdue, false);
       this.touch(sessionId);
     };
     if (owned.isRestored) await owned.resume(false);
@@ -104,10 +123,20 @@ export class StoredSessions implements SessionFiles {
     return this.#restored(sessionId)?.folder.expectChanges().catch(warn) ?? null;
   }
 
-  touch(sessionId: string, cause?: FileCause): void {
+  touch(sessionId: string, cause?: "status"): void {
     const owned = this.#restored(sessionId);
     if (cause !== "status") owned?.folder.touch();
-    owned?.timer.touch(cause);
+    owned?.timer.touch();
+  }
+
+  storeOrWarn(sessionId: string, stop?: AbortSignal): Promise<void> | null {
+    const owned = this.#restored(sessionId);
+    // The folder is stored before the clone is ready.
+    return owned === undefined || owned.folder.activity().isCloning ? null : this.#storeOrWarn(sessionId, owned, stop);
+  }
+
+  async storeAllOrWarn(): Promise<void> {
+    await Promise.all(this.unstored().map((id) => this.storeOrWarn(id)));
   }
 
   store(tenantId: string, sessionId: string): Promise<void> {
@@ -125,6 +154,7 @@ export class StoredSessions implements SessionFiles {
     const { seq } = owned.folder.activity();
     owned.folder.activity = () => ({ writer: null, seq });
     delete owned.resume;
+    delete owned.report;
     await this.#store(sessionId, true);
   }
 
@@ -199,6 +229,7 @@ export class StoredSessions implements SessionFiles {
   }
 
   close(): void {
+    this.#leftBehind = this.unstored();
     for (const id of this.#owned.keys()) this.#forget(id);
   }
 
@@ -209,8 +240,38 @@ export class StoredSessions implements SessionFiles {
         this.#services.logger.error({ tenantId: owned.folder.tenantId, sessionId, error }, "restoring the files of a session failed");
         throw error instanceof GatewayError ? error : toStorageError(error);
       });
-    owned.isRestored = true;
+    [owned.isRestored, owned.isOverdue] = [true, owned.folder.isOverdue];
     if (this.#owned.get(sessionId) === owned) await owned.resume?.(true);
+  }
+
+  async #storeOrWarn(sessionId: string, owned: Owned, stop: AbortSignal | undefined): Promise<void> {
+    const { acknowledgement, folder } = owned;
+    const number = ++acknowledgement.latest;
+    owned.waiting++;
+    folder.touch();
+    const stored = owned.stores.run();
+    const waitMs = owned.isOverdue ? WAIT_MS.overdue : WAIT_MS.usual;
+    // The store logs and repeats what fails.
+    await waitAtMost(stop === undefined ? stored : untilAborted(stored, stop), waitMs).catch(() => undefined);
+    owned.waiting--;
+    // The output of the set-up command follows, and what an agent writes after its turn.
+    if (!owned.isFailing) owned.timer.touch();
+    if (acknowledgement.stored >= number || this.#owned.get(sessionId) !== owned) return;
+    acknowledgement.warned = Math.max(acknowledgement.warned, number);
+    await this.#setOverdue(sessionId, owned, true, true);
+  }
+
+  /** Resolves when the row and the log have the state. Never rejects. */
+  async #setOverdue(sessionId: string, owned: Owned, isOverdue: boolean, isAwaited = false): Promise<void> {
+    const { logger } = this.#services;
+    const fields = { tenantId: owned.folder.tenantId, sessionId };
+    if (isOverdue && !owned.isOverdue) logger.warn(fields, "files of a session are only on this disk");
+    if (!isOverdue && owned.isOverdue) logger.info(fields, "files of a session are stored again");
+    owned.isOverdue = isOverdue;
+    const recorded = owned.folder.setOverdue(isOverdue).catch((error: unknown) => {
+      if (!(error instanceof NotOwnerError)) logger.warn({ ...fields, error }, "recording the state of files failed");
+    });
+    await Promise.all([recorded, owned.report?.(isOverdue, isAwaited)]);
   }
 
   #restored(sessionId: string): Owned | undefined {
@@ -230,25 +291,30 @@ export class StoredSessions implements SessionFiles {
     const { objects, logger } = this.#services;
     return this.#queue.run(sessionId, async () => {
       const owned = this.#restored(sessionId);
+      if (owned === undefined) return void (isLast && this.#forget(sessionId));
+      const { acknowledgement, folder, timer } = owned;
+      const included = acknowledgement.latest;
       try {
         // That is cheaper than packing in vain.
-        if (owned?.isFailing) await objects.check();
-        owned?.timer.noteStore();
-        await owned?.folder.store(isLast);
+        if (owned.isFailing) await objects.check();
+        timer.noteStore();
+        await folder.store(isLast, () => owned.waiting > 0);
       } catch (error) {
-        if (owned === undefined || this.#owned.get(sessionId) !== owned) return;
-        if (!owned.isFailing) logger.error({ tenantId: owned.folder.tenantId, sessionId, error }, "storing the files of a session failed");
+        if (this.#owned.get(sessionId) !== owned) return;
+        if (!owned.isFailing) logger.error({ tenantId: folder.tenantId, sessionId, error }, "storing the files of a session failed");
         if (isLast && error instanceof NotOwnerError) return void this.#forget(sessionId);
         owned.isFailing = true;
-        owned.folder.touch();
-        owned.timer.retry();
+        folder.touch();
+        timer.retry();
+        await this.#setOverdue(sessionId, owned, true);
         throw error;
       }
-      if (owned !== undefined) owned.isFailing = false;
+      [owned.isFailing, acknowledgement.stored] = [false, included];
+      if (owned.isOverdue && included >= acknowledgement.warned) await this.#setOverdue(sessionId, owned, false);
       if (!isLast) return;
       this.#forget(sessionId);
       // Without the stamps, the next use reads all files.
-      await owned?.folder.rest().catch(() => undefined);
+      await folder.rest().catch(() => undefined);
     });
   }
 

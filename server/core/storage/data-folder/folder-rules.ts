@@ -52,6 +52,7 @@ const RULES: readonly FolderRule[] = [
   { ...COPIED, paths: ["sessions/*/host-grants.json", "tenants/*/host-grants.json"] },
   // Work that the next gateway completes.
   { ...COPIED, paths: below("sessions/*", "importing", "pending-setup", "restoring", "rewind.json", "setup.json", "uncommitted") },
+  { ...COPIED, paths: ["sessions/*/lost-files.json"] },
 
   { ...COPIED, paths: ["encryption-keys"], loss: LOST_SECRETS },
   { backup: "copy", move: "report", paths: [KEY_VARIABLE_FILE], loss: LOST_SECRETS },
@@ -74,6 +75,7 @@ const RULES: readonly FolderRule[] = [
 
   // Of the running process, or created again by the next one.
   { ...OMITTED, paths: ["process", "stopped-process", "restart-rejected", "open-logs", "hosts", "incoming", "trash", "authorities.pem"] },
+  { ...OMITTED, paths: ["drain-report", "drain-accepts-loss"] },
   { ...OMITTED, paths: ["git-proxy", "owner-key", "owner-key.new", "concordance-keys.json", "cluster-id*", "tenants/*/search.db*"] },
   {
     ...OMITTED,

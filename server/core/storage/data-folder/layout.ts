@@ -340,6 +340,11 @@ export class Layout {
     return join(this.session(sessionId), "branches");
   }
 
+  /** Record that a backup or an export lacks changes of a session, until its log reports that. */
+  lossRecord(sessionId: string): string {
+    return join(this.session(sessionId), "lost-files.json");
+  }
+
   /** Record of a push that has failed in a turn of a session. */
   failedPush(sessionId: string): string {
     return join(this.session(sessionId), "failed-push.json");

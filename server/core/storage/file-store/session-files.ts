@@ -5,16 +5,18 @@ import type { Layout } from "../data-folder/layout.ts";
 export interface FileActivity {
   /** The work that may be changing its files: `other` is a terminal, a command or a person's change. */
   readonly writer: "turn" | "other" | null;
-  /** Whether the agent has finished, and only the last event of its turn is missing. */
-  readonly isEndingTurn?: boolean;
   /** A part of a clone is not worth storing. */
   readonly isCloning?: boolean;
   /** Sequence number of its last event. */
   readonly seq: number;
 }
 
-/** The reason for a store: a person's change, the end of a turn, or a new status, which changes no working file by itself. */
-export type FileCause = "person" | "turn" | "status";
+/**
+ * Receives whether changes of a session are only on this disk, and resolves when its log says so. Never rejects.
+ *
+ * @param isAwaited whether an acknowledgement follows, which needs the warning even if there was one before
+ */
+export type UnstoredListener = (isUnstored: boolean, isAwaited: boolean) => Promise<void>;
 
 export type FileLoss = Pick<FilesLost, "afterSeq" | "storedAt">;
 
@@ -34,17 +36,26 @@ export interface SessionFiles {
   restore(sessionId: string): Promise<void> | null;
   /** Calls a function when the folder is restored, and waits for it if that is now. It has to report a loss durably. */
   afterRestore(sessionId: string, listener: RestoreListener): Promise<void>;
-  follow(sessionId: string, activity: () => FileActivity): void;
+  follow(sessionId: string, activity: () => FileActivity, onUnstored: UnstoredListener): void;
   /** Records that the loss of this disk would lose something from now on, until the folder is stored at rest. Never rejects. */
   expectChanges(sessionId: string): Promise<void> | null;
-  /** Stores the folder soon; in a turn, only for a person. */
-  touch(sessionId: string, cause?: FileCause): void;
+  /** Stores the folder soon, but not in a turn. @param cause a new status changes no working file by itself */
+  touch(sessionId: string, cause?: "status"): void;
+  /**
+   * Call it before a change is acknowledged. Resolves when the bucket has the change, or when the session has warned that it does not: after
+   * a failure, a time limit, or `stop`. Never rejects.
+   */
+  storeOrWarn(sessionId: string, stop?: AbortSignal): Promise<void> | null;
+  /** Calls `storeOrWarn` for all open sessions that may have changes. */
+  storeAllOrWarn(): Promise<void>;
   /** Stores the changes now. A session that is not open must be new, and have no owner. */
   store(tenantId: string, sessionId: string): Promise<void>;
   /** Stores the folder for the next owner, or removes it. It stays open if that fails. */
   release(tenantId: string, sessionId: string, isDeleted: () => Promise<boolean>): Promise<void>;
-  /** Returns the sessions whose last store has failed. */
+  /** Returns the sessions whose last store has failed, or is overdue. */
   failing(): string[];
+  /** Like `failing`, but with all sessions that may have changes which the bucket lacks. Also works after `close`. */
+  unstored(): string[];
   /**
    * Calls a function with a layout in which it can read the folder of a session that any gateway may own.
    *
@@ -69,9 +80,20 @@ export function sessionsInFolder(layout: Layout): SessionFiles {
   const [done, nothing] = [() => Promise.resolve(), () => null];
   return {
     ...{ open: nothing, restore: nothing, follow: nothing, expectChanges: nothing, touch: nothing, store: done, close: nothing },
-    ...{ afterRestore: done, release: done, remove: done, removeCopy: done, removeCopiesOf: done, tidy: done, storeAll: done },
+    ...{
+      storeOrWarn: nothing,
+      storeAllOrWarn: done,
+      release: done,
+      remove: done,
+      removeCopy: done,
+      removeCopiesOf: done,
+      tidy: done,
+      storeAll: done,
+    },
+    afterRestore: (_sessionId, listener) => listener(null, false),
     isMissing: () => false,
     failing: () => [],
+    unstored: () => [],
     read: (_tenantId, _sessionId, use) => use(layout),
     sizes: async () => null,
   };

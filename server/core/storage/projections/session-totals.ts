@@ -79,11 +79,11 @@ export function isCounted(type: string): boolean {
 
 /**
  * Whether an event sets `updatedAt`. The end of an agent or its sandbox does not, nor a checkpoint, which reading the changes can
- * cause. So sessions keep their order when the gateway restarts, and when somebody only looks at them.
+ * cause, nor the state of the bucket. So sessions keep their order when the gateway restarts, and when somebody only looks at them.
  */
 export function isUpdate({ type, status }: { readonly type: string; readonly status?: unknown }): boolean {
   if (type === "session_state") return status !== "deactivating" && status !== "inactive";
-  return type !== "checkpoint.created" && type !== "sandbox.removed";
+  return type !== "checkpoint.created" && type !== "sandbox.removed" && type !== "files_unstored" && type !== "files_stored";
 }
 
 /** Returns the totals after an event. */

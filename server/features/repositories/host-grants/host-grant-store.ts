@@ -1,6 +1,5 @@
 import { rm } from "node:fs/promises";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import { readGrants, type StoredGrant } from "../../../agents/sandbox/network/granted-hosts.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
@@ -10,9 +9,6 @@ import type { Storage } from "../../../core/storage/storage.ts";
 import { replaceFile } from "../../../core/util/durable-files.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { ON_DISK } from "../../../core/util/small-files.ts";
-
-/** Time for which a request waits until the grants of a session are stored, in ms. */
-const STORE_MS = 10_000;
 
 /** A session, or without one the repositories of a tenant. */
 interface GrantOwner {
@@ -74,9 +70,7 @@ export class HostGrantStore {
   async #change(owner: GrantOwner, change: (all: readonly StoredGrant[]) => Promise<void>): Promise<void> {
     const { tenantId, sessionId } = owner;
     await this.#queue.run(tenantId, async () => change(await this.read(owner)));
-    if (sessionId === undefined) return;
-    // The change applies already. After a failure, it is stored with the session's other files.
-    await waitAtMost(this.#storage.files.sessions.store(tenantId, sessionId), STORE_MS).catch(() => undefined);
+    if (sessionId !== undefined) await this.#storage.files.sessions.storeOrWarn(sessionId);
   }
 
   #write(owner: GrantOwner, grants: readonly StoredGrant[]): Promise<void> {

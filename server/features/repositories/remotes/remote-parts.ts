@@ -31,7 +31,7 @@ export function createRemoteParts(
     layout,
     (remote, refs): Promise<void> => mirrors.fetch(remote, refs),
     // Also within a turn: without the list, the next worker could not push to the branch again.
-    (sessionId) => storage.files.sessions.touch(sessionId, "person"),
+    (sessionId) => storage.files.sessions.storeOrWarn(sessionId),
   );
   const gitAccess: GitAccess = new GitAccess({
     proxy: new GitProxy(layout.gitProxy, config.ownerOnly),

@@ -68,17 +68,17 @@ export function takenNames({ source, repository }: BranchHolder, { branches, tag
 export class SessionBranches {
   readonly #layout: Pick<Layout, "createdBranches">;
   readonly #fetch: (remote: Remote, refs: FetchedRefs) => Promise<void>;
-  readonly #onChange: ((sessionId: string) => void) | undefined;
+  readonly #onChange: ((sessionId: string) => Promise<void> | null) | undefined;
   readonly #queue = new SerialQueue();
 
   /**
    * @param fetchRefs see `Mirrors.fetch`. Mirrors are created later, because they use the proxy
-   * @param onChange called when the list of a session has changed
+   * @param onChange called and awaited when the list of a session has changed
    */
   constructor(
     layout: Pick<Layout, "createdBranches">,
     fetchRefs: (remote: Remote, refs: FetchedRefs) => Promise<void>,
-    onChange?: (sessionId: string) => void,
+    onChange?: (sessionId: string) => Promise<void> | null,
   ) {
     this.#onChange = onChange;
     this.#layout = layout;
@@ -126,7 +126,7 @@ export class SessionBranches {
       if (commit === null && others.length === entries.length) return;
       const lines = [...others, ...(commit === null ? [] : [[name, commit, keyOf(place)]])].map((entry) => `${entry.join(" ")}\n`);
       await replaceFile(this.#layout.createdBranches(sessionId), lines.join(""));
-      this.#onChange?.(sessionId);
+      await this.#onChange?.(sessionId);
     });
   }
 

@@ -31,6 +31,8 @@ export interface ObjectsOptions extends Pick<ModuleContext, "gate" | "gateways" 
   readonly layout: Layout;
   /** Null if objects are kept on the disk. */
   readonly bucket: BucketConfig | null;
+  /** The objects in that bucket, if the file store of a cluster has opened it. It checks that the bucket is the right one. */
+  readonly opened?: ObjectStore | null;
   /** Whether a file of the tenant, which may be deleted, has this content. */
   readonly isUsed: (tenantId: string, hash: string) => Promise<boolean>;
 }
@@ -193,8 +195,9 @@ export class Objects {
 
   /** Returns the store for new objects. Loads the SDK of S3 only when it is needed. */
   async #store(): Promise<ObjectStore> {
-    const { bucket, logger } = this.#options;
+    const { bucket, opened, logger } = this.#options;
     if (bucket === null) return this.#disk;
+    if (opened) return opened;
     this.#bucket ??= import("./s3-store.ts").then(({ S3Store }) => new S3Store({ bucket, logger }));
     return this.#bucket;
   }

@@ -82,6 +82,11 @@ export class S3Store implements ObjectStore {
       });
   }
 
+  /** Makes each request of this store, and of those of `in`, wait for a check, and fail with it. */
+  requireBeforeUse(check: () => Promise<void>): void {
+    this.#client.middlewareStack.add((next) => (request) => check().then(() => next(request)), { step: "initialize" });
+  }
+
   /** Returns the objects of another folder. They share the connections of this store. */
   in(folder: string): S3Store {
     return new S3Store({ ...this.#options, folder }, this.#client);

@@ -5,6 +5,7 @@ import type {
   ContextRestored,
   ConversationStarted,
   FilesSkipped,
+  FilesUnstored,
   McpServerFailed,
   SandboxLimitExceeded,
 } from "../../../../generated/gateway/types.ts";
@@ -16,6 +17,7 @@ export type NoticeEvent =
   | AgentStarting
   | ContextRestored
   | FilesSkipped
+  | FilesUnstored
   | McpServerFailed
   | SandboxLimitExceeded;
 
@@ -38,6 +40,8 @@ export function noticeText(event: NoticeEvent): string | null {
       return event.message;
     case "files_skipped":
       return `Changed files without a stored version: ${event.count} (${event.reason}).`;
+    case "files_unstored":
+      return "The latest changes to files are only on one disk, because the bucket is unavailable. The gateway keeps trying to store them.";
   }
 }
 

@@ -163,6 +163,10 @@ describe("notices", () => {
     expect(told(logOf(body), updates)).toEqual([]);
   });
 
+  test("the warning of unstored files is a thought", () => {
+    expect(told(logOf({ type: "files_unstored" }))).toMatchObject([{ content: { text: expect.stringContaining("only on one disk") } }]);
+  });
+
   test("a start that no turn waits for is told without a message, and of a context that is whole nothing is", () => {
     const [first] = logOf(starting());
     const { turnId: _, ...turnless } = first as DurableEvent & { turnId?: string };

@@ -121,6 +121,7 @@ export class SessionUpdates {
       case "mcp_server.failed":
       case "sandbox.limit_exceeded":
       case "files_skipped":
+      case "files_unstored":
         return this.#notice(event, messageId);
       case "settings.updated":
         return [...this.#mode(event), ...this.#options(event)];
@@ -140,7 +141,7 @@ export class SessionUpdates {
     if (notice === null) return [];
     // Editors join consecutive thoughts.
     const content = { type: "text" as const, text: `${notice}\n\n` };
-    return [{ sessionUpdate: "agent_thought_chunk", ...(event.turnId === undefined ? {} : { messageId }), content }];
+    return [{ sessionUpdate: "agent_thought_chunk", ...("turnId" in event && event.turnId !== undefined ? { messageId } : {}), content }];
   }
 
   #mode({ modes }: SettingsUpdated): SessionUpdate[] {
@@ -171,6 +172,7 @@ function updateMeta(event: DurableEvent, isLast: boolean): Record<string, unknow
       "agent.retrying",
       "context.restored",
       "files_skipped",
+      "files_unstored",
       "mcp_server.failed",
       "sandbox.limit_exceeded",
     ].includes(event.type)
