@@ -77,6 +77,8 @@ var unions = map[reflect.Type][]variant{
 		{"type", "checkpoint.created", (*CheckpointCreated)(nil)},
 		{"type", "checkpoint.failed", (*CheckpointFailed)(nil)},
 		{"type", "files_lost", (*FilesLost)(nil)},
+		{"type", "files_unstored", (*FilesUnstored)(nil)},
+		{"type", "files_stored", (*FilesStored)(nil)},
 		{"type", "changes.discarded", (*ChangesDiscarded)(nil)},
 		{"type", "changes.restored", (*ChangesRestored)(nil)},
 		{"type", "commit.created", (*CommitCreated)(nil)},
@@ -141,6 +143,8 @@ var unions = map[reflect.Type][]variant{
 		{"type", "checkpoint.created", (*CheckpointCreated)(nil)},
 		{"type", "checkpoint.failed", (*CheckpointFailed)(nil)},
 		{"type", "files_lost", (*FilesLost)(nil)},
+		{"type", "files_unstored", (*FilesUnstored)(nil)},
+		{"type", "files_stored", (*FilesStored)(nil)},
 		{"type", "changes.discarded", (*ChangesDiscarded)(nil)},
 		{"type", "changes.restored", (*ChangesRestored)(nil)},
 		{"type", "commit.created", (*CommitCreated)(nil)},
@@ -1128,7 +1132,7 @@ func (*Unknown) isToolContent()       {}
 
 // DurableEvent: Any event of a session's log.
 //
-// It is one of [*SessionState], [*TurnStarted], [*TextDelta], [*TurnComplete], [*TurnStopped], [*TurnError], [*Steered], [*ThinkingStart], [*ThinkingProgress], [*ThinkingComplete], [*ToolCallStart], [*ToolCallDelta], [*ToolCall], [*ToolCallUpdate], [*ToolResult], [*ToolError], [*QuestionRequested], [*PermissionRequested], [*QuestionAnswered], [*ApprovalResolved], [*TerminalStream], [*TerminalComplete], [*SandboxProvisioning], [*SandboxInit], [*SandboxRemoved], [*SandboxLimitExceeded], [*PlanUpdated], [*CommandsUpdated], [*SettingsUpdated], [*UsageUpdated], [*FileChanged], [*AgentStarting], [*AgentRetrying], [*QueueUpdated], [*FilesSkipped], [*SubagentText], [*AgentNotice], [*ContextRestored], [*MCPServerFailed], [*FileRestored], [*FileSaved], [*SessionRewound], [*ConversationStarted], [*CheckpointCreated], [*CheckpointFailed], [*FilesLost], [*ChangesDiscarded], [*ChangesRestored], [*CommitCreated], [*CommitDelivered], [*BranchUpdated], [*PullRequestUpdated], [*ComparisonUpdated], [*ReviewUpdated], [*ProcessStarted], [*ProcessOutput], [*ProcessExited], [*Unknown].
+// It is one of [*SessionState], [*TurnStarted], [*TextDelta], [*TurnComplete], [*TurnStopped], [*TurnError], [*Steered], [*ThinkingStart], [*ThinkingProgress], [*ThinkingComplete], [*ToolCallStart], [*ToolCallDelta], [*ToolCall], [*ToolCallUpdate], [*ToolResult], [*ToolError], [*QuestionRequested], [*PermissionRequested], [*QuestionAnswered], [*ApprovalResolved], [*TerminalStream], [*TerminalComplete], [*SandboxProvisioning], [*SandboxInit], [*SandboxRemoved], [*SandboxLimitExceeded], [*PlanUpdated], [*CommandsUpdated], [*SettingsUpdated], [*UsageUpdated], [*FileChanged], [*AgentStarting], [*AgentRetrying], [*QueueUpdated], [*FilesSkipped], [*SubagentText], [*AgentNotice], [*ContextRestored], [*MCPServerFailed], [*FileRestored], [*FileSaved], [*SessionRewound], [*ConversationStarted], [*CheckpointCreated], [*CheckpointFailed], [*FilesLost], [*FilesUnstored], [*FilesStored], [*ChangesDiscarded], [*ChangesRestored], [*CommitCreated], [*CommitDelivered], [*BranchUpdated], [*PullRequestUpdated], [*ComparisonUpdated], [*ReviewUpdated], [*ProcessStarted], [*ProcessOutput], [*ProcessExited], [*Unknown].
 type DurableEvent interface {
 	GetType() string
 	GetSeq() int64
@@ -1181,6 +1185,8 @@ func (*ConversationStarted) isDurableEvent()  {}
 func (*CheckpointCreated) isDurableEvent()    {}
 func (*CheckpointFailed) isDurableEvent()     {}
 func (*FilesLost) isDurableEvent()            {}
+func (*FilesUnstored) isDurableEvent()        {}
+func (*FilesStored) isDurableEvent()          {}
 func (*ChangesDiscarded) isDurableEvent()     {}
 func (*ChangesRestored) isDurableEvent()      {}
 func (*CommitCreated) isDurableEvent()        {}
@@ -1209,7 +1215,7 @@ func (*Unknown) isPendingRequest()             {}
 
 // SessionStreamEvent: An event of a session's stream.
 //
-// It is one of [*StateSnapshot], [*SessionState], [*TurnStarted], [*TextDelta], [*TurnComplete], [*TurnStopped], [*TurnError], [*Steered], [*ThinkingStart], [*ThinkingProgress], [*ThinkingComplete], [*ToolCallStart], [*ToolCallDelta], [*ToolCall], [*ToolCallUpdate], [*ToolResult], [*ToolError], [*QuestionRequested], [*PermissionRequested], [*QuestionAnswered], [*ApprovalResolved], [*TerminalStream], [*TerminalComplete], [*SandboxProvisioning], [*SandboxInit], [*SandboxRemoved], [*SandboxLimitExceeded], [*PlanUpdated], [*CommandsUpdated], [*SettingsUpdated], [*UsageUpdated], [*FileChanged], [*AgentStarting], [*AgentRetrying], [*QueueUpdated], [*FilesSkipped], [*SubagentText], [*AgentNotice], [*ContextRestored], [*MCPServerFailed], [*FileRestored], [*FileSaved], [*SessionRewound], [*ConversationStarted], [*CheckpointCreated], [*CheckpointFailed], [*FilesLost], [*ChangesDiscarded], [*ChangesRestored], [*CommitCreated], [*CommitDelivered], [*BranchUpdated], [*PullRequestUpdated], [*ComparisonUpdated], [*ReviewUpdated], [*ProcessStarted], [*ProcessOutput], [*ProcessExited], [*SessionSynced], [*TurnQueued], [*SessionDeleted], [*ServerShutdown], [*ErrorEvent], [*Unknown].
+// It is one of [*StateSnapshot], [*SessionState], [*TurnStarted], [*TextDelta], [*TurnComplete], [*TurnStopped], [*TurnError], [*Steered], [*ThinkingStart], [*ThinkingProgress], [*ThinkingComplete], [*ToolCallStart], [*ToolCallDelta], [*ToolCall], [*ToolCallUpdate], [*ToolResult], [*ToolError], [*QuestionRequested], [*PermissionRequested], [*QuestionAnswered], [*ApprovalResolved], [*TerminalStream], [*TerminalComplete], [*SandboxProvisioning], [*SandboxInit], [*SandboxRemoved], [*SandboxLimitExceeded], [*PlanUpdated], [*CommandsUpdated], [*SettingsUpdated], [*UsageUpdated], [*FileChanged], [*AgentStarting], [*AgentRetrying], [*QueueUpdated], [*FilesSkipped], [*SubagentText], [*AgentNotice], [*ContextRestored], [*MCPServerFailed], [*FileRestored], [*FileSaved], [*SessionRewound], [*ConversationStarted], [*CheckpointCreated], [*CheckpointFailed], [*FilesLost], [*FilesUnstored], [*FilesStored], [*ChangesDiscarded], [*ChangesRestored], [*CommitCreated], [*CommitDelivered], [*BranchUpdated], [*PullRequestUpdated], [*ComparisonUpdated], [*ReviewUpdated], [*ProcessStarted], [*ProcessOutput], [*ProcessExited], [*SessionSynced], [*TurnQueued], [*SessionDeleted], [*ServerShutdown], [*ErrorEvent], [*Unknown].
 type SessionStreamEvent interface {
 	GetType() string
 	isSessionStreamEvent()
@@ -1262,6 +1268,8 @@ func (*ConversationStarted) isSessionStreamEvent()  {}
 func (*CheckpointCreated) isSessionStreamEvent()    {}
 func (*CheckpointFailed) isSessionStreamEvent()     {}
 func (*FilesLost) isSessionStreamEvent()            {}
+func (*FilesUnstored) isSessionStreamEvent()        {}
+func (*FilesStored) isSessionStreamEvent()          {}
 func (*ChangesDiscarded) isSessionStreamEvent()     {}
 func (*ChangesRestored) isSessionStreamEvent()      {}
 func (*CommitCreated) isSessionStreamEvent()        {}
@@ -1756,8 +1764,8 @@ type Session struct {
 	// Creation time.
 	CreatedAt time.Time `json:"createdAt"`
 	// Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
-	// `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
-	// restarts or somebody reads their changes. Archiving by a retention policy does not count either.
+	// `deactivating` or `inactive`, `sandbox.removed`, `checkpoint.created`, `files_unstored` and `files_stored` do not count, so sessions
+	// keep their order when the gateway restarts or somebody reads their changes. Archiving by a retention policy does not count either.
 	UpdatedAt time.Time `json:"updatedAt"`
 	// `seq` of the newest event of the log; 0 if the log is empty.
 	LastSeq int64 `json:"lastSeq"`
@@ -1791,6 +1799,8 @@ type Session struct {
 	// True once the session has used a personal key or sign-in of its creator; absent before. Requests that direct its agent then fail with
 	// `FORBIDDEN` for other members, API keys and automations. They can still read, stop, fork, archive and delete it.
 	IsPersonal *bool `json:"isPersonal,omitzero"`
+	// True while changes to its files are only on one disk; absent otherwise. See `files_unstored`. Lists of sessions may omit it.
+	HasUnstoredFiles *bool `json:"hasUnstoredFiles,omitzero"`
 }
 
 // SessionRestrictions: Limits that an automation or a review has set for a session. They cannot be changed, and forks inherit them.
@@ -3734,6 +3744,7 @@ func (v *CheckpointFailed) GetSeq() int64 { return v.Seq }
 
 // FilesLost: The session has lost its worker, which may have had changes that were not stored yet, or its database. It continues with what was stored.
 // File versions and checkpoints of the events between `afterSeq` and this one may be missing. No event is lost, unless there is `lostEvents`.
+// A session also reports this if it was restored from a backup that lacks such changes.
 type FilesLost struct {
 	// Always `files_lost`.
 	Type string `json:"type" zero:"files_lost"`
@@ -3755,6 +3766,40 @@ type FilesLost struct {
 func (v *FilesLost) GetType() string { return v.Type }
 
 func (v *FilesLost) GetSeq() int64 { return v.Seq }
+
+// FilesUnstored: Changes to the session's files are only on the disk of its worker, because the bucket has failed or has not answered in time. Work
+// continues, and the worker keeps trying. The event precedes the end of each turn, and the reply to each change, whose files are not stored.
+// The warning lasts until `files_stored` or `files_lost`.
+type FilesUnstored struct {
+	// Always `files_unstored`.
+	Type string `json:"type" zero:"files_unstored"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+}
+
+func (v *FilesUnstored) GetType() string { return v.Type }
+
+func (v *FilesUnstored) GetSeq() int64 { return v.Seq }
+
+// FilesStored: The bucket has the changes that `files_unstored` has warned of.
+type FilesStored struct {
+	// Always `files_stored`.
+	Type string `json:"type" zero:"files_stored"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+}
+
+func (v *FilesStored) GetType() string { return v.Type }
+
+func (v *FilesStored) GetSeq() int64 { return v.Seq }
 
 // ChangesDiscarded: A user has discarded changes of a file.
 type ChangesDiscarded struct {
@@ -4826,8 +4871,8 @@ type PrivateSession struct {
 	// Creation time.
 	CreatedAt time.Time `json:"createdAt"`
 	// Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
-	// `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
-	// restarts or somebody reads their changes. Archiving by a retention policy does not count either.
+	// `deactivating` or `inactive`, `sandbox.removed`, `checkpoint.created`, `files_unstored` and `files_stored` do not count, so sessions
+	// keep their order when the gateway restarts or somebody reads their changes. Archiving by a retention policy does not count either.
 	UpdatedAt time.Time `json:"updatedAt"`
 	// User who created the session.
 	CreatedBy string `json:"createdBy"`
@@ -9238,6 +9283,10 @@ type GatewayStatus struct {
 	Labels []string `json:"labels,omitzero"`
 	// Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2.0.
 	Load *GatewayLoad `json:"load,omitzero"`
+	// Sessions with changes that are only on its disk, because the bucket fails; the first 1,000 by ID. Absent if there are none.
+	UnstoredSessions []string `json:"unstoredSessions,omitzero"`
+	// True if `DRAIN_TIME` is over, and it keeps running because of `unstoredSessions`; absent otherwise.
+	IsDrainBlocked *bool `json:"isDrainBlocked,omitzero"`
 }
 
 // ClaimCount: Number of the things of one kind that a gateway owns.
@@ -9264,6 +9313,12 @@ type WaitingTurnCount struct {
 	Labels []string `json:"labels" zero:"[]"`
 	// Number of turns; at least 1.
 	Count int64 `json:"count"`
+}
+
+// GatewaysDrainParams: Parameters of `POST /api/v1/gateways/{gatewayId}/drain`.
+type GatewaysDrainParams struct {
+	// Lets the gateway exit although it has `unstoredSessions`. Also applies to a drain that has begun.
+	AcceptLoss *bool `query:"acceptLoss"`
 }
 
 // GatewaysListClaimsParams: Parameters of `GET /api/v1/claims`.
@@ -9334,6 +9389,8 @@ type Takeover struct {
 	EndedAt time.Time `json:"endedAt"`
 	// Gateways that have taken over its claims, ordered by name. Empty if it owned nothing that had to continue.
 	Receivers []TakeoverReceiver `json:"receivers" zero:"[]"`
+	// Sessions with changes that are still only on its disk; the first 1,000 by ID. Absent if there are none.
+	UnstoredSessions []string `json:"unstoredSessions,omitzero"`
 }
 
 // TakeoverReceiver: A gateway that has taken over claims of another one.
@@ -9419,8 +9476,8 @@ type SessionSize struct {
 	// True if the session is archived. It then accepts no turns.
 	Archived bool `json:"archived"`
 	// Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
-	// `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
-	// restarts or somebody reads their changes. Archiving by a retention policy does not count either.
+	// `deactivating` or `inactive`, `sandbox.removed`, `checkpoint.created`, `files_unstored` and `files_stored` do not count, so sessions
+	// keep their order when the gateway restarts or somebody reads their changes. Archiving by a retention policy does not count either.
 	UpdatedAt time.Time `json:"updatedAt"`
 	// User who created the session.
 	CreatedBy string `json:"createdBy"`

@@ -2507,7 +2507,7 @@ export interface DraftProblem {
 }
 
 /** Any event of a session's log. */
-export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | ConversationStarted | CheckpointCreated | CheckpointFailed | FilesLost | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ReviewUpdated | ProcessStarted | ProcessOutput | ProcessExited;
+export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | ConversationStarted | CheckpointCreated | CheckpointFailed | FilesLost | FilesUnstored | FilesStored | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ReviewUpdated | ProcessStarted | ProcessOutput | ProcessExited;
 
 /**
  * Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in
@@ -3002,6 +3002,7 @@ export interface FileVersion {
 /**
  * The session has lost its worker, which may have had changes that were not stored yet, or its database. It continues with what was stored.
  * File versions and checkpoints of the events between `afterSeq` and this one may be missing. No event is lost, unless there is `lostEvents`.
+ * A session also reports this if it was restored from a backup that lacks such changes.
  */
 export interface FilesLost {
   type: "files_lost";
@@ -3031,6 +3032,28 @@ export interface FilesSkipped {
   /** Number of files, as far as they were counted. */
   count: number;
   reason: SkippedReason;
+}
+
+/** The bucket has the changes that `files_unstored` has warned of. */
+export interface FilesStored {
+  type: "files_stored";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+}
+
+/**
+ * Changes to the session's files are only on the disk of its worker, because the bucket has failed or has not answered in time. Work
+ * continues, and the worker keeps trying. The event precedes the end of each turn, and the reply to each change, whose files are not stored.
+ * The warning lasts until `files_stored` or `files_lost`.
+ */
+export interface FilesUnstored {
+  type: "files_unstored";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
 }
 
 /** A claim, with the gateway's evidence for it. */
@@ -3279,6 +3302,10 @@ export interface GatewayStatus {
   labels?: WorkerLabel[];
   /** Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2.0. */
   load?: GatewayLoad;
+  /** Sessions with changes that are only on its disk, because the bucket fails; the first 1,000 by ID. Absent if there are none. */
+  unstoredSessions?: SessionId[];
+  /** True if `DRAIN_TIME` is over, and it keeps running because of `unstoredSessions`; absent otherwise. */
+  isDrainBlocked?: boolean;
 }
 
 /** Returns events of the session's log, oldest first. */
@@ -6149,8 +6176,8 @@ export interface PrivateSession {
   createdAt: Instant;
   /**
    * Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
-   * `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
-   * restarts or somebody reads their changes. Archiving by a retention policy does not count either.
+   * `deactivating` or `inactive`, `sandbox.removed`, `checkpoint.created`, `files_unstored` and `files_stored` do not count, so sessions
+   * keep their order when the gateway restarts or somebody reads their changes. Archiving by a retention policy does not count either.
    */
   updatedAt: Instant;
   /** User who created the session. */
@@ -7899,8 +7926,8 @@ export interface Session {
   createdAt: Instant;
   /**
    * Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
-   * `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
-   * restarts or somebody reads their changes. Archiving by a retention policy does not count either.
+   * `deactivating` or `inactive`, `sandbox.removed`, `checkpoint.created`, `files_unstored` and `files_stored` do not count, so sessions
+   * keep their order when the gateway restarts or somebody reads their changes. Archiving by a retention policy does not count either.
    */
   updatedAt: Instant;
   /** `seq` of the newest event of the log; 0 if the log is empty. */
@@ -7942,6 +7969,8 @@ export interface Session {
    * `FORBIDDEN` for other members, API keys and automations. They can still read, stop, fork, archive and delete it.
    */
   isPersonal?: boolean;
+  /** True while changes to its files are only on one disk; absent otherwise. See `files_unstored`. Lists of sessions may omit it. */
+  hasUnstoredFiles?: boolean;
 }
 
 /**
@@ -8233,8 +8262,8 @@ export interface SessionSize {
   archived: boolean;
   /**
    * Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
-   * `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
-   * restarts or somebody reads their changes. Archiving by a retention policy does not count either.
+   * `deactivating` or `inactive`, `sandbox.removed`, `checkpoint.created`, `files_unstored` and `files_stored` do not count, so sessions
+   * keep their order when the gateway restarts or somebody reads their changes. Archiving by a retention policy does not count either.
    */
   updatedAt: Instant;
   /** User who created the session. */
@@ -8305,7 +8334,7 @@ export interface SessionState {
 export type SessionStatus = "inactive" | "activating" | "ready" | "running" | "waiting" | "deactivating" | "error";
 
 /** An event of a session's stream. */
-export type SessionStreamEvent = StateSnapshot | SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | ConversationStarted | CheckpointCreated | CheckpointFailed | FilesLost | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ReviewUpdated | ProcessStarted | ProcessOutput | ProcessExited | SessionSynced | TurnQueued | SessionDeleted | ServerShutdown | Error;
+export type SessionStreamEvent = StateSnapshot | SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | ConversationStarted | CheckpointCreated | CheckpointFailed | FilesLost | FilesUnstored | FilesStored | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ReviewUpdated | ProcessStarted | ProcessOutput | ProcessExited | SessionSynced | TurnQueued | SessionDeleted | ServerShutdown | Error;
 
 /** The replay is complete. Events after `seq` are live. */
 export interface SessionSynced {
@@ -8897,6 +8926,8 @@ export interface Takeover {
   endedAt: Instant;
   /** Gateways that have taken over its claims, ordered by name. Empty if it owned nothing that had to continue. */
   receivers: TakeoverReceiver[];
+  /** Sessions with changes that are still only on its disk; the first 1,000 by ID. Absent if there are none. */
+  unstoredSessions?: SessionId[];
 }
 
 /** Way in which a gateway ended. */

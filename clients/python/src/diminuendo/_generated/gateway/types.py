@@ -548,8 +548,8 @@ class Session(TypedDict):
     """Creation time."""
     updatedAt: Instant
     """Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
-    `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
-    restarts or somebody reads their changes. Archiving by a retention policy does not count either.
+    `deactivating` or `inactive`, `sandbox.removed`, `checkpoint.created`, `files_unstored` and `files_stored` do not count, so sessions
+    keep their order when the gateway restarts or somebody reads their changes. Archiving by a retention policy does not count either.
     """
     lastSeq: Count
     """`seq` of the newest event of the log; 0 if the log is empty."""
@@ -586,6 +586,8 @@ class Session(TypedDict):
     """True once the session has used a personal key or sign-in of its creator; absent before. Requests that direct its agent then fail with
     `FORBIDDEN` for other members, API keys and automations. They can still read, stop, fork, archive and delete it.
     """
+    hasUnstoredFiles: NotRequired[bool]
+    """True while changes to its files are only on one disk; absent otherwise. See `files_unstored`. Lists of sessions may omit it."""
 
 
 class RunningTurn(TypedDict):
@@ -2143,6 +2145,7 @@ class CheckpointFailed(TypedDict):
 class FilesLost(TypedDict):
     """The session has lost its worker, which may have had changes that were not stored yet, or its database. It continues with what was stored.
     File versions and checkpoints of the events between `afterSeq` and this one may be missing. No event is lost, unless there is `lostEvents`.
+    A session also reports this if it was restored from a backup that lacks such changes.
     """
 
     type: Literal["files_lost"]
@@ -2158,6 +2161,29 @@ class FilesLost(TypedDict):
     """Number of events after `afterSeq` that are lost, because the database of the session was missing or was replaced by an older copy. The
     log then has a new `epoch`, and the files may be missing, older or newer than the log.
     """
+
+
+class FilesUnstored(TypedDict):
+    """Changes to the session's files are only on the disk of its worker, because the bucket has failed or has not answered in time. Work
+    continues, and the worker keeps trying. The event precedes the end of each turn, and the reply to each change, whose files are not stored.
+    The warning lasts until `files_stored` or `files_lost`.
+    """
+
+    type: Literal["files_unstored"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+
+
+class FilesStored(TypedDict):
+    """The bucket has the changes that `files_unstored` has warned of."""
+
+    type: Literal["files_stored"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
 
 
 DiscardId: TypeAlias = str
@@ -2440,6 +2466,8 @@ DurableEvent: TypeAlias = Union[
     CheckpointCreated,
     CheckpointFailed,
     FilesLost,
+    FilesUnstored,
+    FilesStored,
     ChangesDiscarded,
     ChangesRestored,
     CommitCreated,
@@ -5935,6 +5963,10 @@ class GatewayStatus(TypedDict):
     """Its `WORKER_LABELS`. Absent for a gateway without `DATABASE_URL`."""
     load: NotRequired[GatewayLoad]
     """Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2.0."""
+    unstoredSessions: NotRequired[list[SessionId]]
+    """Sessions with changes that are only on its disk, because the bucket fails; the first 1,000 by ID. Absent if there are none."""
+    isDrainBlocked: NotRequired[bool]
+    """True if `DRAIN_TIME` is over, and it keeps running because of `unstoredSessions`; absent otherwise."""
 
 
 class GatewayPage(TypedDict):
@@ -8113,8 +8145,8 @@ class PrivateSession(TypedDict):
     """Creation time."""
     updatedAt: Instant
     """Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
-    `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
-    restarts or somebody reads their changes. Archiving by a retention policy does not count either.
+    `deactivating` or `inactive`, `sandbox.removed`, `checkpoint.created`, `files_unstored` and `files_stored` do not count, so sessions
+    keep their order when the gateway restarts or somebody reads their changes. Archiving by a retention policy does not count either.
     """
     createdBy: UserId
     """User who created the session."""
@@ -9399,8 +9431,8 @@ class SessionSize(TypedDict):
     """True if the session is archived. It then accepts no turns."""
     updatedAt: Instant
     """Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
-    `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
-    restarts or somebody reads their changes. Archiving by a retention policy does not count either.
+    `deactivating` or `inactive`, `sandbox.removed`, `checkpoint.created`, `files_unstored` and `files_stored` do not count, so sessions
+    keep their order when the gateway restarts or somebody reads their changes. Archiving by a retention policy does not count either.
     """
     createdBy: UserId
     """User who created the session."""
@@ -9519,6 +9551,8 @@ SessionStreamEvent: TypeAlias = Union[
     CheckpointCreated,
     CheckpointFailed,
     FilesLost,
+    FilesUnstored,
+    FilesStored,
     ChangesDiscarded,
     ChangesRestored,
     CommitCreated,
@@ -9937,6 +9971,8 @@ class Takeover(TypedDict):
     """Time from which the gateway could no longer write."""
     receivers: list[TakeoverReceiver]
     """Gateways that have taken over its claims, ordered by name. Empty if it owned nothing that had to continue."""
+    unstoredSessions: NotRequired[list[SessionId]]
+    """Sessions with changes that are still only on its disk; the first 1,000 by ID. Absent if there are none."""
 
 
 class TakeoverMove(TypedDict):

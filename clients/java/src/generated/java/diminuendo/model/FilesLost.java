@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 /**
  * The session has lost its worker, which may have had changes that were not stored yet, or its database. It continues with what was stored.
  * File versions and checkpoints of the events between {@code afterSeq} and this one may be missing. No event is lost, unless there is {@code lostEvents}.
+ * A session also reports this if it was restored from a backup that lacks such changes.
  * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
  * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
  * @param ts Time of the event, in Unix milliseconds.
