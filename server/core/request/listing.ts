@@ -25,7 +25,7 @@ const STORE = `INSERT INTO idempotent_requests (user_id, key, fingerprint, body,
 const FRESH_MS = 3_600_000;
 
 /**
- * One request of a walk through a list whose order changes. A position cannot tell which of the items that have moved were returned, so
+ * One request of a walk through a list whose order changes. A position does not show which of the items that have moved were returned, so
  * the keys of each page are stored in the tenant's registry, where every gateway finds them. A page is named by a hash of its keys and of
  * the page before. A cursor can therefore be used again, and polling a list writes only when its page has other items.
  */
