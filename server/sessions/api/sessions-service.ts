@@ -309,6 +309,8 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     session.assertNotBusy();
     await session.close("archived");
     await this.#options.repositories.end(session.record.id);
+    // Its terminals and background commands have written until now.
+    await session.workspace.storeOrWarn();
     try {
       const changed = await change();
       this.#options.onArchived({ tenantId: call.membership.tenantId, sessionId: session.record.id });

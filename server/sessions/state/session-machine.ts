@@ -345,12 +345,12 @@ function agentExited(builder: StepBuilder, failure: TurnFailure | null): void {
   }
 }
 
-/** On shutdown, gives the agent time to finish, so that its output is recorded. On archiving and deletion, stops it at once. */
+/** On shutdown and archiving, gives the agent time to finish, so that its output and files are stored. On deletion, stops it at once. */
 function close(builder: StepBuilder, reason: ClosingReason): void {
   const { status, active } = builder.state;
   if (status === "activating") {
     abandon(builder, reason);
-  } else if (active !== null && reason === "shutdown") {
+  } else if (active !== null && (reason === "shutdown" || reason === "archived")) {
     cancel(builder, active.turn.turnId, SYSTEM_USER, LIMITS.agentShutdownTimeout);
   } else if (status === "ready" || status === "running" || status === "waiting") {
     dismissRequests(builder, SYSTEM_USER);

@@ -72,7 +72,13 @@ test.each<[string, Input[]]>([
   ],
   ["fails", [{ kind: "failed", turnId: "t1", code: "UPSTREAM_TIMEOUT", message: "Silent." }]],
   ["loses its agent", [{ kind: "agent_exited", failure: null }]],
-  ["is archived", [{ kind: "close", reason: "archived" }]],
+  [
+    "is archived",
+    [
+      { kind: "close", reason: "archived" },
+      { kind: "finished", turnId: "t1", outcome: { kind: "cancelled" } },
+    ],
+  ],
   ["is deleted", [{ kind: "close", reason: "deleted" }]],
   [
     "is shut down",
