@@ -11,6 +11,9 @@ export interface KeptAnswer {
   readonly body: string;
 }
 
+/** Stored header of the answer to a change of a session's files: the sequence number of that change. Clients do not get it. */
+export const CHANGE_SEQ = "change-seq";
+
 const STORE = "UPDATE idempotent_requests SET status = ?, headers = ?, body = ? WHERE user_id = ? AND key = ? AND created_at = ?";
 const STORE_FIRST = `${STORE} AND status IS NULL`;
 

@@ -5,7 +5,7 @@ import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
-import type { KeptAnswer } from "../../core/storage/kept-answer.ts";
+import { CHANGE_SEQ, type KeptAnswer } from "../../core/storage/kept-answer.ts";
 
 /** Sequence number and timestamp assigned to an appended event. */
 export interface Appended {
@@ -61,6 +61,11 @@ export class SessionLog extends Log {
    */
   keepAnswer(answer: KeptAnswer | null): void {
     if (answer !== null) this.attach(SECTION.answer, JSON.stringify(answer));
+  }
+
+  /** Like `keepAnswer`, for a change of the session's files. The answer holds only while these are not lost. */
+  keepAnswerToChange(answer: KeptAnswer | null): void {
+    this.keepAnswer(answer && { ...answer, headers: { ...answer.headers, [CHANGE_SEQ]: String(this.lastSeq) } });
   }
 
   /**

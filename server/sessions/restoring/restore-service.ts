@@ -78,7 +78,7 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
             }
             session.append(files.map((file) => ({ type: "file_restored" as const, ...file, userId: membership.userId })));
             newest = files[0]?.iteration ?? newest;
-            session.log.keepAnswer(keep(newest));
+            session.log.keepAnswerToChange(keep(newest));
             await onRecorded();
           },
           this.#loggerOf(call),

@@ -81,7 +81,7 @@ export class RewindService {
         const whole = await this.#plan(call, query, start);
         const plan = isInPlace ? await permittedInPlace(whole, confirm) : whole;
         await this.#apply(call, query, start, plan, () => {
-          session.log.keepAnswer(keep(turnId));
+          session.log.keepAnswerToChange(keep(turnId));
           return onRecorded();
         });
       }),

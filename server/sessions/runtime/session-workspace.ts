@@ -25,6 +25,8 @@ import { workspaceOf } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
 import type { SessionLoop } from "./session-loop.ts";
 
+const LOSS_OF_CHANGE = "SELECT 1 FROM events WHERE seq > ? AND type = 'files_lost' AND json ->> 'afterSeq' < ? LIMIT 1";
+
 export interface SessionWorkspaceOptions {
   readonly services: SessionServices;
   readonly session: CheckpointedSession & {
@@ -101,6 +103,14 @@ export class SessionWorkspace {
   /** See `SessionFiles.storeOrWarn`. */
   storeOrWarn(stop?: AbortSignal): Promise<void> | null {
     return this.#folders.storeOrWarn(this.#session.record.id, stop);
+  }
+
+  /** Resolves when an earlier change may be acknowledged again; to false if it was lost with a disk. @param seq that of its last event */
+  async confirmChange(seq: number): Promise<boolean> {
+    const query = await upToDateQuery(this.#options.services.storage, this.#session.record.id);
+    if ((await query(LOSS_OF_CHANGE, [seq, seq])).length > 0) return false;
+    await this.storeOrWarn();
+    return true;
   }
 
   /** See `UnstoredListener`. */

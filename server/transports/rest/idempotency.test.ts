@@ -22,7 +22,7 @@ async function post(gateway: TestGateway, path: string, key: string, body?: unkn
     headers: { "idempotency-key": key, "x-request-id": "mine" },
   });
   const text = await response.text();
-  const { date: _date, ...headers } = Object.fromEntries(response.headers);
+  const { date: _date, ratelimit: _remaining, ...headers } = Object.fromEntries(response.headers);
   const replayed = headers["idempotency-replayed"] === "true";
   delete headers["idempotency-replayed"];
   return { status: response.status, replayed, headers, body: JSON.parse(text) as Record<string, unknown> };

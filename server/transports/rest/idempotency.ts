@@ -4,7 +4,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError, type GatewayErrorData } from "../../core/request/gateway-error.ts";
 import { type Membership, OperatorAccess } from "../../core/request/membership.ts";
-import { type KeptAnswer, storeAnswer } from "../../core/storage/kept-answer.ts";
+import { CHANGE_SEQ, type KeptAnswer, storeAnswer } from "../../core/storage/kept-answer.ts";
 import type { DatabaseName } from "../../core/storage/sqlite/database-pool.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
@@ -25,6 +25,8 @@ export interface IdempotentRequest {
   begunAt: number;
   /** Answer that the handler returns after it has stored it with its change, or what may be stored of it. */
   kept: Answer | undefined;
+  /** Whether the session of the request still has a change of its files. See `SessionWorkspace.confirmChange`. */
+  readonly confirmChange: ((seq: number) => Promise<boolean>) | undefined;
 }
 
 interface StoredRow {
@@ -34,6 +36,7 @@ interface StoredRow {
   headers: string | null;
   /** Body of the answer. While there is none, the ID of the resource that the request creates. */
   body: string | null;
+  created_at: number;
 }
 
 /** Replays the stored response when a request is repeated with the same `Idempotency-Key`. */
@@ -55,8 +58,8 @@ export class Idempotency {
   }
 
   /** Returns the request of a user with a key. */
-  request(membership: Membership, key: string): IdempotentRequest {
-    return { membership, key, begunAt: this.#now(), kept: undefined };
+  request(membership: Membership, key: string, confirmChange?: IdempotentRequest["confirmChange"]): IdempotentRequest {
+    return { membership, key, begunAt: this.#now(), kept: undefined, confirmChange };
   }
 
   /**
@@ -160,7 +163,13 @@ export class Idempotency {
       return taken === 1 ? null : this.#claim(request, fingerprint, false);
     }
     if (row.fingerprint !== fingerprint) throw keyReused();
-    return { status: row.status, headers: JSON.parse(row.headers ?? "{}") as Record<string, string>, body: row.body ?? "" };
+    const { [CHANGE_SEQ]: seq, ...headers } = JSON.parse(row.headers ?? "{}") as Record<string, string>;
+    if (seq === undefined || (await request.confirmChange?.(Number(seq))) !== false)
+      return { status: row.status, headers, body: row.body ?? "" };
+    // The effect of the first request is lost, so this one has to take effect.
+    const sql = "DELETE FROM idempotent_requests WHERE user_id = ? AND key = ? AND created_at = ?";
+    await this.#storage.transact(database, [{ sql, params: [userId, key, row.created_at] }]);
+    return this.#claim(request, fingerprint, false);
   }
 
   async #read(membership: Membership, key: string): Promise<StoredRow | undefined> {

@@ -177,7 +177,8 @@ export class OperationPipeline {
     const http = { accept: request.headers.accept ?? "", baseUrl, gatewayUrl, closed, end, logger, isRelayed, hasClientLeft };
     const key = row.idempotent ? (input["idempotencyKey"] as string | undefined) : undefined;
     const { idempotency } = this.#options;
-    const idempotent = membership === null || key === undefined ? null : idempotency.request(membership, key);
+    const confirmChange = session === null ? undefined : (seq: number) => session.workspace.confirmChange(seq);
+    const idempotent = membership === null || key === undefined ? null : idempotency.request(membership, key, confirmChange);
     const replay: Record<string, string> = {};
     const once = async (keyed: IdempotentRequest, run: () => Promise<OperationResult>) => {
       const content = idempotentContent(row, request, input);

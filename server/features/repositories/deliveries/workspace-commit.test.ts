@@ -62,7 +62,7 @@ test("a new HEAD counts as the commit unless another one was checked out, and ho
       } as never,
       { beforeWork: async () => null } as never,
     );
-    const session = { record: {}, workspace: { filesPlaced }, append: vi.fn(), log: { keepAnswer } };
+    const session = { record: {}, workspace: { filesPlaced }, append: vi.fn(), log: { keepAnswerToChange: keepAnswer } };
     const call = { session, membership: {}, keptAnswer: (kept: object) => kept };
     return committer.commit({ message: "Work", tree: headTree }, { name: "Ada", email: "ada" }, call as never, null);
   };
