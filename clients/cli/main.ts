@@ -1,9 +1,11 @@
+import { UNSTORED_WARNING } from "../shared/unstored-text.ts";
 import { checkUrl, gatewayOf } from "./arguments.ts";
 import { type Command, groupsOf } from "./command.ts";
 import { type CommandLine, readCommandLine, withSessionIds } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";
 import { UsageError } from "./errors.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
+import type { Clients } from "./gateway/clients.ts";
 import { guardLocalGateway, userDataFolder, withLocalGateway, workingTreeOf } from "./gateway/local-gateway.ts";
 import { obeyProxyVariables } from "./gateway/proxy.ts";
 import { helpHint, helpOf, helpOfAll, overview } from "./help.ts";
@@ -80,6 +82,7 @@ async function run(command: Command, line: CommandLine): Promise<ExitCode> {
     const input = clients === null ? line : await withSessionIds(command, line, (text) => findSession(clients.rest, text));
     const result = (await command.run?.(Object.assign(clients ?? {}, input, { commands: COMMANDS }))) ?? {};
     printResult(result, Boolean(line.options["json"]));
+    if (clients !== null && command.changesFiles) await warnOfUnstoredFiles(clients.rest, String(input.args[0]));
     return result.exitCode ?? EXIT.done;
   } catch (error) {
     if (error instanceof UsageError) throw error;
@@ -88,6 +91,12 @@ async function run(command: Command, line: CommandLine): Promise<ExitCode> {
     process.stderr.write(`${message}\n`);
     return exitCode;
   }
+}
+
+/** Never rejects, because the command has succeeded. */
+async function warnOfUnstoredFiles(rest: Clients["rest"], sessionId: string): Promise<void> {
+  const session = await rest.sessions.read({ sessionId }).catch(() => null);
+  if (session?.body.hasUnstoredFiles) process.stderr.write(`${UNSTORED_WARNING}\n`);
 }
 
 /** Prints the commands to choose from. */

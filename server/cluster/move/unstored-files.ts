@@ -33,7 +33,8 @@ export async function findLaggingSessions(query: Query, acceptsLoss: boolean): P
   const lagging = (await query<LaggingSession>(LAGGING)).filter(({ sessionId }) => existing.has(sessionId));
   const unstored = unstoredIds(lagging);
   if (unstored.length === 0 || acceptsLoss) return lagging;
-  const remedy = "Let their workers run until the bucket has them, or pass --accept-loss to leave them out.";
+  const remedy =
+    "Let their workers run until the bucket has them, or pass --accept-loss to leave them out, which needs a bucket that can be read.";
   throw new StorageError("failed", `Changes of these sessions are only on the disks of their workers: ${unstored.join(", ")}. ${remedy}`);
 }
 

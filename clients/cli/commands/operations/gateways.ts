@@ -1,13 +1,13 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { GatewayStatus, RestClient, Takeover } from "#sdk";
 import { ConnectionLostError, GatewayError } from "#sdk/shared/errors";
-import { drainLossText, unstoredText } from "../../../shared/unstored-text.ts";
+import { drainLossText, strandedTexts, unstoredText } from "../../../shared/unstored-text.ts";
 import { waitingTexts } from "../../../shared/worker-labels.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { ACCEPT_LOSS_OPTION, COMMON, DATA_DIR_OPTION } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
-import { oneLine, utcSecond } from "../../style.ts";
+import { harmless, oneLine, utcSecond } from "../../style.ts";
 import { gatewaysNamed } from "./gateway-names.ts";
 
 type Gateways = RestClient["gateways"];
@@ -58,7 +58,8 @@ export const COMMANDS = [
       const unstored = found.flatMap(({ name, unstoredSessions: ids }) =>
         ids ? `${oneLine(name, TEXT_LENGTH)}: ${unstoredText(ids)}` : [],
       );
-      const note = [...unstored, ...waitingTexts(found).map((text) => oneLine(text, TEXT_LENGTH))].join("\n");
+      const stranded = strandedTexts(found, await Array.fromAsync(rest.gateways.listTakeovers(PAGE))).map(harmless);
+      const note = [...unstored, ...stranded, ...waitingTexts(found).map((text) => oneLine(text, TEXT_LENGTH))].join("\n");
       return note === "" ? result : { ...result, note };
     },
   }),

@@ -12,6 +12,7 @@ export const COMMANDS = [
     about: "discard the changes of a file, or one hunk of them",
     example: "diminuendo sessions discard $ID src/cart.js --line 33",
     details: "It changes the working files, and leaves commits as they are. The agent is informed with its next prompt.",
+    changesFiles: true,
     arguments: [SESSION, { name: "PATH" }],
     options: {
       line: { type: "string", value: "NUMBER", about: "only the hunk with this line of the new file", isCount: true },
@@ -48,6 +49,7 @@ export const COMMANDS = [
     name: "sessions undo-discard",
     about: "bring discarded changes back",
     example: "diminuendo sessions undo-discard $ID $DISCARD",
+    changesFiles: true,
     arguments: [SESSION, { name: "DISCARD" }],
     options: { overwrite: { type: "boolean", about: "first discard later edits of the file that are in the way" }, ...COMMON },
     async run({ args: [sessionId, discardId], options, rest }) {

@@ -10,6 +10,7 @@ export const COMMANDS = [
     name: "sessions rewind",
     about: "undo a turn and all later ones, with their files and commits",
     example: "diminuendo sessions rewind $ID --dry-run",
+    changesFiles: true,
     arguments: [SESSION],
     options: {
       turn: { type: "string", value: "ID", about: "first turn to undo (default: the last one)" },

@@ -6,9 +6,12 @@ import { CommandProcess } from "../../testing/command-process.ts";
 const stopped = (seq: number) => ({ ...delta(seq), type: "turn_stopped", partialText: "", usage: { inputTokens: 1, outputTokens: 1 } });
 
 /** A command whose turn the gateway has accepted. */
-async function accepted(fields: object = {}): Promise<{ command: CommandProcess; connection: ScriptedConnection; turn: Received }> {
+async function accepted(
+  fields: object = {},
+  options: string[] = [],
+): Promise<{ command: CommandProcess; connection: ScriptedConnection; turn: Received }> {
   const gateway = await ScriptedGateway.start();
-  const command = new CommandProcess(["run", "Hello", "--session", SESSION_ID, "--url", gateway.url]);
+  const command = new CommandProcess(["run", "Hello", "--session", SESSION_ID, "--url", gateway.url, ...options]);
   const connection = await gateway.open();
   await connection.admit();
   const turn = await connection.next("run_turn");
@@ -85,4 +88,16 @@ test("a script's log has a failed set-up command, with its output", async () => 
     stopped(5),
   );
   expect(await command.result).toMatchObject({ errors: "Set-up:\nNo rule.\n  The command failed: exit code 2\n" });
+});
+
+test.each([
+  [["files_unstored"], /^The latest changes to files are only on one disk/, true],
+  [["files_unstored", "files_stored"], /^$/, undefined],
+  [["files_lost"], /lost/, undefined],
+])("a script learns of files that are on one disk, or lost: %j", async (types, errors, hasUnstoredFiles) => {
+  const { command, connection, turn } = await accepted({}, ["--json"]);
+  const reports = types.map((type, at) => ({ type, sessionId: SESSION_ID, seq: at + 2, ts: 1, afterSeq: 0 }));
+  connection.send(started(1, turn), ...reports, stopped(types.length + 2));
+  const result = await command.result;
+  expect([result.errors, JSON.parse(result.output).hasUnstoredFiles]).toEqual([expect.stringMatching(errors), hasUnstoredFiles]);
 });

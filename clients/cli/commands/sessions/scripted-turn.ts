@@ -19,7 +19,8 @@ import {
   type TurnView,
   textOf,
 } from "#sdk/view";
-import { failureText } from "../../../shared/turn-text.ts";
+import { failureText, lossText } from "../../../shared/turn-text.ts";
+import { UNSTORED_WARNING } from "../../../shared/unstored-text.ts";
 import { EXIT, type ExitCode } from "../../exit-codes.ts";
 import { errorText } from "../../failure.ts";
 import { formatEvent } from "../../format/format-event.ts";
@@ -61,6 +62,7 @@ export class ScriptedTurn {
   #exit: (() => void) | null = null;
   /** The turn, once the gateway has accepted it. */
   #turn: Turn | null = null;
+  #hasUnstoredFiles = false;
 
   constructor(client: DiminuendoClient, session: JoinedSession, options: RunOptions) {
     this.#client = client;
@@ -74,6 +76,7 @@ export class ScriptedTurn {
       if (this.#exit === null) this.#stop(() => endAfter(error));
     });
     this.#followProcesses();
+    this.#followFiles();
     const turn = await this.#session.runTurn(prompt, { ...options, whenBusy: "queue" });
     this.#turn = turn;
     if (this.#exit !== null) void this.#cancel(turn, this.#exit);
@@ -94,7 +97,9 @@ export class ScriptedTurn {
     }
     const end = await turn.ended;
     this.#endLine();
-    if (this.#options.isJson) printJson({ ...turnResult(this.#session.id, this.#view.turns[0], end), context: this.#view.context });
+    if (this.#hasUnstoredFiles) this.#warn(UNSTORED_WARNING);
+    const facts = { context: this.#view.context, ...(this.#hasUnstoredFiles && { hasUnstoredFiles: true }) };
+    if (this.#options.isJson) printJson({ ...turnResult(this.#session.id, this.#view.turns[0], end), ...facts });
     else if (end.type === "turn_error" && !process.stderr.isTTY) {
       process.stderr.write(`${harmless(failureText(end.message, this.#view.turns[0]))} (${end.code})\n`);
     }
@@ -118,6 +123,24 @@ export class ScriptedTurn {
       if (process.stderr.isTTY) this.report(format(event));
       else if (event.exitCode !== 0) process.stderr.write(`${harmless(`Set-up:\n${output}`.trimEnd())}\n${format(event)}\n`);
     });
+  }
+
+  /** Follows the state of the session's files, whose events belong to no turn. */
+  #followFiles(): void {
+    this.#hasUnstoredFiles = this.#session.snapshot.session.hasUnstoredFiles === true;
+    for (const type of ["files_unstored", "files_stored", "files_lost"] as const) {
+      this.#session.on(type, (event) => {
+        this.#hasUnstoredFiles = event.type === "files_unstored";
+        if (event.type === "files_lost") this.#warn(lossText(event));
+      });
+    }
+  }
+
+  /** Reports something that a script's log needs, too. */
+  #warn(text: string): void {
+    if (process.stdout.isTTY) this.#endLine();
+    process.stderr.write(`${this.#style("yellow", text)}
+`);
   }
 
   /** Stops the turn, and then ends the process. A second call ends it at once. */

@@ -36,6 +36,7 @@ export const COMMANDS = [
     about: "bring the new commits of the base into a session's branch",
     example: "diminuendo sessions update $ID --resolve",
     details: "Uncommitted changes stay uncommitted. It exits with 1 if conflicts are left, unless --resolve hands them to the agent.",
+    changesFiles: true,
     arguments: [SESSION],
     options: {
       from: {

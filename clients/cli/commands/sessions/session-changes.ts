@@ -62,6 +62,7 @@ export const COMMANDS = [
     example: 'diminuendo sessions commit $ID --message "Fix the login"',
     details:
       "Your own uncommitted files that the session began with are left out, as are an agent's local settings. The hooks of the repository run in the session's sandbox.",
+    changesFiles: true,
     arguments: [SESSION],
     options: {
       message: { type: "string", short: "m", value: "TEXT", about: "message of the commit; required" },

@@ -5,6 +5,7 @@ import type { ReadableStream } from "node:stream/web";
 import type { Session } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
 import { moneyText } from "../../../shared/cost-text.ts";
+import { UNSTORED_WARNING } from "../../../shared/unstored-text.ts";
 import { command } from "../../command.ts";
 import { isConfirmed } from "../../confirmation.ts";
 import { UsageError } from "../../errors.ts";
@@ -139,7 +140,7 @@ export const COMMANDS = [
         ["Usage", `${inputTokens} tokens in, ${outputTokens} out${cost === null ? "" : `, ${moneyText(cost)}`}`],
       ]);
       const text = `${style("bold", oneLine(session.name, NAME_LENGTH))}\n${facts}\n\n${formatHistory(page.items, style, session.cwd)}`;
-      return { json: { ...session, messages: page.items }, text };
+      return { json: { ...session, messages: page.items }, text, ...(session.hasUnstoredFiles && { footer: UNSTORED_WARNING }) };
     },
   }),
   command({
@@ -171,6 +172,7 @@ export const COMMANDS = [
     name: "sessions archive",
     about: "archive a session: it accepts no turns and is hidden in lists",
     example: "diminuendo sessions archive $ID",
+    changesFiles: true,
     arguments: [SESSION],
     options: { undo: { type: "boolean", about: "unarchive it" }, ...COMMON },
     async run({ args: [sessionId], options, rest }) {

@@ -36,6 +36,7 @@ export const COMMANDS = [
     example: "diminuendo sessions ship $ID",
     details:
       "Texts that no option gives are drafted, and in a terminal opened in VISUAL or EDITOR. After a failure it keeps them, and continues where it stopped. If the work is delivered, it names the next step.",
+    changesFiles: true,
     arguments: [SESSION],
     options: {
       how: {

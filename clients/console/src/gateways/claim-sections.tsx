@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { GatewayClaim, GatewayStatus, Takeover, TakeoverCause } from "#sdk";
+import { strandedTexts } from "../../../shared/unstored-text.ts";
 import { rest } from "../gateway/rest.ts";
 import { sessions } from "../gateway/sessions.ts";
 import { clockTime, duration, number } from "../page/format.ts";
@@ -65,18 +66,25 @@ export function ClaimsSection({ gateways }: { gateways: readonly GatewayStatus[]
 }
 
 /** The gateways that have ended, and where their sessions went. The moves of the latest one are open. */
-export function TakeoversSection(): JSX.Element {
+export function TakeoversSection({ gateways }: { gateways: readonly GatewayStatus[] }): JSX.Element {
   const takeovers = useWatched((page) => rest.gateways.listTakeovers(page), SHOWN_TAKEOVERS);
   return (
-    <ListSection
-      title="Takeovers"
-      list={takeovers}
-      empty="No gateway has ended yet."
-      isPartial={takeovers.showMore !== null}
-      footer={<MoreRow onClick={takeovers.showMore} />}
-    >
-      {(takeover) => <TakeoverRow key={takeover.gateway.id} takeover={takeover} isLatest={takeover === takeovers.value?.[0]} />}
-    </ListSection>
+    <>
+      {strandedTexts(gateways, takeovers.value ?? []).map((text) => (
+        <p key={text} class="bad breakable" role="alert">
+          {text}
+        </p>
+      ))}
+      <ListSection
+        title="Takeovers"
+        list={takeovers}
+        empty="No gateway has ended yet."
+        isPartial={takeovers.showMore !== null}
+        footer={<MoreRow onClick={takeovers.showMore} />}
+      >
+        {(takeover) => <TakeoverRow key={takeover.gateway.id} takeover={takeover} isLatest={takeover === takeovers.value?.[0]} />}
+      </ListSection>
+    </>
   );
 }
 

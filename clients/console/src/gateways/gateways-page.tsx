@@ -1,4 +1,4 @@
-import { unstoredText } from "../../../shared/unstored-text.ts";
+import { drainWarning, unstoredText } from "../../../shared/unstored-text.ts";
 import { isStarting, waitingTexts } from "../../../shared/worker-labels.ts";
 import "../styles/gateways.css";
 import type { JSX } from "preact";
@@ -34,6 +34,7 @@ export function GatewaysPage(): JSX.Element {
   const isCluster = gateways.some(({ address }) => address !== null);
   const isAlone = gateways.length > 0 && !isCluster;
   const latestHeartbeat = Math.max(...gateways.map(({ lastBeatAt }) => Date.parse(lastBeatAt)));
+  const warning = drained === null ? null : drainWarning(drained, gateways);
   const drain = async (gatewayId: string) => {
     await requested(() => rest.gateways.drain({ gatewayId }));
     list.reload();
@@ -74,12 +75,13 @@ export function GatewaysPage(): JSX.Element {
           <code>npm run cluster</code>
         </p>
       )}
-      {isCluster && <TakeoversSection />}
+      {isCluster && <TakeoversSection gateways={gateways} />}
       {isCluster && <ClaimsSection gateways={gateways} />}
       {drained !== null && (
         <ConfirmDialog title={`Drain ${drained.name}?`} action="Drain" isDangerous onConfirm={() => drain(drained.id)} onClose={close}>
           <p>It starts no further turn, and exits when its running turns have ended. This cannot be cancelled.</p>
           <p>{drainEffect(drained, gateways)}</p>
+          {warning !== null && <p class="bad breakable">{warning}</p>}
         </ConfirmDialog>
       )}
     </SettingsFrame>

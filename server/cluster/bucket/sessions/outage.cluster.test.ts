@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
+import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
 import { locateData } from "../../../app/commands/backup/run-command.ts";
 import { backupOf, diminuendo, newArchive, restored } from "../../../app/commands/backup/testing/backup-commands.ts";
 import { apiOf, formWith } from "../../../features/tenants/testing/test-tenants.ts";
@@ -45,6 +46,11 @@ test("the session and the list of gateways warn, and a drain fails until the buc
   expect(client.eventsOf(id).filter(({ type, seq }) => type === "files_unstored" && seq < end.seq)).toHaveLength(1);
   const run = (...args: string[]) => diminuendo("", [...args, "--url", front.url]);
   expect((await run("gateways", "list")).errors).toContain(id);
+  for (const args of [
+    ["show", id],
+    ["rewind", id, "--yes"],
+  ])
+    expect((await run("sessions", ...args)).errors).toContain("only on one disk");
 
   const failure = { code: 1, errors: expect.stringMatching(`keeps running.*${id}`) };
   const drains = [run("drain", await cluster.idOf(worker)), diminuendo(worker.dataDir, ["drain"])];
@@ -96,12 +102,13 @@ test("a backup and an export fail unless the loss is accepted, and their session
 });
 
 test("a session and its turn wait for the disk that has its files, whose worker starts without the bucket", async () => {
-  const { cluster, bucket, env, worker, api, id, reports } = await startOutage();
+  const { cluster, bucket, env, front, worker, api, id, reports } = await startOutage();
   const other = await cluster.start({ env });
   await worker.kill();
   await cluster.declareGone(worker);
   await expect.poll(async () => (await api("POST", `sessions/${id}/turns`, { text: "Hello" })).body.turnId).toBeDefined();
   expect([(await api("GET", `sessions/${id}`)).body.hasUnstoredFiles, existsSync(other.workspaceOf(id))]).toEqual([true, false]);
+  expect((await diminuendo("", ["gateways", "list", "--url", front.url])).errors).toMatch(new RegExp(`has ended.*${id}`));
 
   bucket.state = "absent";
   await worker.restart();
@@ -113,6 +120,66 @@ test("a session and its turn wait for the disk that has its files, whose worker 
   bucket.state = "working";
   await expect.poll(async () => (await reports()).at(-1)).toBe("files_stored");
   expect(await reports()).not.toContain("files_lost");
+});
+
+test("a repeated request is replayed while its change exists, and runs again once that is lost with a disk", async () => {
+  const { cluster, bucket, env, worker, api, id, reports } = await startOutage();
+  const path = `sessions/${id}/files/raw?path=early`;
+  const restore = async (key: string) => {
+    const { status, headers } = await api(
+      "POST",
+      `sessions/${id}/files/restore`,
+      { path: "early", iteration: 1 },
+      { "idempotency-key": key },
+    );
+    return [status, headers.get("idempotency-replayed"), headers.get("change-seq")];
+  };
+  const [executed, replayed] = [
+    [200, null, null],
+    [200, "true", null],
+  ];
+  bucket.state = "working";
+  expect(await restore("stored")).toEqual(executed);
+  await api("PUT", path, "edited", { "content-type": "application/octet-stream", "if-match": "*" });
+  await expect.poll(async () => (await reports()).at(-1)).toBe("files_stored");
+  bucket.state = "read-only";
+  expect([await restore("lost"), await restore("lost")]).toEqual([executed, replayed]);
+
+  await worker.kill();
+  await cluster.declareGone(worker);
+  // Sessions no longer wait for its disk.
+  await cluster.query("UPDATE gateways SET last_beat_at = now() - interval '1 hour' WHERE gone");
+  bucket.state = "working";
+  await cluster.start({ env });
+  await expect.poll(async () => (await api("GET", path)).body).toBe("edited");
+  expect([await restore("stored"), await restore("lost"), await restore("lost")]).toEqual([replayed, executed, replayed]);
+  expect((await api("GET", path)).body).toBe("early");
+});
+
+test.each([
+  ["ends a turn that the agent has started", true, ["files_unstored", "turn_stopped"]],
+  ["is answered", false, ["files_unstored"]],
+])("archiving %s only when the files are stored, or with a warning", async (_name, hasTurn, expected) => {
+  const [cluster, agents] = [await startCluster(), new ScriptedAgents()];
+  const bucket = await startFaultyBucket(cluster.env["OBJECTS_URL"] ?? "");
+  const gateway = await cluster.start({ catalogue: agents.catalogue, env: { OBJECTS_URL: bucket.url } });
+  const client = await gateway.connect();
+  const id = await client.createSession("scripted");
+  await client.join(id);
+  const first = client.runTurn(id, "One");
+  (await agents.next()).complete();
+  const { seq: afterSeq } = await first;
+  if (hasTurn) {
+    agents.becomeActive();
+    await agents.next();
+  }
+  bucket.state = "read-only";
+  await writeFile(join(gateway.workspaceOf(id), "late"), "late");
+  const { session } = await client.request({ type: "archive_session", sessionId: id }, "session_archived");
+  const types = client
+    .eventsOf(id)
+    .flatMap(({ type, seq }) => (seq > afterSeq && /^(files_unstored|turn_stopped)$/.test(type) ? type : []));
+  expect([session.hasUnstoredFiles, [...new Set(types)]]).toEqual([true, expected]);
 });
 
 test("beside a gateway of version 0.3, a session warns without the events that this version cannot list", async () => {
