@@ -20,7 +20,7 @@ export function drainLossText(sessionIds: readonly string[], hasExited: boolean)
 
 /** Warns of a drain while the bucket is unavailable; null if no gateway reports that. Pure. */
 export function drainWarning(drained: Holder, running: readonly Holder[]): string | null {
-  const effect = "its sessions start no turn and cannot move. Do not remove its disk before it has exited.";
+  const effect = "the sessions of this gateway start no turn. Do not remove its disk before it has exited.";
   if (drained.unstoredSessions !== undefined) return `${unstoredText(drained.unstoredSessions)} Until they are stored, ${effect}`;
   return running.some((one) => one.unstoredSessions) ? `The bucket is unavailable to other gateways. While that lasts, ${effect}` : null;
 }

@@ -34,7 +34,7 @@ export function GatewaysPage(): JSX.Element {
   const isCluster = gateways.some(({ address }) => address !== null);
   const isAlone = gateways.length > 0 && !isCluster;
   const latestHeartbeat = Math.max(...gateways.map(({ lastBeatAt }) => Date.parse(lastBeatAt)));
-  const warning = drained === null ? null : drainWarning(drained, gateways);
+  const warning = drained === null || drained.role === "front" ? null : drainWarning(drained, gateways);
   const drain = async (gatewayId: string) => {
     await requested(() => rest.gateways.drain({ gatewayId }));
     list.reload();
@@ -80,8 +80,7 @@ export function GatewaysPage(): JSX.Element {
       {drained !== null && (
         <ConfirmDialog title={`Drain ${drained.name}?`} action="Drain" isDangerous onConfirm={() => drain(drained.id)} onClose={close}>
           <p>It starts no further turn, and exits when its running turns have ended. This cannot be cancelled.</p>
-          <p>{drainEffect(drained, gateways)}</p>
-          {warning !== null && <p class="bad breakable">{warning}</p>}
+          {warning === null ? <p>{drainEffect(drained, gateways)}</p> : <p class="bad breakable">{warning}</p>}
         </ConfirmDialog>
       )}
     </SettingsFrame>
