@@ -205,6 +205,12 @@ class ScriptedInstance implements AgentInstance {
     });
   }
 
+  async listen(output: TurnOutput): Promise<TurnOutcome> {
+    if (!this.isActive) return { kind: "complete", stopReason: "end_turn" };
+    this.isActive = false;
+    return this.prompt({ text: "", attachments: [] }, output);
+  }
+
   cancel(): void {
     this.#cancel();
   }

@@ -135,8 +135,8 @@ test("a repeated request is replayed while its change exists, and runs again onc
     return [status, headers.get("idempotency-replayed"), headers.get("change-seq")];
   };
   const [executed, replayed] = [
-    [200, null, null],
-    [200, "true", null],
+    [202, null, null],
+    [202, "true", null],
   ];
   bucket.state = "working";
   expect(await restore("stored")).toEqual(executed);
