@@ -4374,6 +4374,10 @@ type SessionActivity struct {
 	PendingCount int64 `json:"pendingCount"`
 	// Number of queued turns. The running turn is not counted.
 	QueuedTurns int64 `json:"queuedTurns"`
+	// Work in the background that has not ended. The agent is not done while there is some. Absent if there is none.
+	Background []BackgroundWork `json:"background,omitzero"`
+	// Absent unless the session is paused.
+	Pause *SessionPause `json:"pause,omitzero"`
 	// Failure of the latest turn, until the next one starts. Reported since the last start of the gateway, including the turns that its
 	// end interrupted.
 	Failure *FailedTurn `json:"failure,omitzero"`
@@ -4391,6 +4395,24 @@ type RunningTurn struct {
 	TurnID string `json:"turnId"`
 	// Start of the turn, in Unix milliseconds.
 	StartedAt int64 `json:"startedAt"`
+}
+
+// BackgroundWork: A command or sub-agent that an agent has started in the background, and after which it may continue by itself.
+type BackgroundWork struct {
+	// Values: `command`, `subagent`.
+	Kind string `json:"kind"`
+	// The command line, or the task of the sub-agent.
+	Title string `json:"title"`
+	// Start of the work, in Unix milliseconds.
+	StartedAt int64 `json:"startedAt"`
+}
+
+// SessionPause: The reason why a session holds its queue.
+type SessionPause struct {
+	// `usageLimit`: a subscription's limit is reached. `signIn`: the agent's sign-in has failed. `credits`: the provider's credits are used up.
+	Reason string `json:"reason"`
+	// Time at which the session continues by itself. Absent if it waits for a person.
+	ResumesAt *time.Time `json:"resumesAt,omitzero"`
 }
 
 // FailedTurn: A turn that failed.

@@ -52,6 +52,7 @@ import type {
   AutomationRun,
   AutomationStep,
   AutomationTrigger,
+  BackgroundWork,
   BranchComparison,
   BranchName,
   BranchState,
@@ -342,6 +343,7 @@ import type {
   SessionOption,
   SessionOptionChoice,
   SessionPage,
+  SessionPause,
   SessionPreview,
   SessionProcess,
   SessionProcessList,
@@ -555,6 +557,8 @@ export function serializeSessionSynced(value: Untyped<SessionSynced>): string {
 
 export function serializeSessionActivity(value: Untyped<SessionActivity>): string {
   let json = "{\"type\":\"session_activity\",\"session\":" + serializeSession(value.session) + ",\"activeTurn\":" + (value.activeTurn === null ? "null" : serializeRunningTurn(value.activeTurn)) + ",\"pendingRequests\":" + `[${value.pendingRequests.map(serializePendingRequest).join(",")}]` + ",\"pendingCount\":" + jsonNumber(value.pendingCount) + ",\"queuedTurns\":" + jsonNumber(value.queuedTurns);
+  if (value.background !== undefined) json += ",\"background\":" + `[${value.background.map(serializeBackgroundWork).join(",")}]`;
+  if (value.pause !== undefined) json += ",\"pause\":" + serializeSessionPause(value.pause);
   if (value.failure !== undefined) json += ",\"failure\":" + serializeFailedTurn(value.failure);
   return json + "}";
 }
@@ -1944,6 +1948,16 @@ export function serializePlanUpdated(value: Untyped<PlanUpdated>): string {
 
 export function serializeRunningTurn(value: RunningTurn): string {
   return "{\"turnId\":\"" + value.turnId + "\",\"startedAt\":" + jsonNumber(value.startedAt) + "}";
+}
+
+export function serializeBackgroundWork(value: BackgroundWork): string {
+  return "{\"kind\":\"" + value.kind + "\",\"title\":" + JSON.stringify(value.title) + ",\"startedAt\":" + jsonNumber(value.startedAt) + "}";
+}
+
+export function serializeSessionPause(value: SessionPause): string {
+  let json = "{\"reason\":\"" + value.reason + "\"";
+  if (value.resumesAt !== undefined) json += ",\"resumesAt\":\"" + value.resumesAt + "\"";
+  return json + "}";
 }
 
 export function serializeFailedTurn(value: FailedTurn): string {

@@ -1966,6 +1966,15 @@ export type AutomationTrigger = ScheduleTrigger | IntervalTrigger | EventTrigger
 /** Triggers of an automation. Without any, it runs only on request. */
 export type AutomationTriggers = AutomationTrigger[];
 
+/** A command or sub-agent that an agent has started in the background, and after which it may continue by itself. */
+export interface BackgroundWork {
+  kind: "command" | "subagent";
+  /** The command line, or the task of the sub-agent. */
+  title: string;
+  /** Start of the work, in Unix milliseconds. */
+  startedAt: UnixMillis;
+}
+
 /** Base64 (RFC 4648, section 4) with padding. Empty if there are no bytes. */
 export type Base64 = string;
 
@@ -9287,6 +9296,10 @@ export interface SessionActivity {
   pendingCount: Count;
   /** Number of queued turns. The running turn is not counted. */
   queuedTurns: Count;
+  /** Work in the background that has not ended. The agent is not done while there is some. Absent if there is none. */
+  background?: BackgroundWork[];
+  /** Absent unless the session is paused. */
+  pause?: SessionPause;
   /**
    * Failure of the latest turn, until the next one starts. Reported since the last start of the gateway, including the turns that its
    * end interrupted.
@@ -9433,6 +9446,14 @@ export interface SessionPatch {
   projectId?: ProjectId | null;
   /** Custom data of the client. Replaces the previous data as a whole. */
   metadata?: Record<string, unknown>;
+}
+
+/** The reason why a session holds its queue. */
+export interface SessionPause {
+  /** `usageLimit`: a subscription's limit is reached. `signIn`: the agent's sign-in has failed. `credits`: the provider's credits are used up. */
+  reason: "usageLimit" | "signIn" | "credits";
+  /** Time at which the session continues by itself. Absent if it waits for a person. */
+  resumesAt?: Instant;
 }
 
 /** A link to a preview. */

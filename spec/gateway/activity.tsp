@@ -10,6 +10,26 @@ model RunningTurn {
   startedAt: UnixMillis;
 }
 
+/** A command or sub-agent that an agent has started in the background, and after which it may continue by itself. */
+model BackgroundWork {
+  kind: "command" | "subagent";
+
+  /** The command line, or the task of the sub-agent. */
+  title: string;
+
+  /** Start of the work, in Unix milliseconds. */
+  startedAt: UnixMillis;
+}
+
+/** The reason why a session holds its queue. */
+model SessionPause {
+  /** `usageLimit`: a subscription's limit is reached. `signIn`: the agent's sign-in has failed. `credits`: the provider's credits are used up. */
+  reason: "usageLimit" | "signIn" | "credits";
+
+  /** Time at which the session continues by itself. Absent if it waits for a person. */
+  resumesAt?: Instant;
+}
+
 /** A turn that failed. */
 model FailedTurn {
   turnId: TurnId;
@@ -47,6 +67,12 @@ model SessionActivity {
 
   /** Number of queued turns. The running turn is not counted. */
   queuedTurns: Count;
+
+  /** Work in the background that has not ended. The agent is not done while there is some. Absent if there is none. */
+  background?: BackgroundWork[];
+
+  /** Absent unless the session is paused. */
+  pause?: SessionPause;
 
   /**
    * Failure of the latest turn, until the next one starts. Reported since the last start of the gateway, including the turns that its

@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
+import { setTimeout as delay } from "node:timers/promises";
 import { z } from "zod";
 import { anthropicMessages } from "./anthropic-messages.ts";
 import { geminiContent } from "./gemini-content.ts";
@@ -27,11 +28,24 @@ const CLAIMS = { email: "ada@example.com", "https://api.openai.com/auth": { chat
 const ID_TOKEN = [{ alg: "none" }, CLAIMS, {}].map((part) => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
 
 /** The model's answer to one request. */
-export type Step =
+export type Step = (
   | Action
   /** Starts a sub-agent whose model follows these steps. */
   | { readonly subagent: readonly Step[] }
-  | { readonly say: string; readonly think?: string };
+  /** An empty text is an answer without content. */
+  | { readonly say: string; readonly think?: string }
+) & {
+  /** Time before the answer, in ms. By default that of the model's pace. */
+  readonly afterMs?: number;
+};
+
+/** Times that the model takes, in ms. */
+export interface Pace {
+  /** Before the answer to a step. */
+  readonly stepMs: number;
+  /** Before the answer to a side request, such as that for a title. */
+  readonly sideMs: number;
+}
 
 /** A request that continued the conversation. */
 export interface ModelRequest {
@@ -50,6 +64,7 @@ export interface ModelRequest {
 export class ScriptedModel {
   /** Whether somebody has entered `DEVICE_CODE`. */
   isCodeEntered = false;
+  pace: Pace = { stepMs: 0, sideMs: 0 };
   readonly requests: ModelRequest[] = [];
   readonly #scripts: ((model: string) => Step | undefined)[] = [];
   readonly #server = createServer((request, response) => {
@@ -107,14 +122,16 @@ export class ScriptedModel {
     if (api === undefined || request.method !== "POST") return sendError(response, 404, "Not found.");
     if (this.#rejectsKeys || api.keyOf(request.headers) !== API_KEY) return sendError(response, 401, "Invalid API key.");
     const prompt = api.read(JSON.parse(body), path);
-    const { events, whole } = api.write({ id: ++this.#answers, model: prompt.model, ...this.#nextAnswer(prompt, body) });
+    const { afterMs, ...answer } = this.#nextAnswer(prompt, body);
+    const { events, whole } = api.write({ id: ++this.#answers, model: prompt.model, ...answer });
+    await delay(afterMs, undefined, { ref: false });
     if (prompt.isStream) response.writeHead(200, { "content-type": "text/event-stream" }).end(events.map(encodeEvent).join(""));
     else sendJson(response, 200, whole);
   }
 
-  #nextAnswer({ model, tools, userTexts, wantsJson }: Prompt, body: string): Omit<Answer, "id" | "model"> {
-    if (wantsJson) return { usage: SIDE_USAGE, text: JSON.stringify(SIDE_JSON) };
-    if (tools.length === 0) return { usage: SIDE_USAGE, text: "A short text" };
+  #nextAnswer({ model, tools, userTexts, wantsJson }: Prompt, body: string): Omit<Answer, "id" | "model"> & { afterMs: number } {
+    if (wantsJson || tools.length === 0)
+      return { usage: SIDE_USAGE, afterMs: this.pace.sideMs, text: wantsJson ? JSON.stringify(SIDE_JSON) : "A short text" };
     this.requests.push({ model, body });
     const latest = Math.max(
       ...userTexts
@@ -122,9 +139,10 @@ export class ScriptedModel {
         .matchAll(MARKER)
         .map(([, number]) => Number(number)),
     );
-    const step = this.#scripts[latest]?.(model) ?? { say: "Done." };
-    if ("subagent" in step) return { usage: USAGE, call: toolCallFor({ delegate: `Explore ${this.script(step.subagent)}` }, tools) };
-    return "say" in step ? { usage: USAGE, thought: step.think, text: step.say } : { usage: USAGE, call: toolCallFor(step, tools) };
+    const step: Step = this.#scripts[latest]?.(model) ?? { say: "Done." };
+    const common = { usage: USAGE, afterMs: step.afterMs ?? this.pace.stepMs };
+    if ("subagent" in step) return { ...common, call: toolCallFor({ delegate: `Explore ${this.script(step.subagent)}` }, tools) };
+    return "say" in step ? { ...common, thought: step.think, text: step.say || undefined } : { ...common, call: toolCallFor(step, tools) };
   }
 }
 

@@ -780,6 +780,25 @@ PendingRequest: TypeAlias = Union[
 """A question or permission request that waits for an answer."""
 
 
+class BackgroundWork(TypedDict):
+    """A command or sub-agent that an agent has started in the background, and after which it may continue by itself."""
+
+    kind: Literal["command", "subagent"]
+    title: str
+    """The command line, or the task of the sub-agent."""
+    startedAt: UnixMillis
+    """Start of the work, in Unix milliseconds."""
+
+
+class SessionPause(TypedDict):
+    """The reason why a session holds its queue."""
+
+    reason: Literal["usageLimit", "signIn", "credits"]
+    """`usageLimit`: a subscription's limit is reached. `signIn`: the agent's sign-in has failed. `credits`: the provider's credits are used up."""
+    resumesAt: NotRequired[Instant]
+    """Time at which the session continues by itself. Absent if it waits for a person."""
+
+
 class FailedTurn(TypedDict):
     """A turn that failed."""
 
@@ -808,6 +827,10 @@ class SessionActivity(TypedDict):
     """Number of questions and permission requests that wait for an answer."""
     queuedTurns: Count
     """Number of queued turns. The running turn is not counted."""
+    background: NotRequired[list[BackgroundWork]]
+    """Work in the background that has not ended. The agent is not done while there is some. Absent if there is none."""
+    pause: NotRequired[SessionPause]
+    """Absent unless the session is paused."""
     failure: NotRequired[FailedTurn]
     """Failure of the latest turn, until the next one starts. Reported since the last start of the gateway, including the turns that its
     end interrupted.

@@ -16,6 +16,8 @@ import java.util.List;
  * joining the session. If they exceed {@code eventBytes}, only the first ones are included, but at least one.
  * @param pendingCount Number of questions and permission requests that wait for an answer.
  * @param queuedTurns Number of queued turns. The running turn is not counted.
+ * @param background Work in the background that has not ended. The agent is not done while there is some. Absent if there is none. Optional.
+ * @param pause Absent unless the session is paused. Optional.
  * @param failure Failure of the latest turn, until the next one starts. Reported since the last start of the gateway, including the turns that its
  * end interrupted. Optional.
  */
@@ -25,6 +27,8 @@ public record SessionActivity(
     List<PendingRequest> pendingRequests,
     long pendingCount,
     long queuedTurns,
+    List<BackgroundWork> background,
+    SessionPause pause,
     FailedTurn failure) implements ActivityStreamEvent {
   /** Always {@code session_activity}. */
   @JsonProperty("type") public String type() { return "session_activity"; }

@@ -1,0 +1,14 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+/**
+ * A command or sub-agent that an agent has started in the background, and after which it may continue by itself.
+ * @param kind Values: {@code command}, {@code subagent}.
+ * @param title The command line, or the task of the sub-agent.
+ * @param startedAt Start of the work, in Unix milliseconds.
+ */
+public record BackgroundWork(
+    String kind,
+    String title,
+    long startedAt) {}
