@@ -19,6 +19,8 @@ export interface KnownAgent {
   readonly optionalHosts?: readonly string[];
   /** Prefix of the message with which it reports a new mode, in place of `current_mode_update`. The ID of the mode follows. */
   readonly modeMessagePrefix?: string;
+  /** The modes that its options for approving a plan set, by the IDs of these options. */
+  readonly planApprovalModes?: Readonly<Record<string, string>>;
   /** Whether it treats every error of `fs/read_text_file` as a failure. It can then create a file only if that reads as empty before. */
   readonly readsMissingFilesAsEmpty?: boolean;
   /**
@@ -194,6 +196,12 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     keyProviders: ["anthropic"],
     variablesFile: { path: ".claude/settings.json", field: "env" },
     subagentCapabilities: { _meta: { "subagent-transcript": true } },
+    planApprovalModes: {
+      "exit-plan-default": "default",
+      "exit-plan-accept-edits": "acceptEdits",
+      "exit-plan-auto": "auto",
+      "exit-plan-bypass": "bypassPermissions",
+    },
     commandVariable: "CLAUDE_CODE_CHILD_SESSION",
     sessionMeta: {
       claudeCode: {

@@ -31,6 +31,7 @@ import { StartProgress } from "./program/start-progress.ts";
 import { promptContent, rejectClearCommand, slashCommandOf, withCommandLast, withMediaKept } from "./prompt-content.ts";
 import { connectToAgent, isSlowRequest, type RequestContext } from "./requests/client-connection.ts";
 import { HostedTerminals } from "./requests/hosted-terminals.ts";
+import { PlanApproval } from "./requests/plan-approval.ts";
 import { TerminalRequests } from "./requests/terminal-requests.ts";
 import { SessionWriter } from "./session/agent-memory.ts";
 import { AgentSetup } from "./session/agent-setup.ts";
@@ -82,6 +83,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
   readonly subagents = new SubagentSessions(() => this.known?.omitsSubagentTokens === true);
   readonly exited: Promise<TurnFailure | null>;
   readonly #context: AgentContext;
+  readonly planApproval: PlanApproval;
   /** The configured program. */
   readonly #command: string;
   readonly #secrets: ConfiguredSecrets;
@@ -131,6 +133,9 @@ export class AcpInstance implements AgentInstance, RequestContext {
     this.#lastOutput = new LastOutput(clean);
     this.#log = new AgentLog(context.warn, clean);
     this.#setup = new AgentSetup(context, knownAgentOf(entry));
+    this.planApproval = new PlanApproval(this.#setup, (modeId) => {
+      this.setMode(modeId).catch((error: unknown) => this.#log.warn("returning to the mode before a plan failed", String(error)));
+    });
     this.#reports = new SessionReports((title) => {
       if (!showsAddition(title, context.launchSettings.instructions)) context.titleChanged?.(title);
     }, clean);
@@ -407,6 +412,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     // While the session is being opened, the agent may replay updates of its former process.
     const isOpening = this.sessionId === null;
     if (this.#setup.update(update)) return;
+    this.planApproval.update(update);
     this.#reports.update(update, this.#turn?.output, this.known);
     if (isOpening) {
       this.#usage.replay(update);

@@ -1,5 +1,8 @@
 import type { AgentAccount, SessionModes, SessionOption } from "../../../generated/gateway/types.ts";
 
+/** ID of the mode in which an agent only plans. */
+export const PLAN_MODE = "plan";
+
 /** Available modes and options of an agent, with their current values. */
 export interface AgentSettings {
   /** Null if the agent has no modes. */

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { stub } from "../../../core/request/testing/access-checks.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
+import { PlanApproval } from "./plan-approval.ts";
 import { requestPermission } from "./user-requests.ts";
 
 const OPTIONS = [
@@ -28,7 +29,7 @@ test.each<[string, AgentContext["isAllowed"], number, string]>([
     },
   };
   const { outcome } = await requestPermission(
-    stub({ turn, isAllowed }),
+    stub({ turn, isAllowed, planApproval: new PlanApproval(stub({ known: undefined, modeBeforePlan: undefined }), () => expect.fail()) }),
     stub({ toolCall: {}, options: OPTIONS }),
     new AbortController().signal,
   );

@@ -14,6 +14,7 @@ import type { AgentContext, AgentPermission, TurnOutput } from "../../runtime/ag
 import type { RequestAnswer } from "../../runtime/turn-outcome.ts";
 import type { AcpTurn } from "../acp-turn.ts";
 import { keepLargeMedia } from "../updates/content-blocks.ts";
+import type { PlanApproval } from "./plan-approval.ts";
 
 /** Maximum length of a question, in code points. */
 const QUESTION_LENGTH = 10_000;
@@ -34,6 +35,7 @@ export interface PermissionContext {
   readonly turn: AcpTurn | null;
   readonly keepFile: AgentContext["keepFile"];
   readonly isAllowed: AgentContext["isAllowed"];
+  readonly planApproval: Pick<PlanApproval, "ask">;
 }
 
 /**
@@ -42,20 +44,21 @@ export interface PermissionContext {
  * @param withdrawn aborted when the agent cancels its request
  */
 export async function requestPermission(
-  { turn, keepFile, isAllowed }: PermissionContext,
+  { turn, keepFile, isAllowed, planApproval }: PermissionContext,
   { toolCall, options }: RequestPermissionRequest,
   withdrawn: AbortSignal,
 ): Promise<RequestPermissionResponse> {
   if (turn === null) return CANCELLED;
   await keepLargeMedia(toolCall, keepFile);
   const asked = turn.mapper.toolCall({ ...toolCall });
-  const offered = options.slice(0, MAX_OPTIONS).map(offer);
-  if (offered.length === 0) return CANCELLED;
-  const request = { title: "The agent asks for permission.", ...asked, options: offered };
-  const answer = await turn.askUser(withdrawn, (signal) => answerWithRules(request, isAllowed, turn.output, signal));
-  const chosen = answer === null ? -1 : selectedIndex(offered, answer);
-  const option = options[chosen];
-  return option === undefined ? CANCELLED : { outcome: { outcome: "selected", optionId: option.optionId } };
+  if (options.length === 0) return CANCELLED;
+  const optionId = await planApproval.ask(toolCall.toolCallId, options, async (choices) => {
+    const offered = choices.slice(0, MAX_OPTIONS).map(offer);
+    const request = { title: "The agent asks for permission.", ...asked, options: offered };
+    const answer = await turn.askUser(withdrawn, (signal) => answerWithRules(request, isAllowed, turn.output, signal));
+    return answer === null ? undefined : choices[selectedIndex(offered, answer)]?.optionId;
+  });
+  return optionId === undefined ? CANCELLED : { outcome: { outcome: "selected", optionId } };
 }
 
 /**

@@ -1,9 +1,9 @@
 import { methods } from "@agentclientprotocol/sdk";
-import type { AgentAccount, SessionModes, SessionOption } from "../../../../generated/gateway/types.ts";
+import type { AgentAccount, SessionMode, SessionModes, SessionOption } from "../../../../generated/gateway/types.ts";
 import { fieldsOf, isRecord, textField } from "../../../core/util/objects.ts";
 import { type KnownAgent, knownAgentNamed } from "../../known-agents.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
-import { modeOptionOf } from "../../runtime/agent-settings.ts";
+import { modeOptionOf, PLAN_MODE } from "../../runtime/agent-settings.ts";
 import { toAgentCommands, toModelOption, toSessionModes, toSessionOptions } from "./settings-mapper.ts";
 
 const { session, initialize } = methods.agent;
@@ -21,6 +21,8 @@ export class AgentSetup {
   #models: SessionOption | null = null;
   #known: KnownAgent | undefined;
   #account: AgentAccount | undefined;
+  /** The mode before the current one. */
+  #previousModeId: string | undefined;
   #hasReported = false;
   #version: string | undefined;
 
@@ -32,6 +34,13 @@ export class AgentSetup {
   /** The program's row in the table of known agents: by its command line, else by the name that it has announced. */
   get known(): KnownAgent | undefined {
     return this.#known;
+  }
+
+  /** The mode from which the agent has entered its plan mode; undefined if it has started in it, or is in another. */
+  get modeBeforePlan(): SessionMode | undefined {
+    return this.#modes?.currentModeId === PLAN_MODE
+      ? this.#modes.available.find(({ modeId }) => modeId === this.#previousModeId)
+      : undefined;
   }
 
   /** See `KnownAgent.readsErrorsAsTextUntil`. */
@@ -129,6 +138,7 @@ export class AgentSetup {
   /** Returns false if the agent has no such mode. */
   #enter(modeId: unknown): boolean {
     if (this.#modes === null || !this.#hasMode(modeId)) return false;
+    if (modeId !== this.#modes.currentModeId) this.#previousModeId = this.#modes.currentModeId;
     this.#modes = { ...this.#modes, currentModeId: modeId };
     const repeated = this.#modeOption;
     this.#options = this.#options.map((option) => (option === repeated ? { ...option, value: modeId } : option));

@@ -124,3 +124,11 @@ test("a long log is read from a checkpoint of the same epoch", async () => {
   expect(await read()).toEqual(choices);
   expect(readFrom).toEqual([0, seq, 0, 0]);
 });
+
+test("a new agent enters the plan mode from the mode that the session had before it", () => {
+  const events = ["auto", "plan"].map((modeId, seq): ChoiceEvent => {
+    const modes = { currentModeId: modeId, available: [] };
+    return { type: "settings.updated", seq, modes, options: [], userId: "ada", chosen: { modeId } };
+  });
+  expect(wantedSettings(events.reduce(addChoiceEvent, NO_CHOICES), undefined)).toMatchObject([{ value: "plan", enteredFrom: "auto" }]);
+});

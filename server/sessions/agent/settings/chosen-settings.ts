@@ -1,5 +1,5 @@
 import type { DurableEvent, SessionRewound, SessionState, SettingsUpdated, SettingValues } from "../../../../generated/gateway/types.ts";
-import type { AgentSettings } from "../../../agents/runtime/agent-settings.ts";
+import { type AgentSettings, PLAN_MODE } from "../../../agents/runtime/agent-settings.ts";
 
 /** The mode or an option of an agent, with a value. */
 export interface Setting {
@@ -16,6 +16,8 @@ export interface WantedSetting extends Setting {
   readonly isUnlisted?: boolean;
   /** True for a default of the agent catalogue. */
   readonly isDefault?: boolean;
+  /** For the plan mode, the mode from which to enter it, so that the approval of a plan returns there. */
+  readonly enteredFrom?: string;
 }
 
 /** The part of an event that determines the chosen settings. */
@@ -34,6 +36,8 @@ export interface Choices {
   /** The last reported value of each setting that an agent has listed. */
   readonly listed: readonly Setting[];
   readonly isStarting: boolean;
+  /** The mode from which the plan mode was last entered. */
+  readonly modeBeforePlan?: string | undefined;
 }
 
 export const NO_CHOICES: Choices = { changes: [], listed: [], isStarting: false };
@@ -65,15 +69,21 @@ export function addChoiceEvent(choices: Choices, event: ChoiceEvent): Choices {
   const reported = [...currentSettings(event).values()];
   const listed = [...latestSettings([...choices.listed, ...reported]).values()];
   // A reset without settings also discards the listed ones, which may be those of another agent.
-  if (event.isReset) return { ...choices, listed: reported.length === 0 ? [] : listed, changes: [] };
+  if (event.isReset) return { ...choices, listed: reported.length === 0 ? [] : listed, changes: [], modeBeforePlan: undefined };
   const isChanged = ({ optionId, value }: Setting) => before.has(optionId) && before.get(optionId)?.value !== value;
   const changed = choices.isStarting ? [] : reported.filter(isChanged);
+  const modeBeforePlan = changed.some(isPlanMode) ? String(before.get(null)?.value) : choices.modeBeforePlan;
   if (event.userId === undefined && event.chosen === undefined) {
-    return { ...choices, listed, changes: [...choices.changes, ...changed.map((setting) => ({ setting, agentSeq: event.seq }))] };
+    return {
+      ...choices,
+      listed,
+      modeBeforePlan,
+      changes: [...choices.changes, ...changed.map((setting) => ({ setting, agentSeq: event.seq }))],
+    };
   }
   const chosen = latestSettings([...changed, ...settingsIn(event.chosen)]);
   const kept = choices.changes.filter(({ setting }) => !chosen.has(setting.optionId));
-  return { ...choices, listed, changes: [...kept, ...[...chosen.values()].map((setting) => ({ setting }))] };
+  return { ...choices, listed, modeBeforePlan, changes: [...kept, ...[...chosen.values()].map((setting) => ({ setting }))] };
 }
 
 /** Like `addChoiceEvent`, for any event of a log. */
@@ -91,14 +101,19 @@ export function chosenValues({ changes }: Choices): SettingValues {
 }
 
 /** Returns the settings for an agent that starts. Later ones take precedence. @param defaults those of its catalogue entry */
-export function wantedSettings({ changes, listed }: Choices, defaults: SettingValues | undefined): WantedSetting[] {
+export function wantedSettings({ changes, listed, modeBeforePlan }: Choices, defaults: SettingValues | undefined): WantedSetting[] {
   const known = latestSettings(listed);
   const all = [...settingsIn(defaults).map((setting) => ({ ...setting, isDefault: true })), ...changes.map(({ setting }) => setting)];
   return [...latestSettings(all).values()].map((setting) => ({
     ...setting,
     category: known.get(setting.optionId)?.category ?? setting.category,
     isUnlisted: !known.has(setting.optionId),
+    ...(isPlanMode(setting) && modeBeforePlan !== undefined && { enteredFrom: modeBeforePlan }),
   }));
+}
+
+function isPlanMode({ optionId, value }: Setting): boolean {
+  return optionId === null && value === PLAN_MODE;
 }
 
 function settingsIn({ modeId, options = {} }: SettingValues = {}): Setting[] {

@@ -104,6 +104,8 @@ export class SettingsRestorer {
       const isOffered = offered === undefined ? !setting.isUnlisted : offered.includes(value);
       if (!isOffered || this.#current(optionId)?.value === value || this.#failed.has(optionId)) continue;
       try {
+        const from = optionId === null ? this.#wanted.find(({ enteredFrom }) => enteredFrom !== undefined)?.enteredFrom : undefined;
+        if (from !== undefined && offered?.includes(from)) await awaitChange(instance, instance.setMode?.(from));
         const change = optionId === null ? instance.setMode?.(String(value)) : instance.setOption?.(optionId, value);
         await awaitChange(instance, change);
         if (change !== undefined) accepted.add(setting);
