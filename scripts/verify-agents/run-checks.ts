@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { GatewayProcess } from "../../server/test/fixtures/gateway-process.ts";
 import { ALL_CHECKS } from "./checks/all-checks.ts";
+import { PLAN_CHECKS, QUESTION_CHECKS } from "./checks/questions.ts";
 import { REVIEW_SCENARIOS } from "./checks/reviews.ts";
 import { COMPARISON_SCENARIO, SHORT_SCENARIO } from "./checks/scenarios.ts";
 import type { CheckResult } from "./expected-failures.ts";
@@ -34,15 +35,20 @@ async function startSuite({ target, ...options }: CheckPlan): Promise<Suite> {
     return { gateway: rig.gateway, checks: Object.entries(LLAMA_CHECKS).map(([name, check]) => [name, () => check(rig)]) };
   }
   const rig = await Rig.start({ ...options, agent: target });
-  const checks: Suite["checks"] = Object.entries({ ...SHORT_SCENARIO, ...COMPARISON_SCENARIO, ...REVIEW_SCENARIOS, ...ALL_CHECKS }).map(
-    ([name, check]) => [
-      name,
-      async () => {
-        await rig.deleteSessions();
-        await check(await rig.createSession(), rig);
-      },
-    ],
-  );
+  const checks: Suite["checks"] = Object.entries({
+    ...SHORT_SCENARIO,
+    ...COMPARISON_SCENARIO,
+    ...REVIEW_SCENARIOS,
+    ...QUESTION_CHECKS,
+    ...PLAN_CHECKS,
+    ...ALL_CHECKS,
+  }).map(([name, check]) => [
+    name,
+    async () => {
+      await rig.deleteSessions();
+      await check(await rig.createSession(), rig);
+    },
+  ]);
   return { gateway: rig.gateway, checks };
 }
 

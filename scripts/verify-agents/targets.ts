@@ -1,4 +1,5 @@
 import { ALL_CHECKS } from "./checks/all-checks.ts";
+import { PLAN_CHECKS, QUESTION_CHECKS } from "./checks/questions.ts";
 import { REVIEW_SCENARIOS } from "./checks/reviews.ts";
 import { COMPARISON_SCENARIO, SHORT_SCENARIO } from "./checks/scenarios.ts";
 import { LLAMA_CHECKS } from "./llama/checks.ts";
@@ -11,6 +12,7 @@ export type Target = (typeof TARGETS)[number];
 /** Returns the names of a target's checks. @param isShort only those that CI runs */
 export function checksOf(target: Target, isShort = false): string[] {
   if (target === "llama.cpp") return isShort ? [] : Object.keys(LLAMA_CHECKS);
-  if (!isShort) return Object.keys({ ...ALL_CHECKS, ...(target === "codex" && REVIEW_SCENARIOS) });
+  const asking = target === "claude" ? { ...QUESTION_CHECKS, ...PLAN_CHECKS } : target === "codex" && QUESTION_CHECKS;
+  if (!isShort) return Object.keys({ ...ALL_CHECKS, ...asking, ...(target === "codex" && REVIEW_SCENARIOS) });
   return Object.keys({ ...SHORT_SCENARIO, ...(target === "codex" && COMPARISON_SCENARIO) });
 }

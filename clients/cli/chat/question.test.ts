@@ -114,3 +114,11 @@ test("the label says what is asked for", () => {
   expect(label({ enum: ["a", "b"] }, ["field"])).toBe("field (1) a 2) b): ");
   expect(label({ title: "\u001b[2J\u001b[31mred" })).not.toContain("\u001b");
 });
+
+test("a choice and the user's own words are one step", () => {
+  const choice = { type: "string", title: "Field", oneOf: [{ const: "Rename" }, { const: "Alias" }] };
+  const asked = form({ a: choice, a_custom: { type: "string" }, b: choice, b_custom: { type: "string" } });
+  expect(asked.label).toBe("Field [1-2, or your own words]: ");
+  expect(typed(asked, "2", "Drop it")).toEqual({ kind: "answer", answer: { answers: { a: "Alias", b_custom: "Drop it" } } });
+  expect(typed(asked, "3")).toMatchObject({ kind: "invalid" });
+});

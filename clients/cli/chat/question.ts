@@ -1,6 +1,14 @@
 import type { Answer, PermissionRequested, QuestionRequested } from "#sdk";
 import { parseExact } from "../../../packages/text-files/exact-json.ts";
-import { asSchema, type Choice, type Schema, schemaChoices } from "../../shared/schema-choices.ts";
+import {
+  asSchema,
+  type Choice,
+  type ChoiceQuestion,
+  choiceQuestions,
+  readChoiceAnswer,
+  type Schema,
+  schemaChoices,
+} from "../../../packages/text-files/schema-choices.ts";
 import { oneLine } from "../style.ts";
 
 /** A question to the user, which may have several steps. */
@@ -63,16 +71,17 @@ interface Field {
   label: string;
   required: boolean;
   default: unknown;
-  /** Parses a typed line. */
-  read: (line: string) => { value: unknown } | { problem: string };
+  /** Parses a typed line into the value of the field, or into those of several fields. */
+  read: (line: string) => { value: unknown } | { values: Record<string, unknown> } | { problem: string };
   isOption: (line: string) => boolean;
 }
 
 function form(requestId: string, fields: readonly Field[], answers: Readonly<Record<string, unknown>>): Question {
   const [field, ...rest] = fields;
   if (field === undefined) throw new Error("A form has at least one field.");
-  const withValue = (value: unknown): LineResult => {
-    const filled = value === undefined ? answers : { ...answers, [field.name]: value };
+  const withValue = (value: unknown) => withValues(value === undefined ? {} : { [field.name]: value });
+  const withValues = (values: Readonly<Record<string, unknown>>): LineResult => {
+    const filled = { ...answers, ...values };
     if (rest.length === 0) return { kind: "answer", answer: { answers: filled } };
     return { kind: "next", question: form(requestId, rest, filled) };
   };
@@ -83,7 +92,11 @@ function form(requestId: string, fields: readonly Field[], answers: Readonly<Rec
     submit: (line) => {
       if (line.trim() === "") return field.required && field.default === undefined ? DISMISSED : withValue(field.default);
       const read = field.read(line.trim());
-      return "problem" in read ? { kind: "invalid", problem: read.problem } : withValue(read.value);
+      return "problem" in read
+        ? { kind: "invalid", problem: read.problem }
+        : "values" in read
+          ? withValues(read.values)
+          : withValue(read.value);
     },
   };
 }
@@ -91,9 +104,25 @@ function form(requestId: string, fields: readonly Field[], answers: Readonly<Rec
 /** Returns the form fields for a JSON Schema of an object. */
 function formFields(schema: Schema | undefined): Field[] {
   const required = Array.isArray(schema?.["required"]) ? schema["required"] : [];
-  return Object.entries(asSchema(schema?.["properties"])).map(([name, property]) =>
-    formField(name, asSchema(property), required.includes(name)),
-  );
+  const withOwnWords = choiceQuestions(schema).filter(({ name, ownField = name }) => ownField !== name);
+  return Object.entries(asSchema(schema?.["properties"])).flatMap(([name, property]) => {
+    if (withOwnWords.some(({ ownField }) => ownField === name)) return [];
+    const field = formField(name, asSchema(property), required.includes(name));
+    const question = withOwnWords.find((one) => one.name === name);
+    return [question === undefined ? field : { ...field, ...choiceOrOwnWords(question) }];
+  });
+}
+
+/** Asks for a choice or the user's own words in one step. The choices are listed above, with the request. */
+function choiceOrOwnWords(question: ChoiceQuestion): Pick<Field, "label" | "read"> {
+  const numbers = `1-${question.choices.length}${question.isMultiple ? ", several with commas" : ""}`;
+  return {
+    label: `${oneLine(question.text || "answer", LABEL_LENGTH / 2)} [${numbers}, or your own words]: `,
+    read: (line) => {
+      const values = readChoiceAnswer(question, line);
+      return values === null ? { problem: `Type ${numbers}, or your own words.` } : { values };
+    },
+  };
 }
 
 function formField(name: string, schema: Schema, required: boolean): Field {
@@ -114,7 +143,13 @@ function formField(name: string, schema: Schema, required: boolean): Field {
   };
 }
 
-function readerOf(schema: Schema): { hint: string; read: Field["read"] } {
+/** Parser of a typed value, and the hint that describes its input. */
+interface Reader {
+  hint: string;
+  read: (line: string) => { value: unknown } | { problem: string };
+}
+
+function readerOf(schema: Schema): Reader {
   const choices = schemaChoices(schema);
   if (choices.length > 0) {
     const problem = `Type one of: ${listed(choices)}`;
@@ -142,7 +177,7 @@ function readerOf(schema: Schema): { hint: string; read: Field["read"] } {
   }
 }
 
-function readerOfList(items: Schema): { hint: string; read: Field["read"] } {
+function readerOfList(items: Schema): Reader {
   const { hint, read } = readerOf(items);
   return {
     hint: `${hint}; separate several with commas`,

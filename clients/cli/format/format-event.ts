@@ -12,6 +12,7 @@ import type {
   TurnUsage,
 } from "#sdk";
 import { type SessionView, type ToolItem, type TurnView, titleOf } from "#sdk/view";
+import { type Choice, choiceQuestions } from "../../../packages/text-files/schema-choices.ts";
 import { markUnseen } from "../../../packages/text-files/unseen-characters.ts";
 import { updateText } from "../../shared/branch-text.ts";
 import { summaryOf } from "../../shared/call-summary.ts";
@@ -110,11 +111,13 @@ function eventLines(
     case "question_requested": {
       const asked =
         event.type === "permission_requested" ? permissionLines(event, turn, style, cwd) : [style("bold", harmless(event.question))];
-      const options = (event.options ?? []).map((option, index) => {
-        const detail = "description" in option && option.description ? style("dim", `  ${oneLine(option.description, RESULT_LENGTH)}`) : "";
-        return `  ${index + 1}) ${oneLine(option.name, TITLE_LENGTH)}${detail}`;
-      });
-      return `${style("yellow", "?")} ${[...asked, ...options].join("\n")}`;
+      const options = (event.options ?? []).map((option) => ({ ...option, title: option.name }));
+      const questions = event.type === "question_requested" && options.length === 0 ? choiceQuestions(event.fields) : [];
+      const lists = questions.flatMap(({ text, choices }) => [
+        ...(text === "" ? [] : [`  ${harmless(text)}`]),
+        ...optionLines(choices, style),
+      ]);
+      return `${style("yellow", "?")} ${[...asked, ...optionLines(options, style), ...lists].join("\n")}`;
     }
     case "approval_resolved": {
       const by = event.byPolicy ? "policy" : harmless(event.userId);
@@ -350,4 +353,12 @@ function usage(used: TurnUsage, context: ContextSize | undefined): string {
   const written = cacheWriteTokens === undefined ? "" : ` (${cacheWriteTokens} written to the cache)`;
   const size = context === undefined ? "" : `; context ${context.used} of ${context.size} tokens`;
   return `${inputTokens} tokens in${written}, ${outputTokens} out${price && `, ${price}`}${size}`;
+}
+
+/** Numbers options. Explanations are not shortened, because the choice depends on them. */
+function optionLines(options: readonly Omit<Choice, "value">[], style: Style): string[] {
+  return options.map(({ title, description }, index) => {
+    const detail = description ? style("dim", `  ${oneLine(description, Number.POSITIVE_INFINITY)}`) : "";
+    return `  ${index + 1}) ${oneLine(title, TITLE_LENGTH)}${detail}`;
+  });
 }

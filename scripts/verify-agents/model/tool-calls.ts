@@ -7,6 +7,10 @@ export type Action =
   /** Starts a sub-agent with this prompt. */
   | { readonly delegate: string }
   | { readonly read: string }
+  /** Asks the user a question with explained options. */
+  | { readonly ask: string; readonly options: readonly { readonly label: string; readonly description: string }[] }
+  /** Asks for the approval of a plan. */
+  | { readonly plan: string }
   /** Calls the tool `reveal` of the MCP server with this name. */
   | { readonly mcpServer: string }
   | { readonly write: string; readonly text: string }
@@ -26,7 +30,8 @@ export function toolCallFor(action: Action, tools: readonly Tool[]): ToolCall {
     const tool = tools.find((offered) => offered.name === name || `${offered.namespace}__${offered.name}` === name);
     if (tool !== undefined) return { ...tool, input };
     // Claude Code names the tools of MCP servers in a message, and offers their schemas only through a search.
-    if (name.startsWith("mcp__") && tools.some((offered) => offered.name === "ToolSearch")) return { name, input };
+    if ((name.startsWith("mcp__") || name === "ExitPlanMode") && tools.some((offered) => offered.name === "ToolSearch"))
+      return { name, input };
     if (exec !== undefined && (CODEX_TOOLS.includes(name) || name.startsWith("mcp__")))
       return { ...exec, input: `text(await tools.${name}(${JSON.stringify(input)}));` };
   }
@@ -58,6 +63,15 @@ function inputsByTool(action: Action): Record<string, ToolCall["input"]> {
       spawn_agent: { task_name: "explore", message: prompt },
     };
   }
+  if ("ask" in action) {
+    const question = { question: action.ask, header: "Choice", options: action.options };
+    return {
+      AskUserQuestion: { questions: [{ ...question, multiSelect: false }] },
+      request_user_input: { questions: [{ ...question, id: "choice" }] },
+      request_user_input_async: { questions: [{ title: action.ask, options: action.options.map(({ label }) => label) }] },
+    };
+  }
+  if ("plan" in action) return { ExitPlanMode: { plan: action.plan } };
   if ("mcpServer" in action) {
     const { mcpServer: server } = action;
     return { [`mcp__${server}__reveal`]: {}, [`${server}_reveal`]: {}, [`mcp_${server}_reveal`]: {} };

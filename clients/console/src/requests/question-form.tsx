@@ -1,10 +1,14 @@
 import type { JSX } from "preact";
 import { useId, useMemo, useState } from "preact/hooks";
 import type { QuestionRequested } from "#sdk";
+import { type Choice, choiceQuestions } from "../../../../packages/text-files/schema-choices.ts";
+import { visibleText } from "../content/visible-text.tsx";
+import { useShortcuts } from "../page/shortcuts.ts";
 import { Button } from "../ui/button.tsx";
 import { Checkbox } from "../ui/form.tsx";
 import type { Answering } from "./answering.ts";
 import { type FormField, formFields, readForm } from "./form-fields.ts";
+import { OptionButtons } from "./options.tsx";
 
 /** Field of a question that describes no form. */
 const FREE_TEXT: FormField = {
@@ -16,8 +20,19 @@ const FREE_TEXT: FormField = {
   initial: "",
 };
 
-/** The fields of a question, with its buttons. */
-export function QuestionForm({ request, answering }: { request: QuestionRequested; answering: Answering }): JSX.Element {
+/** A field with more choices, none of which is explained, is a menu. */
+const MAX_BUTTONS = 9;
+
+interface QuestionFormProps {
+  readonly request: QuestionRequested;
+  readonly answering: Answering;
+  /** Whether number keys choose options. */
+  readonly hasKeys?: boolean;
+}
+
+/** The fields of a question, with its buttons. If it asks for a single choice, that choice answers it at once. */
+export function QuestionForm({ request, answering, hasKeys = false }: QuestionFormProps): JSX.Element {
+  const questions = useMemo(() => choiceQuestions(request.fields), [request]);
   const fields = useMemo(() => {
     const found = formFields(request.fields);
     return found.length > 0 ? found : [FREE_TEXT];
@@ -26,25 +41,70 @@ export function QuestionForm({ request, answering }: { request: QuestionRequeste
     Object.fromEntries(fields.map(({ name, initial }) => [name, initial])),
   );
   const [problem, setProblem] = useState<string | null>(null);
-  const submit = (event: Event) => {
-    event.preventDefault();
+  const listed = fields.filter((field) => buttonsOf(field).length > 0);
+  /** The field to which the number keys apply. */
+  const [current, setCurrent] = useState(listed[0]?.name);
+  const isImmediate = questions.length === 1 && !questions[0]?.isMultiple;
+  const send = (given: Readonly<Record<string, string>>) => {
+    const filled = { ...given };
+    for (const { name, choices, ownField = "", ownChoice } of questions) {
+      if (ownChoice !== undefined && !filled[name] && filled[ownField]) filled[name] = String(choices.indexOf(ownChoice));
+    }
+    const missing = listed.find(({ name, isRequired, control }) => isRequired && control.kind === "choice" && !filled[name]);
+    if (missing !== undefined) return setProblem(`Choose an answer: ${missing.label}`);
     try {
-      answering.answer({ answers: readForm(fields, values) });
+      answering.answer({ answers: readForm(fields, filled) });
       setProblem(null);
     } catch {
       setProblem("One of the fields is not valid JSON.");
     }
   };
+  const submit = (event: Event) => {
+    event.preventDefault();
+    send(values);
+  };
+  const choose = (field: FormField, index: number) => {
+    const [before, picked] = [selectedIn(values[field.name]), String(index)];
+    const isMultiple = field.control.kind === "checks";
+    const after =
+      before.includes(picked) && (isMultiple || !isImmediate)
+        ? before.filter((other) => other !== picked)
+        : [...(isMultiple ? before : []), picked];
+    const changed = { ...values, [field.name]: after.join() };
+    const { ownChoice, ownField = "", choices = [] } = questions[0] ?? {};
+    setValues(changed);
+    setCurrent((listed[listed.indexOf(field) + (isMultiple ? 0 : 1)] ?? field).name);
+    if (isImmediate && (choices[index] !== ownChoice || values[ownField])) send(changed);
+  };
+  // The card has the focus while number keys are used.
+  useShortcuts(
+    hasKeys ? { Enter: (event) => event.target === answering.card.current && Object.values(values).some(Boolean) && submit(event) } : {},
+  );
   return (
     <form onSubmit={submit}>
-      {fields.map((field) => (
-        <SchemaField
-          key={field.name}
-          field={field}
-          value={values[field.name] ?? ""}
-          onChange={(value) => setValues({ ...values, [field.name]: value })}
-        />
-      ))}
+      {fields.map((field) =>
+        listed.includes(field) ? (
+          <fieldset key={field.name} class="field" onFocusIn={() => setCurrent(field.name)}>
+            <legend dir="auto">{visibleText(field.label)}</legend>
+            {field.description !== null && <span dir="auto">{visibleText(field.description)}</span>}
+            {field.control.kind === "checks" && <span class="soft">Choose all that apply.</span>}
+            <OptionButtons
+              options={buttonsOf(field)}
+              selected={selectedIn(values[field.name])}
+              hasKeys={hasKeys && field.name === current}
+              isDisabled={answering.isSending}
+              onChoose={(index) => choose(field, index)}
+            />
+          </fieldset>
+        ) : (
+          <SchemaField
+            key={field.name}
+            field={field}
+            value={values[field.name] ?? ""}
+            onChange={(value) => setValues({ ...values, [field.name]: value })}
+          />
+        ),
+      )}
       {problem !== null && <p class="bad">{problem}</p>}
       <div class="options">
         <Button type="submit" variant="primary" disabled={answering.isSending}>
@@ -56,6 +116,17 @@ export function QuestionForm({ request, answering }: { request: QuestionRequeste
       </div>
     </form>
   );
+}
+
+/** Returns the choices that a field shows as buttons. */
+function buttonsOf({ control }: FormField): readonly Choice[] {
+  if (!("choices" in control)) return [];
+  const { kind, choices } = control;
+  return kind === "checks" || choices.length <= MAX_BUTTONS || choices.some(({ description }) => description) ? choices : [];
+}
+
+function selectedIn(value = ""): string[] {
+  return value === "" ? [] : value.split(",");
 }
 
 interface SchemaFieldProps {
@@ -123,7 +194,6 @@ function SchemaField({ field, value, onChange }: SchemaFieldProps): JSX.Element 
       </Checkbox>
     );
   }
-  if (control.kind === "checks") return <Checks field={field} choices={control.choices} value={value} onChange={onChange} />;
   return (
     <div class="field">
       <label for={id}>{label}</label>
@@ -134,25 +204,5 @@ function SchemaField({ field, value, onChange }: SchemaFieldProps): JSX.Element 
       )}
       {input()}
     </div>
-  );
-}
-
-function Checks({ field, choices, value, onChange }: SchemaFieldProps & { choices: readonly { title: string }[] }): JSX.Element {
-  const chosen = new Set(value === "" ? [] : value.split(","));
-  const change = (index: string, isChosen: boolean) => {
-    if (isChosen) chosen.add(index);
-    else chosen.delete(index);
-    onChange([...chosen].join());
-  };
-  return (
-    <fieldset class="field">
-      <legend>{field.label}</legend>
-      {field.description !== null && <span class="soft">{field.description}</span>}
-      {choices.map(({ title }, index) => (
-        <Checkbox key={title} checked={chosen.has(String(index))} onChange={(isChecked) => change(String(index), isChecked)}>
-          {title}
-        </Checkbox>
-      ))}
-    </fieldset>
   );
 }

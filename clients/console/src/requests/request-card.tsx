@@ -8,7 +8,6 @@ import { visibleText } from "../content/visible-text.tsx";
 import { may } from "../gateway/client.ts";
 import { announce } from "../page/announce.ts";
 import { isStepping } from "../page/router.ts";
-import { useShortcuts } from "../page/shortcuts.ts";
 import { ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Problem } from "../ui/form.tsx";
 import { Icon } from "../ui/icon.tsx";
@@ -25,20 +24,9 @@ export function RequestCard({ request }: { request: PendingRequest }): JSX.Eleme
   const answering = useAnswering(request);
   const { card, isSending } = answering;
   const wasInField = useRef(false);
-  const { options = [] } = request;
   const subject = useMemo(() => (request.type === "permission_requested" ? subjectIn(request) : null), [request]);
   const isPlan = subject?.plan != null;
   const question = request.type === "question_requested" ? request.question : isPlan ? "Approve this plan?" : "May the agent do this?";
-  const choose = (event: KeyboardEvent, index: number) => {
-    const option = options[index];
-    if (option === undefined || !may("session:write")) return;
-    // The text field has the focus afterwards, and would take the key.
-    event.preventDefault();
-    answering.answer({ optionId: option.optionId });
-  };
-  useShortcuts(
-    Object.fromEntries(Array.from({ length: 9 }, (_, index) => [String(index + 1), (event: KeyboardEvent) => choose(event, index)])),
-  );
   useEffect(() => {
     announce(subject === null || isPlan ? `The agent asks: ${question}` : `The agent asks for permission: ${subject.text}`);
     // Nobody is taken away from a text that they write.
@@ -107,5 +95,7 @@ function leave(card: HTMLElement | null, wasInField: boolean): void {
 
 function answers(request: PendingRequest, answering: ReturnType<typeof useAnswering>): ComponentChildren {
   if ((request.options ?? []).length > 0) return <Options request={request} answering={answering} hasKeys />;
-  return request.type === "question_requested" ? <QuestionForm request={request} answering={answering} /> : null;
+  return request.type === "question_requested" ? (
+    <QuestionForm key={request.requestId} request={request} answering={answering} hasKeys />
+  ) : null;
 }

@@ -15,6 +15,10 @@ export interface RequestPost {
   readonly title: string;
   /** Everything that the agent will do, word for word; empty for a question. */
   readonly details: string;
+  /** For each question, its numbered options with their explanations, as lines of plain text. */
+  readonly lists?: readonly (readonly string[])[];
+  /** Explains how a message answers the questions of `lists`. */
+  readonly hint?: string;
   readonly choices: readonly Choice[];
   /** Whether the next message in the thread is the answer. */
   readonly isTyped: boolean;
@@ -36,7 +40,7 @@ export interface AnswerPost {
 /** A message of the gateway in a thread. */
 export type Post =
   /** A prompt that was sent elsewhere. */
-  | { readonly kind: "prompt"; readonly userId: string; readonly text: string }
+  | { readonly kind: "prompt"; readonly userId: string; readonly text: string; readonly writtenBy?: "gateway" }
   | AnswerPost
   | { readonly kind: "note"; readonly text: string }
   | RequestPost;

@@ -55,3 +55,22 @@ test("a message answers a question with options by the name of one, and never a 
   expect(typedAnswer(question({ options }), "something else")).toBeNull();
   expect(typedAnswer({ type: "permission_requested", requestId: "r", title: "Run", options: OPTIONS }, "allow")).toBeNull();
 });
+
+const explained = { type: "string", title: "Field", oneOf: [{ const: "Rename", description: "Breaks carts." }, { const: "Alias" }] };
+
+test("explained options are listed, and are numbered buttons", () => {
+  const request = question({ fields: { properties: { q: explained, q_custom: { type: "string" } } } });
+  expect(requestPost(request)).toMatchObject({
+    lists: [["Field", "1. Rename — Breaks carts.", "2. Alias"]],
+    hint: "Write a number, or your own words.",
+    choices: [{ label: "1. Rename", answer: { answers: { q: "Rename" } } }, { label: "2. Alias" }, { label: "Dismiss" }],
+  });
+  expect(["2", "Drop it"].map((text) => typedAnswer(request, text)?.answers)).toEqual([{ q: "Alias" }, { q_custom: "Drop it" }]);
+});
+
+test("a message answers several questions with a line for each", () => {
+  const request = question({ fields: { properties: { a: explained, b: { type: "array", items: { anyOf: explained.oneOf } } } } });
+  expect(requestPost(request).choices).toMatchObject([{ label: "Dismiss" }]);
+  expect(typedAnswer(request, "2\n\n1, 2")?.answers).toEqual({ a: "Alias", b: ["Rename", "Alias"] });
+  expect(["2", "1\n1\n1"].map((text) => typedAnswer(request, text))).toEqual([null, null]);
+});

@@ -1,6 +1,8 @@
 import type { PermissionRequested, QuestionRequested, ToolContent } from "../../../../generated/gateway/types.ts";
+import { type ChoiceQuestion, choiceIndex, choiceQuestions, readChoiceAnswer } from "../../../../packages/text-files/schema-choices.ts";
 import { markUnseen } from "../../../../packages/text-files/unseen-characters.ts";
 import type { RequestAnswer } from "../../../agents/runtime/turn-outcome.ts";
+import { truncate } from "../../../core/security/error-message.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 import type { Choice, RequestPost } from "./post.ts";
 
@@ -11,6 +13,11 @@ type PermissionRequest = Pick<PermissionRequested, "type" | "requestId" | "title
 
 /** Name of the answer to a question with neither options nor fields. */
 const TEXT_FIELD = "answer";
+/** Limits within which questions fit into one message of every service. A larger form is answered in the session. */
+const MAX_QUESTIONS = 10;
+const MAX_CHOICES = 20;
+/** Maximum length of the list of a question, in code points. */
+const LIST_LENGTH = 2900;
 const DISMISS: Choice = { label: "Dismiss", effect: "none", answer: { dismissed: true } };
 
 /** Presents a request of the agent. Pure. */
@@ -37,13 +44,21 @@ export function requestPost(request: AskedRequest): RequestPost {
       outcome: null,
     };
   }
-  const choices = choicesOf(request);
+  const questions = questionsOf(request);
+  const isListed =
+    questions.length > 1 ||
+    questions.some(
+      ({ text, isMultiple, ownField, choices }) =>
+        text !== "" || isMultiple || ownField !== undefined || choices.some(({ description }) => description),
+    );
+  const choices = choicesOf(request).map((choice, index) => (isListed ? { ...choice, label: `${index + 1}. ${choice.label}` } : choice));
   const isTyped = typedField(request) !== null;
   return {
     kind: "request",
     requestId,
     title: request.question,
     details: "",
+    ...(isListed && { lists: questions.map(listOf), hint: hintFor(questions) }),
     choices: [...choices, DISMISS],
     isTyped,
     outcome: null,
@@ -53,28 +68,68 @@ export function requestPost(request: AskedRequest): RequestPost {
 /** Returns the answer that a message gives to a question; null if the question cannot be answered by a message. Pure. */
 export function typedAnswer(request: AskedRequest, text: string): RequestAnswer | null {
   if (request.type !== "question_requested") return null;
-  const choice = choicesOf(request).find(({ label }) => label.toLowerCase() === text.trim().toLowerCase());
+  const choices = choicesOf(request);
+  const choice =
+    choices[
+      choiceIndex(
+        choices.map(({ label }) => ({ value: label, title: label })),
+        text,
+      )
+    ];
   if (choice !== undefined) return choice.answer;
+  const questions = request.options?.length ? [] : questionsOf(request);
+  if (questions.length > 0) {
+    const lines = questions.length === 1 ? [text] : text.split("\n").filter((line) => line.trim() !== "");
+    const answers = questions.map((question, index) => readChoiceAnswer(question, lines[index] ?? ""));
+    return lines.length > questions.length || answers.includes(null) ? null : { answers: Object.assign({}, ...answers), dismissed: false };
+  }
   const field = typedField(request);
   if (field === null) return null;
   const value = field.isNumber ? Number(text.trim().replace(",", ".")) : text;
   return Number.isNaN(value) ? null : { answers: { [field.name]: value }, dismissed: false };
 }
 
-/** Returns the answers to choose from: the options, or the values of the only field. */
+/** Returns the questions of a request that has options, or a form with choices. */
+function questionsOf({ options = [], fields }: Pick<QuestionRequested, "options" | "fields">): ChoiceQuestion[] {
+  const choices = options.map(({ optionId, name, ...explained }) => ({ ...explained, value: optionId, title: name }));
+  const questions =
+    choices.length === 0
+      ? choiceQuestions(fields)
+      : [{ name: "optionId", text: "", choices, isMultiple: false, ownField: undefined, ownChoice: undefined }];
+  return questions.length > MAX_QUESTIONS || questions.some((question) => question.choices.length > MAX_CHOICES) ? [] : questions;
+}
+
+function listOf({ name, text, choices }: ChoiceQuestion): string[] {
+  const lines = choices.map(({ title, description }, index) => `${index + 1}. ${title}${description ? ` — ${description}` : ""}`);
+  const all = text === "" && lines.length > 0 ? lines : [text || name, ...lines];
+  const room = all.join("").length <= LIST_LENGTH ? LIST_LENGTH : Math.floor(LIST_LENGTH / all.length);
+  return all.map((line) => truncate(line.replace(/\s+/g, " "), room));
+}
+
+function hintFor(questions: readonly ChoiceQuestion[]): string {
+  const ways = [
+    "a number",
+    ...(questions.some(({ isMultiple }) => isMultiple) ? ["several numbers with commas"] : []),
+    ...(questions.some(({ ownField }) => ownField !== undefined) ? ["your own words"] : []),
+  ];
+  return `Write ${questions.length > 1 ? "one line for each question, with " : ""}${ways.join(", or ")}.`;
+}
+
+/** Returns the answers that one click gives: the options, or the values of the only question. */
 function choicesOf({ options, fields }: Pick<QuestionRequested, "options" | "fields">): Choice[] {
   if (options !== undefined && options.length > 0) {
     return options.map(({ optionId, name }) => ({ label: name, effect: "none", answer: { optionId, dismissed: false } }));
   }
-  const [name, schema] = onlyField(fields) ?? [];
-  if (name === undefined || schema === undefined) return [];
+  const [question, further] = choiceQuestions(fields);
+  const [name = question?.name, schema] = onlyField(fields) ?? [];
+  if (name === undefined || further !== undefined || question?.isMultiple) return [];
   const choice = (label: string, value: unknown): Choice => ({
     label,
     effect: "none",
     answer: { answers: { [name]: value }, dismissed: false },
   });
-  if (schema["type"] === "boolean") return [choice("Yes", true), choice("No", false)];
-  return labelledValues(schema).map(([label, value]) => choice(label, value));
+  if (schema?.["type"] === "boolean") return [choice("Yes", true), choice("No", false)];
+  return (question?.choices ?? []).map(({ title, value }) => choice(title, value));
 }
 
 /** The field that a typed text answers; null if there is none. */
@@ -82,7 +137,7 @@ function typedField({ options, fields }: Pick<QuestionRequested, "options" | "fi
   if (options !== undefined && options.length > 0) return null;
   if (fields === undefined) return { name: TEXT_FIELD, isNumber: false };
   const [name, schema] = onlyField(fields) ?? [];
-  if (name === undefined || schema === undefined || labelledValues(schema).length > 0) return null;
+  if (name === undefined || schema === undefined || choiceQuestions(fields).length > 0) return null;
   const { type = "string" } = schema;
   const isNumber = type === "number" || type === "integer";
   return type === "string" || isNumber ? { name, isNumber } : null;
@@ -92,12 +147,6 @@ function onlyField(fields: QuestionRequested["fields"]): [string, Readonly<Recor
   const properties = Object.entries(isRecord(fields?.["properties"]) ? fields["properties"] : {});
   const [field] = properties;
   return properties.length === 1 && field !== undefined && isRecord(field[1]) ? [field[0], field[1]] : null;
-}
-
-function labelledValues({ enum: values, oneOf }: Readonly<Record<string, unknown>>): [label: string, value: unknown][] {
-  if (Array.isArray(values)) return values.map((value) => [String(value), value]);
-  if (!Array.isArray(oneOf)) return [];
-  return oneOf.filter(isRecord).map((item) => [String(item["title"] ?? item["const"]), item["const"]]);
 }
 
 /** Everything that a tool call will do. The diffs of an edit are complete without its input. */

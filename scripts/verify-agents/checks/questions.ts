@@ -1,0 +1,46 @@
+import assert from "node:assert/strict";
+import { choiceQuestions, readChoiceAnswer } from "../../../packages/text-files/schema-choices.ts";
+import { wasSent } from "../rig/scripted-session.ts";
+import type { Checks } from "./check.ts";
+
+const OPTIONS = [
+  { label: "Rename", description: "Breaks every saved cart." },
+  { label: "Alias", description: "Keeps the old name working." },
+];
+
+/** Checks for the agents that ask questions: Claude Code and Codex. */
+export const QUESTION_CHECKS: Checks = {
+  async "a question has explained options, and takes the user's own words"(session, { agent, model }) {
+    const explanations: unknown[] = [];
+    session.joined.on("question_requested", ({ requestId, fields }) => {
+      const questions = choiceQuestions(fields);
+      explanations.push(...questions.map(({ choices }) => choices[1]?.description ?? choices[1]?.title));
+      const answers = questions[0] && readChoiceAnswer(questions[0], "Drop the field");
+      void session.joined.answer(requestId, answers ? { answers } : { dismissed: true });
+    });
+    await session.run([{ ask: "How should the field change?", options: OPTIONS }]);
+    // The tool of Codex's default model has no explanations, and the answer follows the call as a message.
+    assert.deepEqual(explanations, [agent === "codex" ? "Alias" : "Keeps the old name working."]);
+    await session.run();
+    assert(wasSent(model, "Drop the field"), "The model did not get the answer.");
+  },
+};
+
+/** Checks for Claude Code, each of whose approvals of a plan sets a mode. */
+export const PLAN_CHECKS: Checks = {
+  async "the approval of a plan keeps the user's mode"(session, rig) {
+    const sessionId = session.id;
+    await session.run();
+    let requests = 0;
+    session.joined.on("permission_requested", () => requests++);
+    for (const [index, modeId] of ["default", "auto", "acceptEdits", "acceptEdits"].entries()) {
+      await rig.client.setMode({ sessionId, modeId });
+      await rig.client.setMode({ sessionId, modeId: "plan" });
+      if (index === 3) await rig.restart("SIGTERM");
+      const edits = modeId === "acceptEdits" ? [{ write: session.path(`${index}.txt`), text: "done", afterMs: 500 }] : [];
+      await session.run([{ plan: "Write a file." }, ...edits]);
+      assert.deepEqual({ mode: session.settings.modes?.currentModeId, requests }, { mode: modeId, requests: index + 1 });
+    }
+    assert(session.has("3.txt"), "The agent did not follow its plan.");
+  },
+};
