@@ -442,7 +442,8 @@ func (s *TurnsService) Run(ctx context.Context, body TurnRequest, options ...Cal
 type ActivityService struct{ client *Client }
 
 // List lists the sessions at work, with the questions and permission requests that wait for an answer, or streams the activity of all
-// sessions. At work are sessions whose turn is running, queued, or was interrupted by the end of the gateway.
+// sessions. At work are sessions whose turn is running, queued, or was interrupted by the end of the gateway, and those with work in
+// the background or a pause.
 // `POST /api/v1/sessions/{sessionId}/answers` answers a request.
 //
 // With `Accept: text/event-stream`, the response is a stream of server-sent events: the same as after the message

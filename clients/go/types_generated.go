@@ -377,6 +377,30 @@ const (
 	MergeBlockerOther      = "other"
 )
 
+// ReviewState: State of a review.
+//
+//   - `reviewing`: the reviewer works.
+//   - `waiting`: the reviewer needs a permission or an answer in its session.
+//   - `testing`: the gateway runs the tests of the findings.
+//   - `ready`: the results are complete.
+//   - `fixing`: the author has received findings, and its turn has not ended.
+//   - `confirming`: the gateway runs the reviewer's tests on the present files.
+//   - `stopped`: a user has stopped it before its findings were tested.
+//   - `failed`: it has no findings, and `message` has the reason.
+type ReviewState = string
+
+// Known values of [ReviewState].
+const (
+	ReviewStateReviewing  = "reviewing"
+	ReviewStateWaiting    = "waiting"
+	ReviewStateTesting    = "testing"
+	ReviewStateReady      = "ready"
+	ReviewStateFixing     = "fixing"
+	ReviewStateConfirming = "confirming"
+	ReviewStateStopped    = "stopped"
+	ReviewStateFailed     = "failed"
+)
+
 // MCPTransport: Transport of an MCP server: `stdio` for a program, `http` for streamable HTTP, `sse` for HTTP with server-sent events.
 type MCPTransport = string
 
@@ -452,30 +476,6 @@ const (
 	ComparisonStateReady   = "ready"
 	ComparisonStateStopped = "stopped"
 	ComparisonStateKept    = "kept"
-)
-
-// ReviewState: State of a review.
-//
-//   - `reviewing`: the reviewer works.
-//   - `waiting`: the reviewer needs a permission or an answer in its session.
-//   - `testing`: the gateway runs the tests of the findings.
-//   - `ready`: the results are complete.
-//   - `fixing`: the author has received findings, and its turn has not ended.
-//   - `confirming`: the gateway runs the reviewer's tests on the present files.
-//   - `stopped`: a user has stopped it before its findings were tested.
-//   - `failed`: it has no findings, and `message` has the reason.
-type ReviewState = string
-
-// Known values of [ReviewState].
-const (
-	ReviewStateReviewing  = "reviewing"
-	ReviewStateWaiting    = "waiting"
-	ReviewStateTesting    = "testing"
-	ReviewStateReady      = "ready"
-	ReviewStateFixing     = "fixing"
-	ReviewStateConfirming = "confirming"
-	ReviewStateStopped    = "stopped"
-	ReviewStateFailed     = "failed"
 )
 
 // Role: Role of a member in a tenant.
@@ -1801,6 +1801,11 @@ type Session struct {
 	IsPersonal *bool `json:"isPersonal,omitzero"`
 	// True while changes to its files are only on one disk; absent otherwise. See `files_unstored`. Lists of sessions may omit it.
 	HasUnstoredFiles *bool `json:"hasUnstoredFiles,omitzero"`
+	// Failure of the latest turn, until the next one starts or the session is rewound; absent otherwise. It outlasts restarts of the gateway.
+	// A fork or an import begins without one.
+	Failure *FailedTurn `json:"failure,omitzero"`
+	// State of the review that is running for the session. Absent if none is running.
+	ReviewState *ReviewState `json:"reviewState,omitzero"`
 }
 
 // SessionRestrictions: Limits that an automation or a review has set for a session. They cannot be changed, and forks inherit them.
@@ -1963,6 +1968,16 @@ type MergeStatus struct {
 	Message *string `json:"message,omitzero"`
 }
 
+// FailedTurn: A turn that failed.
+type FailedTurn struct {
+	// Turn ID, assigned by the gateway.
+	TurnID string `json:"turnId"`
+	// Machine-readable error code. `GATEWAY_RESTARTED` if the end of the gateway interrupted the turn.
+	Code ErrorCode `json:"code"`
+	// Human-readable error message. Never contains a stack trace, a server path or a secret.
+	Message string `json:"message"`
+}
+
 // NewSession: Request body for creating a session.
 type NewSession struct {
 	// Agent type to run, as listed by `GET /api/v1/agents`. Required unless the project has a default.
@@ -2087,6 +2102,8 @@ type HistoryMessage struct {
 	TurnID string `json:"turnId"`
 	// Author of the message. Values: `user`, `agent`.
 	Role string `json:"role"`
+	// `gateway` for a prompt that the gateway has written on behalf of a user.
+	WrittenBy *string `json:"writtenBy,omitzero"`
 	// Text of the message.
 	Text string `json:"text"`
 	// Text of an agent's message for display: an empty line separates the texts before and after a tool call, question or permission
@@ -2142,6 +2159,8 @@ type HistoryToolCall struct {
 type NewTurn struct {
 	// Text of the prompt.
 	Text string `json:"text"`
+	// Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such.
+	WrittenBy *string `json:"writtenBy,omitzero"`
 	// Turn ID chosen by the client. A turn that is sent again with the same ID is not run again.
 	ClientTurnID *string `json:"clientTurnId,omitzero"`
 	// Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and
@@ -2310,6 +2329,9 @@ type TurnStarted struct {
 	UserID string `json:"userId"`
 	// `agent` if the agent became active without a prompt. Absent if a user started the turn.
 	StartedBy *string `json:"startedBy,omitzero"`
+	// `gateway` if the gateway has written the prompt on behalf of `userId`, such as the findings of a review or the prompt of an automation.
+	// Clients SHOULD NOT show it as that user's words.
+	WrittenBy *string `json:"writtenBy,omitzero"`
 	// Files that were sent with the prompt.
 	Attachments []Media `json:"attachments,omitzero"`
 	// Present if the prompt comes from an AG-UI front end.
@@ -4155,6 +4177,8 @@ type QueuedTurn struct {
 	Text string `json:"text"`
 	// User who sent the prompt.
 	UserID string `json:"userId"`
+	// `gateway` if the gateway has written the prompt on behalf of `userId`. A change of the text removes it.
+	WrittenBy *string `json:"writtenBy,omitzero"`
 	// Files that were sent with the prompt.
 	Attachments []Media `json:"attachments,omitzero"`
 	// True if the text is cut and the attachments are omitted, because the queued turns exceed `listBytes`.
@@ -4349,7 +4373,7 @@ type ActivityListParams struct {
 	Recent *int64 `query:"recent"`
 }
 
-// ActivityPage: A page of the tenant's sessions whose turn is running, queued or was interrupted, in the order of their IDs.
+// ActivityPage: A page of the tenant's sessions at work, in the order of their IDs.
 type ActivityPage struct {
 	// Items of this page.
 	Items []SessionActivity `json:"items" zero:"[]"`
@@ -4378,8 +4402,7 @@ type SessionActivity struct {
 	Background []BackgroundWork `json:"background,omitzero"`
 	// Absent unless the session is paused.
 	Pause *SessionPause `json:"pause,omitzero"`
-	// Failure of the latest turn, until the next one starts. Reported since the last start of the gateway, including the turns that its
-	// end interrupted.
+	// The same as `failure` of the session.
 	Failure *FailedTurn `json:"failure,omitzero"`
 }
 
@@ -4413,16 +4436,6 @@ type SessionPause struct {
 	Reason string `json:"reason"`
 	// Time at which the session continues by itself. Absent if it waits for a person.
 	ResumesAt *time.Time `json:"resumesAt,omitzero"`
-}
-
-// FailedTurn: A turn that failed.
-type FailedTurn struct {
-	// Turn ID, assigned by the gateway.
-	TurnID string `json:"turnId"`
-	// Machine-readable error code. `GATEWAY_RESTARTED` if the end of the gateway interrupted the turn.
-	Code ErrorCode `json:"code"`
-	// Human-readable error message. Never contains a stack trace, a server path or a secret.
-	Message string `json:"message"`
 }
 
 // ActivitySynced: The state requested by `watch_sessions` is complete. Further `session_activity` events report changes.

@@ -22303,25 +22303,42 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.attachments !== undefined){
-let data9 = data.attachments;
+if(data.writtenBy !== undefined){
+let data9 = data.writtenBy;
 const _errs25 = errors;
-if(errors === _errs25){
-if(Array.isArray(data9)){
-if(data9.length > 20){
+if(typeof data9 !== "string"){
+validate_type_TurnStarted.errors = [{instancePath:instancePath+"/writtenBy",schemaPath:"#/properties/writtenBy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("gateway" !== data9){
+validate_type_TurnStarted.errors = [{instancePath:instancePath+"/writtenBy",schemaPath:"#/properties/writtenBy/const",keyword:"const",params:{allowedValue: "gateway"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs25 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.attachments !== undefined){
+let data10 = data.attachments;
+const _errs27 = errors;
+if(errors === _errs27){
+if(Array.isArray(data10)){
+if(data10.length > 20){
 validate_type_TurnStarted.errors = [{instancePath:instancePath+"/attachments",schemaPath:"#/properties/attachments/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
 var valid7 = true;
-const len0 = data9.length;
+const len0 = data10.length;
 for(let i0=0; i0<len0; i0++){
-const _errs27 = errors;
-if(!(validate_type_Media(data9[i0], {instancePath:instancePath+"/attachments/" + i0,parentData:data9,parentDataProperty:i0,rootData}))){
+const _errs29 = errors;
+if(!(validate_type_Media(data10[i0], {instancePath:instancePath+"/attachments/" + i0,parentData:data10,parentDataProperty:i0,rootData}))){
 vErrors = vErrors === null ? validate_type_Media.errors : vErrors.concat(validate_type_Media.errors);
 errors = vErrors.length;
 }
-var valid7 = _errs27 === errors;
+var valid7 = _errs29 === errors;
 if(!valid7){
 break;
 }
@@ -22333,40 +22350,28 @@ validate_type_TurnStarted.errors = [{instancePath:instancePath+"/attachments",sc
 return false;
 }
 }
-var valid0 = _errs25 === errors;
+var valid0 = _errs27 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.frontEnd !== undefined){
-let data11 = data.frontEnd;
-const _errs28 = errors;
-const _errs29 = errors;
-if(errors === _errs29){
-if(data11 && typeof data11 == "object" && !Array.isArray(data11)){
+let data12 = data.frontEnd;
+const _errs30 = errors;
+const _errs31 = errors;
+if(errors === _errs31){
+if(data12 && typeof data12 == "object" && !Array.isArray(data12)){
 let missing1;
-if((data11.runId === undefined) && (missing1 = "runId")){
+if((data12.runId === undefined) && (missing1 = "runId")){
 validate_type_TurnStarted.errors = [{instancePath:instancePath+"/frontEnd",schemaPath:"spec://protocol/#/$defs/FrontEndPrompt/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
 return false;
 }
 else {
-if(data11.messageId !== undefined){
-const _errs31 = errors;
-if(typeof data11.messageId !== "string"){
-validate_type_TurnStarted.errors = [{instancePath:instancePath+"/frontEnd/messageId",schemaPath:"spec://protocol/#/$defs/FrontEndPrompt/properties/messageId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid9 = _errs31 === errors;
-}
-else {
-var valid9 = true;
-}
-if(valid9){
-if(data11.runId !== undefined){
+if(data12.messageId !== undefined){
 const _errs33 = errors;
-if(typeof data11.runId !== "string"){
-validate_type_TurnStarted.errors = [{instancePath:instancePath+"/frontEnd/runId",schemaPath:"spec://protocol/#/$defs/FrontEndPrompt/properties/runId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(typeof data12.messageId !== "string"){
+validate_type_TurnStarted.errors = [{instancePath:instancePath+"/frontEnd/messageId",schemaPath:"spec://protocol/#/$defs/FrontEndPrompt/properties/messageId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid9 = _errs33 === errors;
@@ -22375,13 +22380,25 @@ else {
 var valid9 = true;
 }
 if(valid9){
-if(data11.context !== undefined){
+if(data12.runId !== undefined){
 const _errs35 = errors;
-if(typeof data11.context !== "string"){
-validate_type_TurnStarted.errors = [{instancePath:instancePath+"/frontEnd/context",schemaPath:"spec://protocol/#/$defs/FrontEndPrompt/properties/context/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(typeof data12.runId !== "string"){
+validate_type_TurnStarted.errors = [{instancePath:instancePath+"/frontEnd/runId",schemaPath:"spec://protocol/#/$defs/FrontEndPrompt/properties/runId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid9 = _errs35 === errors;
+}
+else {
+var valid9 = true;
+}
+if(valid9){
+if(data12.context !== undefined){
+const _errs37 = errors;
+if(typeof data12.context !== "string"){
+validate_type_TurnStarted.errors = [{instancePath:instancePath+"/frontEnd/context",schemaPath:"spec://protocol/#/$defs/FrontEndPrompt/properties/context/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid9 = _errs37 === errors;
 }
 else {
 var valid9 = true;
@@ -22395,22 +22412,23 @@ validate_type_TurnStarted.errors = [{instancePath:instancePath+"/frontEnd",schem
 return false;
 }
 }
-var valid0 = _errs28 === errors;
+var valid0 = _errs30 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.withdrawn !== undefined){
-const _errs37 = errors;
+const _errs39 = errors;
 if(typeof data.withdrawn !== "boolean"){
 validate_type_TurnStarted.errors = [{instancePath:instancePath+"/withdrawn",schemaPath:"#/properties/withdrawn/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs37 === errors;
+var valid0 = _errs39 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

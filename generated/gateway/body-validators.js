@@ -219,8 +219,6 @@ const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
 const schema_5156802085c9 = {"type":"string","enum":["never","always","findings"]};
 
-const schema_5a608c9e17a2 = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"clientTurnId":{"$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["text"]};
-
 const schema_6b9b20562979 = {"type":"object","properties":{"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"},"isTrusted":{"type":"boolean"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"}},"required":["kind","location"]};
 
 const schema_7435901a9386 = {"type":"string","enum":["skip","queue","allow"]};
@@ -258,6 +256,8 @@ const schema_f4b55b3b1cea = {"type":"object","properties":{"agentType":{"$ref":"
 const schema_f7d30ee76013 = {"type":"string","enum":["merge","rebase"]};
 
 const schema_fe340a616086 = {"type":"string","enum":["tenant","private"]};
+
+const schema_ff4989578b7f = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"writtenBy":{"type":"string","const":"gateway"},"clientTurnId":{"$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["text"]};
 
 function validate_plain_AgentStep(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -16296,18 +16296,35 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.clientTurnId !== undefined){
-let data1 = data.clientTurnId;
+if(data.writtenBy !== undefined){
+let data1 = data.writtenBy;
 const _errs4 = errors;
-const _errs5 = errors;
-if(errors === _errs5){
-if(typeof data1 === "string"){
-if(data1.length > 64 && func_0044e423799d(data1) > 64){
+if(typeof data1 !== "string"){
+validate_whole_NewTurn.errors = [{instancePath:instancePath+"/writtenBy",schemaPath:"#/properties/writtenBy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("gateway" !== data1){
+validate_whole_NewTurn.errors = [{instancePath:instancePath+"/writtenBy",schemaPath:"#/properties/writtenBy/const",keyword:"const",params:{allowedValue: "gateway"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.clientTurnId !== undefined){
+let data2 = data.clientTurnId;
+const _errs6 = errors;
+const _errs7 = errors;
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(data2.length > 64 && func_0044e423799d(data2) > 64){
 validate_whole_NewTurn.errors = [{instancePath:instancePath+"/clientTurnId",schemaPath:"spec://protocol/#/$defs/ClientTurnId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data1.length < 1){
+if(data2.length < 1){
 validate_whole_NewTurn.errors = [{instancePath:instancePath+"/clientTurnId",schemaPath:"spec://protocol/#/$defs/ClientTurnId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -16318,43 +16335,43 @@ validate_whole_NewTurn.errors = [{instancePath:instancePath+"/clientTurnId",sche
 return false;
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-let data2 = data.whenBusy;
-const _errs7 = errors;
-if(typeof data2 !== "string"){
+let data3 = data.whenBusy;
+const _errs9 = errors;
+if(typeof data3 !== "string"){
 validate_whole_NewTurn.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data2 === "reject") || (data2 === "queue")) || (data2 === "interrupt"))){
-validate_whole_NewTurn.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema_5a608c9e17a2.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
+if(!(((data3 === "reject") || (data3 === "queue")) || (data3 === "interrupt"))){
+validate_whole_NewTurn.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema_ff4989578b7f.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid0 = _errs7 === errors;
+var valid0 = _errs9 === errors;
 if(valid0){
 if(data.attachments !== undefined){
-let data3 = data.attachments;
-const _errs9 = errors;
-if(errors === _errs9){
-if(Array.isArray(data3)){
-if(data3.length > 20){
+let data4 = data.attachments;
+const _errs11 = errors;
+if(errors === _errs11){
+if(Array.isArray(data4)){
+if(data4.length > 20){
 validate_whole_NewTurn.errors = [{instancePath:instancePath+"/attachments",schemaPath:"#/properties/attachments/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
 var valid3 = true;
-const len0 = data3.length;
+const len0 = data4.length;
 for(let i0=0; i0<len0; i0++){
-const _errs11 = errors;
-if(!(validate_type_Attachment(data3[i0], {instancePath:instancePath+"/attachments/" + i0,parentData:data3,parentDataProperty:i0,rootData}))){
+const _errs13 = errors;
+if(!(validate_type_Attachment(data4[i0], {instancePath:instancePath+"/attachments/" + i0,parentData:data4,parentDataProperty:i0,rootData}))){
 vErrors = vErrors === null ? validate_type_Attachment.errors : vErrors.concat(validate_type_Attachment.errors);
 errors = vErrors.length;
 }
-var valid3 = _errs11 === errors;
+var valid3 = _errs13 === errors;
 if(!valid3){
 break;
 }
@@ -16366,10 +16383,11 @@ validate_whole_NewTurn.errors = [{instancePath:instancePath+"/attachments",schem
 return false;
 }
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs11 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -501,6 +501,11 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "minLength": 1,
             "maxLength": 100000
           },
+          "writtenBy": {
+            "description": "Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such.",
+            "type": "string",
+            "const": "gateway"
+          },
           "clientTurnId": {
             "description": "Turn ID chosen by the client. A turn that is sent again with the same ID is not run again.",
             "type": "string",

@@ -727,6 +727,8 @@ export function serializeSession(value: Session): string {
   if (value.pullRequest !== undefined) json += ",\"pullRequest\":" + serializeSessionPullRequest(value.pullRequest);
   if (value.isPersonal !== undefined) json += ",\"isPersonal\":" + value.isPersonal;
   if (value.hasUnstoredFiles !== undefined) json += ",\"hasUnstoredFiles\":" + value.hasUnstoredFiles;
+  if (value.failure !== undefined) json += ",\"failure\":" + serializeFailedTurn(value.failure);
+  if (value.reviewState !== undefined) json += ",\"reviewState\":\"" + value.reviewState + "\"";
   return json + "}";
 }
 
@@ -1937,6 +1939,7 @@ export function serializePendingRequest(value: PendingRequest): string {
 export function serializeQueuedTurn(value: QueuedTurn): string {
   let json = "{\"turnId\":\"" + value.turnId + "\",\"text\":" + JSON.stringify(value.text) + ",\"userId\":" + JSON.stringify(value.userId);
   if (value.clientTurnId !== undefined) json += ",\"clientTurnId\":" + JSON.stringify(value.clientTurnId);
+  if (value.writtenBy !== undefined) json += ",\"writtenBy\":\"gateway\"";
   if (value.attachments !== undefined) json += ",\"attachments\":" + `[${value.attachments.map(serializeMedia).join(",")}]`;
   if (value.truncated !== undefined) json += ",\"truncated\":" + value.truncated;
   return json + "}";
@@ -1966,6 +1969,7 @@ export function serializeFailedTurn(value: FailedTurn): string {
 
 export function serializeHistoryMessage(value: HistoryMessage): string {
   let json = "{\"seq\":" + jsonNumber(value.seq) + ",\"turnId\":\"" + value.turnId + "\",\"role\":\"" + value.role + "\",\"text\":" + JSON.stringify(value.text) + ",\"ts\":" + jsonNumber(value.ts);
+  if (value.writtenBy !== undefined) json += ",\"writtenBy\":\"gateway\"";
   if (value.separatedText !== undefined) json += ",\"separatedText\":" + JSON.stringify(value.separatedText);
   if (value.attachments !== undefined) json += ",\"attachments\":" + `[${value.attachments.map(serializeMedia).join(",")}]`;
   if (value.toolCalls !== undefined) json += ",\"toolCalls\":" + `[${value.toolCalls.map(serializeHistoryToolCall).join(",")}]`;
@@ -2890,6 +2894,7 @@ function logTurnStarted(value: LogBody<TurnStarted>, head: string): string {
   let json = "{\"type\":\"turn_started\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"text\":" + JSON.stringify(value.text) + ",\"userId\":" + JSON.stringify(value.userId);
   if (value.clientTurnId !== undefined) json += ",\"clientTurnId\":" + JSON.stringify(value.clientTurnId);
   if (value.startedBy !== undefined) json += ",\"startedBy\":\"agent\"";
+  if (value.writtenBy !== undefined) json += ",\"writtenBy\":\"gateway\"";
   if (value.attachments !== undefined) json += ",\"attachments\":" + `[${value.attachments.map(serializeMedia).join(",")}]`;
   if (value.frontEnd !== undefined) json += ",\"frontEnd\":" + serializeFrontEndPrompt(value.frontEnd);
   if (value.withdrawn !== undefined) json += ",\"withdrawn\":" + value.withdrawn;

@@ -11,6 +11,7 @@ import { ATTEMPT_ACCESS_COLUMNS, VISIBILITY_TABLES } from "../sessions/api/shari
 import { INSTRUCTIONS_COLUMN } from "../sessions/instructions-migration.ts";
 import { MCP_SERVER_TABLES } from "../sessions/mcp/mcp-servers-migration.ts";
 import { NAME_INDEX_TABLES } from "../sessions/name-index-migration.ts";
+import { OUTCOME_COLUMNS } from "../sessions/outcome-migration.ts";
 import { RESTRICTIONS_COLUMN } from "../sessions/restrictions-migration.ts";
 import { AGENT_TABLES } from "./agents/agents-migration.ts";
 import { AUTOMATION_TABLES } from "./automations/automations-migration.ts";
@@ -53,6 +54,7 @@ export const MIGRATIONS = orderMigrations([
   MCP_SERVER_TABLES,
   NAME_INDEX_TABLES,
   NOTIFICATION_TABLES,
+  OUTCOME_COLUMNS,
   PERMISSION_RULE_TABLE,
   PERSONAL_CREDENTIAL_TABLES,
   QUOTA_TABLES,

@@ -3,6 +3,8 @@ import { isDeepStrictEqual } from "node:util";
 import type {
   ChangeTotals,
   Cost,
+  FailedTurn,
+  ReviewState,
   Session,
   SessionPullRequest,
   SessionRepository,
@@ -57,6 +59,10 @@ export interface SessionRecord {
   source: SessionSource | null;
   changes: ChangeTotals | null;
   pullRequest: SessionPullRequest | null;
+  /** State of the review that is running; null if none is. */
+  reviewState: ReviewState | null;
+  /** See `failureAfter`. */
+  failure: FailedTurn | null;
   readonly createdBy: string;
   visibility: SessionVisibility;
   /** IDs of the users who are invited. */
@@ -97,7 +103,7 @@ export type NewSession = Pick<SessionRecord, "agentType" | "name" | "projectId" 
   >;
 
 /** Properties of a session that follow from the state of its repository. */
-export type GitFields = Partial<Pick<SessionRecord, "repository" | "source" | "changes" | "pullRequest">>;
+export type GitFields = Partial<Pick<SessionRecord, "repository" | "source" | "changes" | "pullRequest" | "reviewState">>;
 
 /** Creates the record of a new session. */
 export function newRecord(id: string, session: NewSession, now: number): SessionRecord {
@@ -110,6 +116,8 @@ export function newRecord(id: string, session: NewSession, now: number): Session
     source: null,
     changes: null,
     pullRequest: null,
+    reviewState: null,
+    failure: null,
     credentialScope: "shared",
     authorship: "others",
     visibility: "tenant",
@@ -134,7 +142,7 @@ export function newRecord(id: string, session: NewSession, now: number): Session
 
 /** Converts a record to the representation sent to clients. */
 export function toSession(record: SessionRecord): Session {
-  const { attemptOf, instructions, restrictions, cwd, repository, source, changes, pullRequest } = record;
+  const { attemptOf, instructions, restrictions, cwd, repository, source, changes, pullRequest, failure, reviewState } = record;
   return {
     id: record.id,
     name: record.name,
@@ -149,7 +157,7 @@ export function toSession(record: SessionRecord): Session {
     createdBy: record.createdBy,
     usage: { inputTokens: record.inputTokens, outputTokens: record.outputTokens, cost: record.cost },
     ...accessFields(record),
-    ...omitNull({ attemptOf, instructions, restrictions, cwd, repository, source, changes, pullRequest }),
+    ...omitNull({ attemptOf, instructions, restrictions, cwd, repository, source, changes, pullRequest, failure, reviewState }),
     ...(record.inPlaceFolder === null ? {} : { inPlace: true }),
     ...(record.credentialScope === "personal" ? { isPersonal: true } : {}),
     ...(record.hasUnstoredFiles ? { hasUnstoredFiles: true } : {}),

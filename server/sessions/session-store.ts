@@ -41,6 +41,8 @@ const RECORD: Columns<Omit<SessionRecord, "isProjectDenied" | "hasUnstoredFiles"
   source: json("source"),
   changes: json("changes"),
   pullRequest: json("pull_request"),
+  reviewState: "review_state",
+  failure: json("failure"),
   createdBy: "created_by",
   attemptOf: "attempt_of",
   hasOwnAccess: flag("has_own_access"),

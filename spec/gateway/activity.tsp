@@ -74,10 +74,7 @@ model SessionActivity {
   /** Absent unless the session is paused. */
   pause?: SessionPause;
 
-  /**
-   * Failure of the latest turn, until the next one starts. Reported since the last start of the gateway, including the turns that its
-   * end interrupted.
-   */
+  /** The same as `failure` of the session. */
   failure?: FailedTurn;
 }
 
@@ -91,8 +88,8 @@ model ActivitySynced {
 /**
  * Subscribes the connection to the activity of all sessions of the tenant, without joining them. After the reply, the current state
  * follows, with one `session_activity` for each session: first those that wait for an answer, then the others whose turn is running,
- * queued, or was interrupted by the end of the gateway, then the most recently updated ones. `activity_synced` ends it, and live
- * changes follow. No change is lost in between.
+ * queued, or was interrupted by the end of the gateway, or that have work in the background or a pause, then the most recently updated
+ * ones. `activity_synced` ends it, and live changes follow. No change is lost in between.
  *
  * Send the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted
  * sessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,

@@ -259,6 +259,9 @@ model RunTurn {
    */
   whenBusy?: "reject" | "queue" | "interrupt" = "reject";
 
+  /** Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such. */
+  writtenBy?: "gateway";
+
   /** Files to send with the prompt. */
   @maxItems(20)
   attachments?: Attachment[];

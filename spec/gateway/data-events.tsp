@@ -28,6 +28,9 @@ model HistoryMessage {
   /** Author of the message. */
   role: "user" | "agent";
 
+  /** `gateway` for a prompt that the gateway has written on behalf of a user. */
+  writtenBy?: "gateway";
+
   /** Text of the message. */
   text: string;
 

@@ -15,6 +15,9 @@ model QueuedTurn {
   /** User who sent the prompt. */
   userId: UserId;
 
+  /** `gateway` if the gateway has written the prompt on behalf of `userId`. A change of the text removes it. */
+  writtenBy?: "gateway";
+
   /** Files that were sent with the prompt. */
   @maxItems(20)
   attachments?: Media[];

@@ -282,4 +282,13 @@ model Session {
 
   /** True while changes to its files are only on one disk; absent otherwise. See `files_unstored`. Lists of sessions may omit it. */
   hasUnstoredFiles?: boolean;
+
+  /**
+   * Failure of the latest turn, until the next one starts or the session is rewound; absent otherwise. It outlasts restarts of the gateway.
+   * A fork or an import begins without one.
+   */
+  failure?: FailedTurn;
+
+  /** State of the review that is running for the session. Absent if none is running. */
+  reviewState?: ReviewState;
 }

@@ -27,6 +27,12 @@ model TurnStarted {
   /** `agent` if the agent became active without a prompt. Absent if a user started the turn. */
   startedBy?: "agent";
 
+  /**
+   * `gateway` if the gateway has written the prompt on behalf of `userId`, such as the findings of a review or the prompt of an automation.
+   * Clients SHOULD NOT show it as that user's words.
+   */
+  writtenBy?: "gateway";
+
   /** Files that were sent with the prompt. */
   @maxItems(20)
   attachments?: Media[];

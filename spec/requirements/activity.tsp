@@ -36,3 +36,13 @@ enum RestActivityRules {
    */
   `REST-ACTIVITY-1`,
 }
+
+/** The outcome of a session's latest turn, and the author of its prompt. */
+@requirements("rest-v4")
+enum SessionOutcomeRules {
+  /** After a turn has failed, its session has `failure` with the ID of that turn, until the next turn starts. */
+  `REST-FAILURE-1`,
+
+  /** A prompt that was sent with `writtenBy` has it in the messages of its session. */
+  `REST-AUTHOR-1`,
+}

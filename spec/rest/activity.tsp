@@ -4,7 +4,7 @@ using Protocol;
 
 namespace Diminuendo;
 
-/** A page of the tenant's sessions whose turn is running, queued or was interrupted, in the order of their IDs. */
+/** A page of the tenant's sessions at work, in the order of their IDs. */
 model ActivityPage is Page<SessionActivity>;
 
 /** An event of the stream of all sessions' activity. */
@@ -26,7 +26,8 @@ union ActivityStreamEvent {
 interface Activity {
   /**
    * Lists the sessions at work, with the questions and permission requests that wait for an answer, or streams the activity of all
-   * sessions. At work are sessions whose turn is running, queued, or was interrupted by the end of the gateway.
+   * sessions. At work are sessions whose turn is running, queued, or was interrupted by the end of the gateway, and those with work in
+   * the background or a pause.
    * `POST /api/v1/sessions/{sessionId}/answers` answers a request.
    *
    * With `Accept: text/event-stream`, the response is a stream of server-sent events: the same as after the message

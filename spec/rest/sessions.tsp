@@ -93,6 +93,9 @@ model NewTurn {
   /** Text of the prompt. */
   text: Prompt;
 
+  /** Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such. */
+  writtenBy?: "gateway";
+
   /** Turn ID chosen by the client. A turn that is sent again with the same ID is not run again. */
   clientTurnId?: ClientTurnId;
 

@@ -64,6 +64,7 @@ export function render(before: RenderState, event: SessionItem, { style, isTyped
     }
     case "turn_started":
       if (event.startedBy === "agent") return line(state, style("dim", "The agent continues on its own."));
+      if (event.writtenBy === "gateway") return line(state, style("dim", harmless(`Diminuendo, for ${event.userId}: ${event.text}`)));
       if (isTyped(event.clientTurnId)) return { text: "", state };
       return line(state, `${style("bold", `> ${harmless(event.text)}`)}${style("dim", `  ${harmless(event.userId)}`)}`);
     default: {

@@ -21,10 +21,11 @@ export function formatHistory(messages: readonly HistoryMessage[], style: Style,
 }
 
 function formatMessage(
-  { role, text, separatedText = text, toolCalls = [], stopReason }: HistoryMessage,
+  { role, writtenBy, text, separatedText = text, toolCalls = [], stopReason }: HistoryMessage,
   style: Style,
   cwd?: string,
 ): string {
+  if (writtenBy === "gateway") return style("dim", `Diminuendo: ${harmless(text)}`);
   if (role === "user") return style("bold", `> ${harmless(text)}`);
   const tools = toolCalls.map(({ title, toolName, status }) =>
     style("dim", `  ${mark(status)} ${oneLine(readableTitle(title ?? toolName, [], { cwd }), NAME_LENGTH)}`),

@@ -113,4 +113,12 @@ export const ACTIVITY_MUTANTS: readonly Mutant[] = [
       modes: null,
     }),
   ),
+  onBody({ name: "failure-forgotten", rule: "REST-FAILURE-1", about: "Omits the failure of a session." }, /\/sessions\/[^/]+$/, (body) => {
+    const { failure: _, ...rest } = body;
+    return rest;
+  }),
+  onBody({ name: "prompts-without-author", rule: "REST-AUTHOR-1", about: "Omits `writtenBy`." }, /\/messages$/, (body) => ({
+    ...body,
+    items: [body["items"] ?? []].flat().map((message) => withoutField(message, "writtenBy")),
+  })),
 ];

@@ -11,6 +11,7 @@ import { firstStatistics } from "./tables/first-statistics.ts";
 import { KEY_FILE_TABLE } from "./tables/key-files.ts";
 import { MIRROR_TABLES } from "./tables/mirrors.ts";
 import { NAME_INDEX_TABLES } from "./tables/name-index.ts";
+import { OUTCOME_COLUMNS } from "./tables/outcomes.ts";
 import { PERMISSION_RULE_TABLE } from "./tables/permission-rules.ts";
 import { PLACEMENT_TABLES } from "./tables/placement.ts";
 import { PLATFORM_TABLES } from "./tables/platform.ts";
@@ -53,6 +54,7 @@ export const MIGRATIONS: readonly string[] = [
     "\n",
   ),
   TRUST_COLUMNS,
+  OUTCOME_COLUMNS,
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

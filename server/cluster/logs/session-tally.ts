@@ -58,7 +58,7 @@ export class SessionTally {
     }
     if (!isNotable && this.#totals.status === "running") return [];
     if (lastEvent !== undefined) this.#totals = { ...this.#totals, updatedAt: (JSON.parse(lastEvent) as { ts: number }).ts };
-    const update = updateTotals({ ...this.#totals, sessionId, queuedTurns: this.#queued.size, epoch: null });
+    const update = updateTotals({ ...this.#totals, sessionId, queuedTurns: this.#queued.size, epoch: null }, recorded);
     const entries = journalStatements(recorded, this.#agentType);
     this.#agentType = recorded.reduce(agentAfter, this.#agentType);
     return [update, ...entries, ...answers, ...recorded.flatMap(accountingStatements), ...deletion];

@@ -59,3 +59,17 @@ test("watchers and lists show the live state of the sessions of all gateways, al
   const afterDeletion = watcher.heard.slice(watcher.heard.findIndex(({ type }) => type === "session_deleted"));
   expect(JSON.stringify(afterDeletion).split(waiting)).toHaveLength(2);
 });
+
+test("another gateway lists the failure of a turn until the next one starts", async () => {
+  const { agents, other, direct, sessionId } = await startPair();
+  const listed = async () => ((await call(other, ADA, "GET", "sessions")).body["items"] as unknown as Session[])[0]?.failure?.code;
+  await direct.join(sessionId);
+  await direct.request({ type: "run_turn", sessionId, text: "go" }, "ack");
+  (await agents.next()).end({ kind: "failed", code: "AGENT_FAILED", message: "No." });
+  await direct.next("turn_error");
+  await expect.poll(listed).toBe("AGENT_FAILED");
+  await direct.request({ type: "run_turn", sessionId, text: "again" }, "ack");
+  (await agents.next()).complete();
+  await direct.next("turn_complete");
+  await expect.poll(listed).toBeUndefined();
+});

@@ -26,6 +26,8 @@ export interface AcceptedTurn {
   readonly clientTurnId?: string;
   readonly text: string;
   readonly userId: string;
+  /** Set if the gateway has written the text on behalf of the user. */
+  readonly writtenBy?: "gateway";
   readonly attachments?: readonly (InlineAttachment | StoredAttachment)[];
   /** The attachments as stored in the log. */
   readonly shown?: readonly Media[];

@@ -147,7 +147,8 @@ async function runAttemptTurn(parts: ComparisonParts, { call, input, task, attem
       const attachments = attempt.step.kind === "task" ? await store.attachments(input) : [];
       // The member may have lost their access while the fork was cloned.
       await memberCall(parts, call.session, attempt.step.requester, input.comparisonId);
-      return { text: attempt.step.text ?? task.text, ...(attachments.length > 0 && { attachments }) };
+      if (attempt.step.text !== undefined) return { text: attempt.step.text, writtenBy: "gateway" };
+      return { text: task.text, ...(attachments.length > 0 && { attachments }) };
     },
     permissions: task.permissions,
     usage: attempt.usage,

@@ -88,11 +88,13 @@ export function fixJob(parts: ReviewParts): JobDefinition<StepInput> {
   };
 }
 
-export function announceJob({ sessions }: ReviewParts): JobDefinition<StepInput & Pick<StoredReview, "state">> {
+export function announceJob({ sessions, store }: ReviewParts): JobDefinition<StepInput & Pick<StoredReview, "state">> {
   const append = sessions.owners.define<StepInput & Pick<StoredReview, "state">, null>(
     "review.announce",
     async (session, { reviewId, state }) => {
       if (session.deletion !== null) return null;
+      const { tenantId, id } = session.log;
+      await sessions.git.setFields(tenantId, id, { reviewState: await store.runningState(tenantId, id) });
       session.append([{ type: "review.updated", reviewId, state }]);
       await session.log.whenPersisted();
       return null;
@@ -139,9 +141,12 @@ async function runFix(parts: ReviewParts, author: SessionRuntime, step: Step, si
     requester: review.requester,
     id: `${review.id}.${step.step}`,
     prompt: async (isRepeated) => {
-      if (review.prompt !== undefined) return { text: review.prompt };
+      if (review.prompt !== undefined) return { text: review.prompt, writtenBy: "gateway" };
       if (!isRepeated) await checkAutomaticFix(parts, author, step.tenantId, review);
-      return { text: fixPrompt(presentReview(review, false).findings.filter(({ number }) => review.due.includes(number))) };
+      return {
+        text: fixPrompt(presentReview(review, false).findings.filter(({ number }) => review.due.includes(number))),
+        writtenBy: "gateway",
+      };
     },
     permissions: "ask",
     maxCost: review.allowance.cost,

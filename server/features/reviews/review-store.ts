@@ -25,7 +25,7 @@ export const ASK_JOB: JobType<StepInput> = "review.ask";
 export const TEST_JOB: JobType<StepInput> = "review.test";
 /** Runs the author's turn with findings. */
 export const FIX_JOB: JobType<StepInput> = "review.fix";
-/** Appends `review.updated`. */
+/** Appends `review.updated`, and updates `reviewState` of the session. */
 export const ANNOUNCE_JOB: JobType<StepInput & Pick<StoredReview, "state">> = "review.announce";
 /** Starts a review if the repository asks for one. */
 export const AUTOMATIC_JOB: JobType<AutomaticInput> = "review.automatic";
@@ -75,8 +75,13 @@ export class ReviewStore {
   }
 
   async hasRunning(tenantId: string, sessionId: string): Promise<boolean> {
+    return (await this.runningState(tenantId, sessionId)) !== null;
+  }
+
+  /** Returns the state of the review that is running for a session; null if none is. */
+  async runningState(tenantId: string, sessionId: string): Promise<ReviewState | null> {
     const rows = await this.#query<Pick<StoredReview, "state">>(tenantId, "SELECT state FROM reviews WHERE session_id = ?", [sessionId]);
-    return rows.some(({ state }) => !ENDED_STATES.includes(state));
+    return rows.find(({ state }) => !ENDED_STATES.includes(state))?.state ?? null;
   }
 
   async insert(tenantId: string, review: StoredReview, also: readonly Statement[]): Promise<void> {
@@ -129,7 +134,7 @@ function valuesOf(review: StoredReview): SqlValue[] {
 function consequences(before: StoredReview | null, after: StoredReview): Statement[] {
   const { id: reviewId, sessionId, step, state, allowance, createdBy: userId } = after;
   const [input, type] = [{ reviewId, sessionId, step }, JOBS[state]];
-  const announce = addJob({ type: ANNOUNCE_JOB, input: { ...input, state }, lane: `reviews/${reviewId}` });
+  const announce = addJob({ type: ANNOUNCE_JOB, input: { ...input, state }, lane: `reviews/${sessionId}` });
   if (step === before?.step) return announce;
   const isReviewedAgain = state === "ready" && before?.state === "confirming" && allowance.rounds > 0;
   return [

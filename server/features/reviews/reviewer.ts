@@ -65,7 +65,7 @@ export async function askReviewer(
       call: await memberCall(parts, reviewer, review.requester, key.reviewId),
       requester: review.requester,
       id: `${review.id}.${key.step}.${correction}`,
-      prompt: async () => ({ text }),
+      prompt: async () => ({ text, writtenBy: "gateway" }),
       isStopped: async () => !(await store.isAt(key)),
       onWaiting: (isWaiting) => store.change(key, (changed) => Object.assign(changed, { state: isWaiting ? "waiting" : "reviewing" })),
     });

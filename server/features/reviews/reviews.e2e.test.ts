@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Draft } from "../../../generated/gateway/types.ts";
+import type { Draft, HistoryMessage, Session } from "../../../generated/gateway/types.ts";
 import { check, slug } from "../comparisons/testing/test-comparisons.ts";
 import { FIX, FOUR_CLAIMS, labelsOf, reviewScript, startReviewing } from "./testing/test-reviews.ts";
 
@@ -18,7 +18,10 @@ test("claims are tested without the reviewer's edits, and only a real fix counts
     { testCommand: COUNTING_COMMAND },
   );
   const path = `/sessions/${sessionId}/reviews/${(await api.post(`/sessions/${sessionId}/reviews`, {})).id}`;
+  const reviewState = async () => (await api.call<Session>("GET", `/sessions/${sessionId}`)).reviewState;
+  await expect.poll(reviewState, { interval: 10, timeout: 20_000 }).toBeDefined();
   const review = await api.until(sessionId);
+  await expect.poll(reviewState).toBeUndefined();
   expect(labelsOf(review)).toEqual([
     "4 reproduced open",
     "3 unchecked open",
@@ -40,6 +43,8 @@ test("claims are tested without the reviewer's edits, and only a real fix counts
   const fixed = await api.until(sessionId);
   expect(labelsOf(fixed)).toEqual(expect.arrayContaining(["4 reproduced fixed", "2 unchecked sent"]));
   expect(fixed.isOutdated).toBe(false);
+  const { items } = await api.call<{ items: HistoryMessage[] }>("GET", `/sessions/${sessionId}/messages`);
+  expect(items.filter(({ role }) => role === "user").map(({ writtenBy }) => writtenBy)).toEqual([undefined, "gateway", "gateway"]);
   const description = async () => (await api.call<Draft>("POST", `/sessions/${sessionId}/drafts`, { plain: true })).body;
   expect(await description()).toMatch(/\n\n- \*\*Fixed:\*\* slug.sh: Repeated spaces become repeated hyphens.$/);
 

@@ -112,6 +112,54 @@ test("sessions that waited when the gateway was killed are reported first after 
   expect([pendingRequests.length, failure]).toEqual([1, undefined]);
 });
 
+test("a failure outlasts restarts without loading its session, until a rewind; a fork has none", async () => {
+  const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder(), env: { LOG_LEVEL: "error" } });
+  const restart = async () => {
+    await gateway.kill();
+    await gateway.restart();
+    return TestClient.connect(gateway.url);
+  };
+  const first = await TestClient.connect(gateway.url);
+  const sessionId = await first.createSession("coding-agent");
+  await first.join(sessionId);
+  const { turnId = "" } = await first.request({ type: "run_turn", sessionId, text: "go" }, "ack");
+  await first.next("permission_requested");
+  await watch(await restart());
+  const third = await restart();
+  const failure = { turnId, code: "GATEWAY_RESTARTED" };
+  expect(await watch(third)).toMatchObject([{ session: { failure }, failure }]);
+  const post = (path: string, body: object) =>
+    fetch(`${gateway.url}/api/v1/sessions/${sessionId}/${path}`, {
+      method: "POST",
+      headers: { "content-type": "application/json" },
+      body: JSON.stringify(body),
+    });
+  expect((await post("fork", {})).status).toBe(201);
+  const failures = async (client: TestClient) =>
+    (await client.request({ type: "list_sessions" }, "session_list")).sessions.flatMap((session) => session.failure ?? []);
+  expect(await failures(third)).toMatchObject([failure]);
+  await third.request({ type: "rewind_session", sessionId, turnId }, "ack");
+  expect(await failures(third)).toEqual([]);
+  expect(await failures(await restart())).toEqual([]);
+});
+
+test("a prompt of the gateway is marked in the queue, the log and the export, unless a user has changed it", async () => {
+  const { gateway, agents, run } = await start();
+  const client = await gateway.connect();
+  const { sessionId, turn } = await run(client, "Marked");
+  await client.join(sessionId);
+  const queue = (text: string) => client.request({ type: "run_turn", sessionId, text, writtenBy: "gateway", whenBusy: "queue" }, "ack");
+  const [kept, changed] = [await queue("Resolve the conflicts"), await queue("Fix the findings")];
+  await client.request({ type: "change_queued_turn", sessionId, turnId: changed.turnId ?? "", text: "Mine" }, "ack");
+  const read = async (path: string) => (await gateway.request("GET", `/api/v1/sessions/${sessionId}/${path}`)).text();
+  expect(JSON.parse(await read("queue")).items.map(({ writtenBy }: { writtenBy?: string }) => writtenBy)).toEqual(["gateway", undefined]);
+  turn.complete();
+  expect(await client.next("turn_started", ({ turnId }) => turnId === kept.turnId)).toMatchObject({ writtenBy: "gateway" });
+  (await agents.next()).complete();
+  await client.next("turn_started", ({ turnId }) => turnId === changed.turnId);
+  expect((await read("export?format=markdown")).match(/(?<=## )(User|Diminuendo)/g)).toEqual(["User", "Diminuendo", "User"]);
+});
+
 test("other tenants are told nothing, and a connection that stopped watching neither", async () => {
   const { gateway, run } = await start(true);
   const [ada, eve] = [await gateway.connect("acme~ada"), await gateway.connect("umbrella~eve")];

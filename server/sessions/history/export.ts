@@ -56,10 +56,11 @@ function startMarkdown({ agentType, ts, summary }: ConversationStarted): string 
   return `\n## New conversation with ${agentType}, ${new Date(ts).toISOString()}\n${summary === undefined ? "" : `\n${summary}\n`}`;
 }
 
-function messageMarkdown({ role, ts, text, separatedText = text, toolCalls = [], stopReason }: HistoryMessage): string {
+function messageMarkdown({ role, writtenBy, ts, text, separatedText = text, toolCalls = [], stopReason }: HistoryMessage): string {
   const tools = toolCalls.map(({ title, toolName, status }) => `- ${oneLine(title ?? toolName)} (${status})\n`).join("");
   const ending = stopReason === undefined || stopReason === "end_turn" ? "" : `\n*${stopReason}*\n`;
-  return `\n## ${role === "user" ? "User" : "Agent"}, ${new Date(ts).toISOString()}\n\n${tools === "" ? "" : `${tools}\n`}${separatedText}\n${ending}`;
+  const author = role === "agent" ? "Agent" : writtenBy === "gateway" ? "Diminuendo" : "User";
+  return `\n## ${author}, ${new Date(ts).toISOString()}\n\n${tools === "" ? "" : `${tools}\n`}${separatedText}\n${ending}`;
 }
 
 function oneLine(text: string): string {

@@ -239,8 +239,8 @@ function toToolCall({ toolCallId, toolName, title, results, errors }: ToolCallRo
 async function toMessage(query: Query, event: ConversationEvent, { toolCalls, separated }: PageSteps): Promise<HistoryMessage> {
   const { seq, turnId, ts } = event;
   if (event.type === "turn_started") {
-    const { text, attachments } = event;
-    return { seq, turnId, role: "user", text, ts, ...(attachments === undefined ? {} : { attachments }) };
+    const { text, attachments, writtenBy } = event;
+    return { seq, turnId, role: "user", text, ts, ...omitUndefined({ attachments, writtenBy }) };
   }
   if (event.type === "steered") return { seq, turnId, role: "user", text: event.content, ts };
   const called = toolCalls.get(turnId);

@@ -15,6 +15,7 @@ const ACTIVITY_EVENTS: ReadonlySet<string> = new Set([
   "turn_complete",
   "turn_stopped",
   "turn_error",
+  "session_rewound",
   "question_requested",
   "permission_requested",
   "question_answered",
@@ -45,12 +46,13 @@ export function activityOf(
 
 /** Returns the activity of a session that is not in memory. No turn of it is running or queued. */
 export function idleActivity(session: Session): Activity {
-  return { session, activeTurn: null, pendingRequests: [], pendingCount: 0, queuedTurns: 0 };
+  const { failure } = session;
+  return { session, activeTurn: null, pendingRequests: [], pendingCount: 0, queuedTurns: 0, ...(failure && { failure }) };
 }
 
-/** Whether a turn of the session is running or queued, or was interrupted by the end of the gateway. */
-export function isAtWork({ activeTurn, queuedTurns, failure }: Activity): boolean {
-  return activeTurn !== null || queuedTurns > 0 || failure?.code === "GATEWAY_RESTARTED";
+/** Whether a session has a running or queued turn, work in the background, a pause, or a turn that the end of the gateway interrupted. */
+export function isAtWork({ activeTurn, queuedTurns, background = [], pause, failure }: Activity): boolean {
+  return activeTurn !== null || queuedTurns > 0 || background.length > 0 || pause !== undefined || failure?.code === "GATEWAY_RESTARTED";
 }
 
 /** Returns the first requests whose total size does not exceed `eventBytes`, but at least one. */

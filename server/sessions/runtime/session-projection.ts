@@ -1,8 +1,8 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
-import type { FailedTurn, PendingRequest } from "../../../generated/gateway/types.ts";
+import type { PendingRequest } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
-import { addCost, isUpdate } from "../../core/storage/projections/session-totals.ts";
+import { addCost, failureAfter, isUpdate } from "../../core/storage/projections/session-totals.ts";
 import type { Appended } from "../log/session-log.ts";
 import type { SessionRecord } from "../session-record.ts";
 
@@ -10,15 +10,9 @@ import type { SessionRecord } from "../session-record.ts";
 export class SessionProjection {
   readonly #record: SessionRecord;
   readonly #requests = new Map<string, PendingRequest>();
-  #failure: FailedTurn | null = null;
 
   constructor(record: SessionRecord) {
     this.#record = record;
-  }
-
-  /** Failure of the latest turn, if it ended since the session was loaded; otherwise null. */
-  get failure(): FailedTurn | null {
-    return this.#failure;
   }
 
   /** The open questions and permission requests, oldest first. */
@@ -50,6 +44,8 @@ export class SessionProjection {
     const record = this.#record;
     record.lastSeq = seq;
     if (isUpdate(event)) record.updatedAt = ts;
+    const failure = failureAfter(event);
+    if (failure !== undefined) record.failure = failure;
     switch (event.type) {
       case "session_state":
         record.status = event.status;
@@ -61,12 +57,6 @@ export class SessionProjection {
       case "files_stored":
       case "files_lost":
         record.hasUnstoredFiles = event.type === "files_unstored";
-        break;
-      case "turn_started":
-        this.#failure = null;
-        break;
-      case "turn_error":
-        this.#failure = { turnId: event.turnId, code: event.code, message: event.message };
         break;
       case "turn_complete":
       case "turn_stopped":

@@ -550,6 +550,6 @@ export class SessionRuntime {
 
   /** The activity of the session as of the last event, which may not be committed yet. */
   activity(): Activity {
-    return activityOf(toSession(this.record), this.#loop.state, this.#projection.allRequests, this.#projection.failure);
+    return activityOf(toSession(this.record), this.#loop.state, this.#projection.allRequests, this.record.failure);
   }
 }

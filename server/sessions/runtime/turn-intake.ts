@@ -197,7 +197,7 @@ export class TurnIntake {
   }
 
   #turnOf(
-    { text, clientTurnId, whenBusy }: RunTurnReceived,
+    { text, clientTurnId, whenBusy, writtenBy }: RunTurnReceived,
     userId: string,
     { turnId = randomUUID(), frontEnd }: AcceptTerms,
   ): AcceptedTurn {
@@ -210,6 +210,7 @@ export class TurnIntake {
       userId,
       position: interrupts ? position - INTERRUPT_OFFSET : position,
       ...(clientTurnId === undefined ? {} : { clientTurnId }),
+      ...(writtenBy && { writtenBy }),
       ...(interrupts ? { interrupts } : {}),
       ...(frontEnd === undefined ? {} : { frontEnd }),
     };

@@ -90,11 +90,12 @@ export class TurnQueue {
 }
 
 /** Converts an accepted turn to the representation sent to clients. */
-function toQueuedTurn({ turnId, clientTurnId, text, userId, shown = [] }: AcceptedTurn): QueuedTurn {
+function toQueuedTurn({ turnId, clientTurnId, text, userId, writtenBy, shown = [] }: AcceptedTurn): QueuedTurn {
   return {
     turnId,
     text,
     userId,
+    ...(writtenBy && { writtenBy }),
     ...(clientTurnId === undefined ? {} : { clientTurnId }),
     ...(shown.length === 0 ? {} : { attachments: [...shown] }),
   };

@@ -21,7 +21,8 @@ export function changeTurn(builder: StepBuilder, turnId: string, { text, positio
   const { queue } = builder.state;
   const turn = queue.find((queued) => queued.turnId === turnId);
   if (turn === undefined) return;
-  const changed = text === undefined ? turn : { ...turn, text };
+  const { writtenBy: _, ...byUser } = turn;
+  const changed = text === undefined ? turn : { ...byUser, text };
   const order = moved(queue, changed, position);
   if (text === undefined && order.every((queued, index) => queued === queue[index])) return;
   // The places stay the same, so that later turns are still inserted in the right order.

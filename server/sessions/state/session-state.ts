@@ -202,7 +202,7 @@ export class StepBuilder {
 
   /** Starts a turn. */
   begin(turn: AcceptedTurn, now: number): void {
-    const { turnId, clientTurnId, text, userId, startedBy, frontEnd, shown = [] } = turn;
+    const { turnId, clientTurnId, text, userId, startedBy, writtenBy, frontEnd, shown = [] } = turn;
     this.emit({
       type: "turn_started",
       turnId,
@@ -210,6 +210,7 @@ export class StepBuilder {
       userId,
       ...(clientTurnId === undefined ? {} : { clientTurnId }),
       ...(startedBy === undefined ? {} : { startedBy }),
+      ...(writtenBy && { writtenBy }),
       ...(shown.length === 0 ? {} : { attachments: [...shown] }),
       ...(frontEnd === undefined ? {} : { frontEnd: frontEnd.shown }),
     });

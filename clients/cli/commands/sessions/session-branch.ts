@@ -65,7 +65,7 @@ export const COMMANDS = [
         throw new UsageError("Use --continue without --abort, --from and --method, and --abort also without --resolve.");
       }
       const handOver = async (text: string) => {
-        const { turnId } = (await rest.sessions.runTurn({ sessionId, body: { text, whenBusy: "queue" } })).body;
+        const { turnId } = (await rest.sessions.runTurn({ sessionId, body: { text, writtenBy: "gateway", whenBusy: "queue" } })).body;
         return { turnId, footer: `The agent does the rest. Follow it with: diminuendo chat --session ${sessionId}` };
       };
       const { operation } = resolve && !options.continue && !isChosen ? (await rest.sessionBranch.read({ sessionId })).body : {};

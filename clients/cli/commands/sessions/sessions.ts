@@ -2,10 +2,13 @@ import { createWriteStream } from "node:fs";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
-import type { Session } from "#sdk";
+import type { RestClient, Session } from "#sdk";
+import { idle } from "#sdk/gateway/activity-watch";
 import { columns } from "../../../../packages/text-files/columns.ts";
+import { collect } from "../../../shared/collect.ts";
 import { moneyText } from "../../../shared/cost-text.ts";
 import { UNSTORED_WARNING } from "../../../shared/unstored-text.ts";
+import { trueStatus } from "../../../shared/true-status.ts";
 import { command } from "../../command.ts";
 import { isConfirmed } from "../../confirmation.ts";
 import { UsageError } from "../../errors.ts";
@@ -50,7 +53,7 @@ export const COMMANDS = [
       }
       if (found.length === 0)
         return { json: found, note: query === undefined ? "No sessions. Create one with: diminuendo chat" : "No session found." };
-      return { json: found, text: table(found, process.stdout.columns) };
+      return { json: found, text: table(found, await statusReader(rest), process.stdout.columns) };
     },
   }),
   command({
@@ -121,7 +124,8 @@ export const COMMANDS = [
       const people = [session.createdBy, ...(session.members ?? [])];
       const nameOf = await memberNames(rest, people);
       const facts = columns([
-        ["Status", session.archived ? "archived" : session.status],
+        ["Status", (await statusReader(rest))(session)],
+        ...(session.failure === undefined ? [] : [["Failure", harmless(session.failure.message)]]),
         ["Agent", session.agentType],
         ...sourceRows(session),
         ["Created", `${session.createdAt} by ${nameOf(session.createdBy)}${session.isPersonal ? " (personal)" : ""}`],
@@ -201,7 +205,19 @@ export const COMMANDS = [
 ];
 
 /** Formats sessions, one in a line. Terminals show short IDs, and narrow ones fewer columns, so that there is room for the names. */
-function table(sessions: readonly Session[], width = Number.POSITIVE_INFINITY): string {
+/** Reads the sessions at work, and returns a function that words the status of a session. */
+async function statusReader(rest: RestClient): Promise<(session: Session) => string> {
+  // While a gateway of a cluster is unreachable, the sessions themselves are still listed.
+  const atWork = await collect(rest.activity.list({ limit: 100 }), Number.POSITIVE_INFINITY).catch(() => []);
+  return (session) => {
+    if (session.archived) return "archived";
+    const { kind, text } = trueStatus(atWork.find((entry) => entry.session.id === session.id) ?? idle(session));
+    if (kind === "idle") return session.status;
+    return kind === "running" || kind === "waiting" || kind === "failed" ? kind : text;
+  };
+}
+
+function table(sessions: readonly Session[], statusOf: (session: Session) => string, width = Number.POSITIVE_INFINITY): string {
   const rowOf = (id: string, status: string, time: string, agent: string, name: string) => [
     id,
     status,
@@ -209,15 +225,16 @@ function table(sessions: readonly Session[], width = Number.POSITIVE_INFINITY): 
     ...(width < WITH_AGENT ? [] : [agent]),
     name,
   ];
-  const rows = sessions.map(({ id, status, archived, agentType, updatedAt, name, isPersonal, visibility }) =>
-    rowOf(
+  const rows = sessions.map((session) => {
+    const { id, agentType, updatedAt, name, isPersonal, visibility } = session;
+    return rowOf(
       process.stdout.isTTY ? shortId(id) : id,
-      archived ? "archived" : status,
+      statusOf(session),
       utcMinute(updatedAt),
       agentType,
       `${visibility === "private" ? "(private) " : ""}${isPersonal ? "(personal) " : ""}${oneLine(name, NAME_LENGTH)}`,
-    ),
-  );
+    );
+  });
   return columns([rowOf("ID", "STATUS", "UPDATED (UTC)", "AGENT", "NAME"), ...rows], width);
 }
 

@@ -4,7 +4,7 @@ import type { TurnStarted } from "#sdk";
 import { MediaView } from "../content/media.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { identity } from "../gateway/client.ts";
-import { displayName } from "../gateway/names.ts";
+import { displayName, nameInSentence } from "../gateway/names.ts";
 import { clockTime, counted } from "../page/format.ts";
 import { partsOfPrompt } from "../review/comments/comment-prompt.ts";
 import { Button } from "../ui/button.tsx";
@@ -12,12 +12,12 @@ import { foldedPrompt } from "./folded-prompt.ts";
 
 /** A prompt with its author and files. A long one is folded. */
 export function Prompt({ start }: { start: TurnStarted }): JSX.Element {
-  const { userId, text: prompt, ts, attachments = [] } = start;
+  const { userId, writtenBy, text: prompt, ts, attachments = [] } = start;
   const [isOpen, setOpen] = useState(false);
   const frame = useRef<HTMLDivElement>(null);
   const folded = useMemo(() => foldedPrompt(prompt), [prompt]);
-  const name = displayName(userId);
-  const isOwn = userId === identity.value?.userId;
+  const name = writtenBy === "gateway" ? `Diminuendo, for ${nameInSentence(userId)}` : displayName(userId);
+  const isOwn = writtenBy === undefined && userId === identity.value?.userId;
   const toggle = () => {
     // Otherwise the reader is left far below the folded prompt.
     if (isOpen && (frame.current?.getBoundingClientRect().top ?? 0) < 0) frame.current?.scrollIntoView({ block: "start" });

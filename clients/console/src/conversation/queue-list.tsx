@@ -23,7 +23,7 @@ export function QueueList({ sessionId, queue }: { sessionId: string; queue: read
 }
 
 function Queued({ sessionId, turn, position }: { sessionId: string; turn: QueuedTurn; position: number }): JSX.Element {
-  const { turnId, text: prompt, userId, truncated = false } = turn;
+  const { turnId, text: prompt, userId, writtenBy, truncated = false } = turn;
   const [isEditing, setEditing] = useState(false);
   const save = (changed: string) =>
     client.changeQueuedTurn({ sessionId, turnId, text: changed }).catch((error: Error) => {
@@ -51,6 +51,7 @@ function Queued({ sessionId, turn, position }: { sessionId: string; turn: Queued
       <span class="cut" title={prompt} dir="auto">
         {visibleText(prompt.split("\n", 1)[0] ?? "")}
       </span>
+      {writtenBy === "gateway" && <span class="soft">Diminuendo</span>}
       {userId !== identity.value?.userId && <span class="soft">{displayName(userId)}</span>}
       {may("session:write") && (
         <>

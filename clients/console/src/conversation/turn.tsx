@@ -107,7 +107,8 @@ function WholeTurn({ turn, cwd, onRepeat, onRewind }: TurnProps): JSX.Element {
   );
 }
 
-function authorOf({ userId }: TurnStarted): string {
+function authorOf({ userId, writtenBy }: TurnStarted): string {
+  if (writtenBy === "gateway") return "Diminuendo";
   return userId === identity.value?.userId ? "You" : displayName(userId);
 }
 
@@ -152,7 +153,9 @@ function draw(part: TurnBlock, scope: CallScope, isLive: boolean): ComponentChil
 function Answered({ question, answer }: { question: QuestionRequested; answer: QuestionAnswered }): JSX.Element {
   const { answers = {}, dismissed, userId } = answer;
   const chosen = question.options?.find(({ optionId }) => optionId === answers["optionId"])?.name;
-  const given = Object.values(answers).map((value) => (typeof value === "string" ? value : JSON.stringify(value)));
+  const given = Object.values(answers)
+    .flat()
+    .map((value) => (typeof value === "string" ? value : JSON.stringify(value)));
   return (
     <p class="note answered">
       <Icon name="question" />

@@ -1,5 +1,6 @@
 import type { Session, SessionActivity } from "#sdk";
 import { isReviewer } from "../../../shared/review-terms.ts";
+import { isAtRest, needsPerson, trueStatus } from "../../../shared/true-status.ts";
 
 /** The repository or folder that sessions work on. */
 export interface SessionPlace {
@@ -17,6 +18,7 @@ export interface RepositoryGroup {
 export interface SessionGroups {
   /** Sessions whose agents wait for a person, the one that waits longest first. */
   readonly needsYou: readonly SessionActivity[];
+  /** Sessions that continue by themselves: with a turn, work in the background, a review, or a pause that ends at a known time. */
   readonly working: readonly SessionActivity[];
   /** All other sessions, most recently changed first. */
   readonly recent: readonly SessionActivity[];
@@ -36,8 +38,8 @@ export interface SessionGroups {
 /** Sorts sessions into the groups of the list. A reviewer is listed only while it waits for a person. Pure. */
 export function groupSessions(entries: readonly SessionActivity[]): SessionGroups {
   const shown = entries.filter(({ session }) => !session.archived && !isReviewer(session));
-  const isWaiting = ({ pendingCount }: SessionActivity) => pendingCount > 0;
-  const isWorking = (entry: SessionActivity) => !isWaiting(entry) && entry.activeTurn !== null;
+  const isWaiting = (entry: SessionActivity) => needsPerson(trueStatus(entry));
+  const isWorking = (entry: SessionActivity) => !isWaiting(entry) && !isAtRest(trueStatus(entry));
   const working = shown.filter(isWorking).sort((one, other) => startedAt(other) - startedAt(one) || byId(one, other));
   const recent = shown.filter((entry) => !isWaiting(entry) && !isWorking(entry)).sort(byChange);
   const rivals = Map.groupBy(shown, ({ session }) => session.attemptOf ?? session);
@@ -84,8 +86,15 @@ export function automationOf({ metadata }: Session): unknown {
 }
 
 /** Whether a session has come to rest after the person has last seen it. Pure. @param seenAt Unix milliseconds */
-export function isUnread({ session, activeTurn }: SessionActivity, seenAt: number): boolean {
-  return activeTurn === null && !session.archived && !isReviewer(session) && session.lastSeq > 0 && Date.parse(session.updatedAt) > seenAt;
+export function isUnread(entry: SessionActivity, seenAt: number): boolean {
+  const { session } = entry;
+  return (
+    isAtRest(trueStatus(entry)) &&
+    !session.archived &&
+    !isReviewer(session) &&
+    session.lastSeq > 0 &&
+    Date.parse(session.updatedAt) > seenAt
+  );
 }
 
 function groupKey({ session }: SessionActivity): string {
@@ -113,6 +122,6 @@ function startedAt({ activeTurn }: SessionActivity): number {
   return activeTurn?.startedAt ?? 0;
 }
 
-function askedAt({ pendingRequests }: SessionActivity): number {
-  return pendingRequests[0]?.ts ?? 0;
+function askedAt({ session, pendingRequests }: SessionActivity): number {
+  return pendingRequests[0]?.ts ?? Date.parse(session.updatedAt);
 }

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import type { Readiness } from "#sdk";
+import { trueStatus } from "../../../shared/true-status.ts";
 import { groups } from "../gateway/sessions.ts";
 import { duration, number } from "../page/format.ts";
 import { ROOT } from "../page/root.ts";
@@ -24,7 +25,7 @@ export function OperationsPage(): JSX.Element {
   const { value } = samples;
   const period = periodOf(value);
   const whole = (count: number) => number(Math.round(count));
-  const failed = groups.value.recent.filter(({ failure, session }) => failure !== undefined || session.status === "error");
+  const failed = groups.value.recent.filter((entry) => trueStatus(entry).kind === "failed");
   return (
     <SettingsFrame>
       <div class="operations">

@@ -1,6 +1,9 @@
 import type { JSX } from "preact";
 import type { PendingRequest, Session, SessionActivity } from "#sdk";
+import { choiceQuestions } from "../../../../packages/text-files/schema-choices.ts";
+import { trueStatus } from "../../../shared/true-status.ts";
 import { visibleText } from "../content/visible-text.tsx";
+import { agentTitle } from "../gateway/agents.ts";
 import { may } from "../gateway/client.ts";
 import { now } from "../page/clock.ts";
 import { ago, counted } from "../page/format.ts";
@@ -9,12 +12,38 @@ import { Link } from "../ui/link.tsx";
 import { useAnswering } from "./answering.ts";
 import { isBrief } from "./excerpt.ts";
 import { Options } from "./options.tsx";
+import { QuestionForm } from "./question-form.tsx";
 import { SubjectView, subjectIn } from "./subject-view.tsx";
 
-/** A session that waits for a person, with the answers to its oldest request. A question with fields opens the session instead. */
-export function WaitingCard({ entry: { session, pendingRequests, pendingCount } }: { entry: SessionActivity }): JSX.Element | null {
+/** A session that waits for a person, with the answers to its oldest request. A form without options opens the session instead. */
+export function WaitingCard({ entry }: { entry: SessionActivity }): JSX.Element {
+  const { session, pendingRequests, pendingCount } = entry;
   const [request] = pendingRequests;
-  return request === undefined ? null : <Card key={request.requestId} session={session} request={request} more={pendingCount - 1} />;
+  if (request !== undefined) return <Card key={request.requestId} session={session} request={request} more={pendingCount - 1} />;
+  return (
+    <article class="waiting">
+      <Heading session={session} since={Date.parse(session.updatedAt)} />
+      <p>
+        {agentTitle(session.agentType)} {trueStatus(entry).text}.
+      </p>
+      <div class="options">
+        <Link to={{ page: "conversation", sessionId: session.id }} class="button primary">
+          Look at it
+        </Link>
+      </div>
+    </article>
+  );
+}
+
+function Heading({ session, since }: { session: Session; since: number }): JSX.Element {
+  return (
+    <header>
+      <h3 dir="auto">
+        <Link to={{ page: "conversation", sessionId: session.id }}>{session.name}</Link>
+      </h3>
+      <time>{ago(since, now.value)}</time>
+    </header>
+  );
 }
 
 function Card({ session, request, more }: { session: Session; request: PendingRequest; more: number }): JSX.Element {
@@ -25,16 +54,13 @@ function Card({ session, request, more }: { session: Session; request: PendingRe
   const isWhole = options.length > 0 && (subject === null || isBrief(subject));
   return (
     <article ref={answering.card} class="waiting">
-      <header>
-        <h3 dir="auto">
-          <Link to={to}>{session.name}</Link>
-        </h3>
-        <time>{ago(request.ts, now.value)}</time>
-      </header>
+      <Heading session={session} since={request.ts} />
       {subject !== null && <SubjectView subject={subject} />}
       {request.type === "question_requested" && <p dir="auto">{visibleText(request.question)}</p>}
       {may("session:write") && isWhole ? (
         <Options request={request} answering={answering} />
+      ) : may("session:write") && request.type === "question_requested" && choiceQuestions(request.fields).length > 0 ? (
+        <QuestionForm request={request} answering={answering} />
       ) : (
         <div class="options">
           <Link to={to} class="button primary">

@@ -7,6 +7,7 @@ import Lock from "lucide/dist/esm/icons/lock.mjs";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Comparison, SessionActivity, SessionPullRequest } from "#sdk";
+import { trueStatus } from "../../../shared/true-status.ts";
 import { Counts } from "../content/counts.tsx";
 import { agentTitle } from "../gateway/agents.ts";
 import { hasFailed, isActive, openComparisons, shownOriginId } from "../gateway/open-comparisons.ts";
@@ -24,6 +25,16 @@ import { memo } from "../ui/memo.ts";
 import { Dot, Skeleton } from "../ui/status.tsx";
 import { currentSessionId, folded, foldKeyOf, isFolded, shownEntries, showsEarlierRuns } from "./folded-groups.ts";
 import { useFoundSessions } from "./use-found-sessions.ts";
+
+const DOTS = {
+  waiting: "needs-you",
+  held: "needs-you",
+  running: "working",
+  background: "working",
+  reviewing: "working",
+  paused: "paused",
+  failed: "failed",
+} as const;
 
 const PULL_REQUEST_STATES = { merged: "Merged", closed: "Closed" };
 
@@ -212,9 +223,13 @@ interface SessionRowProps {
 /** A session in the list: its state, name and age, and below them its agent, the size of its changes and its pull request. */
 const SessionRow = memo(({ entry, isCurrent, isUnread, hasPlace, comparison, origin }: SessionRowProps) => {
   const { session, pendingRequests, activeTurn } = entry;
-  const [state, word] = rowState(entry, isUnread);
-  const isWaiting = state === "needs-you";
-  const shown = state === "idle" || state === "unread" ? comparison : undefined;
+  const { kind, text } = trueStatus(entry);
+  const state = kind !== "idle" ? DOTS[kind] : isUnread ? "unread" : "idle";
+  const word = kind === "idle" && session.archived ? "Archived" : text;
+  // These words need the room of the whole line.
+  const isWordOnly = kind === "held" || kind === "paused" || kind === "background" || kind === "reviewing";
+  const hasMarks = kind !== "waiting" && !isWordOnly;
+  const shown = kind === "idle" ? comparison : undefined;
   return (
     <li class={origin && "attempt-row"}>
       <Link
@@ -237,27 +252,21 @@ const SessionRow = memo(({ entry, isCurrent, isUnread, hasPlace, comparison, ori
           <span class="cut">
             {shown
               ? `${shown.attempts.length} attempts · ${hasFailed(shown) ? "failed" : shown.state === "ready" ? "ready to compare" : shown.state}`
-              : ((hasPlace ? sessionPlace(session)?.name : undefined) ?? agentTitle(session.agentType))}
-            {word !== "" && <span class={state === "failed" ? "bad" : state === "working" ? "unseen" : ""}> · {word}</span>}
+              : isWordOnly
+                ? word
+                : ((hasPlace ? sessionPlace(session)?.name : undefined) ?? agentTitle(session.agentType))}
+            {word !== "" && !isWordOnly && <span class={kind === "failed" ? "bad" : kind === "running" ? "unseen" : ""}> · {word}</span>}
             {isUnread && <span class="unseen"> · Unread</span>}
           </span>
-          {!isWaiting && !shown && session.changes !== undefined && (
+          {hasMarks && !shown && session.changes !== undefined && (
             <Counts added={session.changes.additions} removed={session.changes.deletions} />
           )}
-          {!isWaiting && session.pullRequest !== undefined && <PullRequestMark pullRequest={session.pullRequest} />}
+          {hasMarks && session.pullRequest !== undefined && <PullRequestMark pullRequest={session.pullRequest} />}
         </span>
       </Link>
     </li>
   );
 });
-
-function rowState({ session, pendingRequests, pendingCount, activeTurn, failure }: SessionActivity, isUnread: boolean) {
-  const asks = pendingRequests[0]?.type === "question_requested" ? "asks a question" : "asks for permission";
-  if (pendingCount > 0) return ["needs-you", asks] as const;
-  if (activeTurn !== null) return ["working", "Working"] as const;
-  if (failure !== undefined) return ["failed", "Failed"] as const;
-  return [isUnread ? "unread" : "idle", session.archived ? "Archived" : ""] as const;
-}
 
 function PullRequestMark({ pullRequest: { number, state, draft, checks } }: { pullRequest: SessionPullRequest }): JSX.Element {
   const has = (result: string) => checks.some((check) => check.state === result);

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 
 /** A small icon of what a session or tool does. Text beside it says the same. */
-export function Dot({ state }: { state: "needs-you" | "working" | "done" | "failed" | "unread" | "idle" }): JSX.Element {
+export function Dot({ state }: { state: "needs-you" | "working" | "paused" | "done" | "failed" | "unread" | "idle" }): JSX.Element {
   return <span class={`dot ${state}`} aria-hidden="true" />;
 }
 

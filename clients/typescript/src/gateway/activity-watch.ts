@@ -93,5 +93,6 @@ export class ActivityWatch {
 
 /** Returns the activity of a session in which nothing runs or waits. Pure. */
 export function idle(session: Session): SessionActivity {
-  return { type: "session_activity", session, activeTurn: null, pendingRequests: [], pendingCount: 0, queuedTurns: 0 };
+  const failure = session.failure && { failure: session.failure };
+  return { type: "session_activity", session, activeTurn: null, pendingRequests: [], pendingCount: 0, queuedTurns: 0, ...failure };
 }

@@ -152,9 +152,15 @@ export class DiminuendoClient extends GatewayMethods {
     return this.#calls.add(type, fields, { ...options, onReply });
   }
 
-  #onAccepted({ sessionId, text, clientTurnId, attachments = [] }: Fields<"run_turn">, { turnId, position }: Ack): void {
+  #onAccepted({ sessionId, text, clientTurnId, writtenBy, attachments = [] }: Fields<"run_turn">, { turnId, position }: Ack): void {
     if (turnId === undefined || position === undefined) return;
-    const turn = { turnId, text, userId: this.#userId, ...(clientTurnId === undefined ? {} : { clientTurnId }) };
+    const turn = {
+      turnId,
+      text,
+      userId: this.#userId,
+      ...(clientTurnId === undefined ? {} : { clientTurnId }),
+      ...(writtenBy && { writtenBy }),
+    };
     // Only a snapshot shows how the gateway has stored the files.
     if (attachments.length > 0) this.#sessions.rejoin(sessionId);
     else this.#sessions.queued({ sessionId, turn, position });

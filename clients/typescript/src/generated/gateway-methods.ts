@@ -251,8 +251,8 @@ export abstract class GatewayMethods {
   /**
    * Subscribes the connection to the activity of all sessions of the tenant, without joining them. After the reply, the current state
    * follows, with one `session_activity` for each session: first those that wait for an answer, then the others whose turn is running,
-   * queued, or was interrupted by the end of the gateway, then the most recently updated ones. `activity_synced` ends it, and live
-   * changes follow. No change is lost in between.
+   * queued, or was interrupted by the end of the gateway, or that have work in the background or a pause, then the most recently updated
+   * ones. `activity_synced` ends it, and live changes follow. No change is lost in between.
    *
    * Send the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted
    * sessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,

@@ -74,7 +74,7 @@ export interface ActiveTurn {
   retry?: ModelRetry;
 }
 
-/** A page of the tenant's sessions whose turn is running, queued or was interrupted, in the order of their IDs. */
+/** A page of the tenant's sessions at work, in the order of their IDs. */
 export interface ActivityPage {
   /** Items of this page. */
   items: SessionActivity[];
@@ -3605,6 +3605,8 @@ export interface HistoryMessage {
   turnId: TurnId;
   /** Author of the message. */
   role: "user" | "agent";
+  /** `gateway` for a prompt that the gateway has written on behalf of a user. */
+  writtenBy?: "gateway";
   /** Text of the message. */
   text: string;
   /**
@@ -5892,6 +5894,8 @@ export interface NewTenant {
 export interface NewTurn {
   /** Text of the prompt. */
   text: Prompt;
+  /** Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such. */
+  writtenBy?: "gateway";
   /** Turn ID chosen by the client. A turn that is sent again with the same ID is not run again. */
   clientTurnId?: ClientTurnId;
   /**
@@ -6653,6 +6657,8 @@ export interface QueuedTurn {
   text: string;
   /** User who sent the prompt. */
   userId: UserId;
+  /** `gateway` if the gateway has written the prompt on behalf of `userId`. A change of the text removes it. */
+  writtenBy?: "gateway";
   /** Files that were sent with the prompt. */
   attachments?: Media[];
   /** True if the text is cut and the attachments are omitted, because the queued turns exceed `listBytes`. */
@@ -7659,6 +7665,8 @@ export interface RunTurn {
    * stopped.
    */
   whenBusy?: "reject" | "queue" | "interrupt";
+  /** Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such. */
+  writtenBy?: "gateway";
   /** Files to send with the prompt. */
   attachments?: Attachment[];
 }
@@ -7980,6 +7988,13 @@ export interface Session {
   isPersonal?: boolean;
   /** True while changes to its files are only on one disk; absent otherwise. See `files_unstored`. Lists of sessions may omit it. */
   hasUnstoredFiles?: boolean;
+  /**
+   * Failure of the latest turn, until the next one starts or the session is rewound; absent otherwise. It outlasts restarts of the gateway.
+   * A fork or an import begins without one.
+   */
+  failure?: FailedTurn;
+  /** State of the review that is running for the session. Absent if none is running. */
+  reviewState?: ReviewState;
 }
 
 /**
@@ -8006,10 +8021,7 @@ export interface SessionActivity {
   background?: BackgroundWork[];
   /** Absent unless the session is paused. */
   pause?: SessionPause;
-  /**
-   * Failure of the latest turn, until the next one starts. Reported since the last start of the gateway, including the turns that its
-   * end interrupted.
-   */
+  /** The same as `failure` of the session. */
   failure?: FailedTurn;
 }
 
@@ -9798,6 +9810,11 @@ export interface TurnStarted {
   userId: UserId;
   /** `agent` if the agent became active without a prompt. Absent if a user started the turn. */
   startedBy?: "agent";
+  /**
+   * `gateway` if the gateway has written the prompt on behalf of `userId`, such as the findings of a review or the prompt of an automation.
+   * Clients SHOULD NOT show it as that user's words.
+   */
+  writtenBy?: "gateway";
   /** Files that were sent with the prompt. */
   attachments?: Media[];
   /** Present if the prompt comes from an AG-UI front end. */
@@ -10068,8 +10085,8 @@ export interface WaitingTurnCount {
 /**
  * Subscribes the connection to the activity of all sessions of the tenant, without joining them. After the reply, the current state
  * follows, with one `session_activity` for each session: first those that wait for an answer, then the others whose turn is running,
- * queued, or was interrupted by the end of the gateway, then the most recently updated ones. `activity_synced` ends it, and live
- * changes follow. No change is lost in between.
+ * queued, or was interrupted by the end of the gateway, or that have work in the background or a pause, then the most recently updated
+ * ones. `activity_synced` ends it, and live changes follow. No change is lost in between.
  *
  * Send the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted
  * sessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,

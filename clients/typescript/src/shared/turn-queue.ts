@@ -16,6 +16,7 @@ export function withChange(queue: readonly QueuedTurn[], { order, changed }: Que
   return order.flatMap((id) => {
     const turn = queue.find(({ turnId }) => turnId === id);
     if (turn === undefined) return [];
-    return [changed?.turnId === id ? { ...turn, text: changed.text } : turn];
+    const { writtenBy: _, ...byUser } = turn;
+    return [changed?.turnId === id ? { ...byUser, text: changed.text } : turn];
   });
 }

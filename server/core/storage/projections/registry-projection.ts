@@ -7,7 +7,7 @@ import type { Statement } from "../requests.ts";
 import { IS_PREPARED } from "../session-visibility.ts";
 import type { DatabasePool, OpenDatabase } from "../sqlite/database-pool.ts";
 import { journalStatements, recordedEvents } from "./session-entries.ts";
-import { addSection, isGap, type SessionTotals, type StoredTotals, totalsOf } from "./session-totals.ts";
+import { addSection, failureAfter, isGap, type SessionTotals, type StoredTotals, totalsOf } from "./session-totals.ts";
 
 /** Data that the registry copies from the database of a session. */
 export interface ProjectedSession extends SessionTotals {
@@ -20,9 +20,10 @@ export interface ProjectedSession extends SessionTotals {
   isShortened?: boolean;
 }
 
+/** For `failure`, null keeps the value, and an empty text removes it. */
 const UPDATE = `
   UPDATE sessions SET status = ?, last_seq = ?, updated_at = max(updated_at, ?), queued_turns = ?, epoch = coalesce(?, epoch),
-    input_tokens = ?, output_tokens = ?, cost_amount = ?, cost_currency = ?
+    input_tokens = ?, output_tokens = ?, cost_amount = ?, cost_currency = ?, failure = nullif(coalesce(?, failure), '')
   WHERE id = ?`;
 
 /** A fork or an import stays recognizable by a `copied_seq` above 0. */
@@ -37,7 +38,7 @@ const RECENT_END = `
   SELECT 1 FROM (SELECT type, data FROM journal WHERE subject = ? ORDER BY sequence DESC LIMIT 1000) AS recent
   WHERE type IN ('turn.completed', 'turn.stopped', 'turn.failed') AND data LIKE ?`;
 
-const NOTHING_NEW = { entries: [], accounts: [] };
+const NOTHING_NEW = { events: [], entries: [], accounts: [] };
 
 interface JournaledRow {
   agent_type: string;
@@ -56,20 +57,25 @@ export function projectSessions(pool: DatabasePool, tenantId: string, sessions: 
     for (const session of sessions) {
       const { sessionId, sections = [] } = session;
       if (session.isShortened) registry.statement(SHORTEN).run(session.lastSeq, sessionId);
-      const { entries, accounts } = newEntries(registry, sessionId, sections, session.isShortened);
+      const { events, entries, accounts } = newEntries(registry, sessionId, sections, session.isShortened);
       const answers = sections.flatMap(answerStatements);
-      insert(registry, [updateTotals(session), ...entries, ...answers, ...accounts]);
+      insert(registry, [updateTotals(session, events), ...entries, ...answers, ...accounts]);
       registry.countRows(1 + entries.length + answers.length + accounts.length);
       if (entries.length > 0) pool.recorded.add(tenantId);
     }
   });
 }
 
-/** Returns the statement that updates the row of a session. Keeps the epoch if it is null. */
-export function updateTotals(session: Omit<ProjectedSession, "epoch"> & { epoch: string | null }): Statement {
+/** Returns the statement that updates the row of a session. Keeps the epoch if it is null. @param events the new recorded ones */
+export function updateTotals(
+  session: Omit<ProjectedSession, "epoch"> & { epoch: string | null },
+  events: readonly DurableEvent[],
+): Statement {
   const { sessionId, status, lastSeq, updatedAt, queuedTurns, epoch, inputTokens, outputTokens, cost } = session;
   const costs = [cost?.amount ?? null, cost?.currency ?? null];
-  return { sql: UPDATE, params: [status, lastSeq, updatedAt, queuedTurns, epoch, inputTokens, outputTokens, ...costs, sessionId] };
+  const failure = events.map(failureAfter).findLast((changed) => changed !== undefined);
+  const stored = failure === undefined ? null : failure === null ? "" : JSON.stringify(failure);
+  return { sql: UPDATE, params: [status, lastSeq, updatedAt, queuedTurns, epoch, inputTokens, outputTokens, ...costs, stored, sessionId] };
 }
 
 /**
@@ -100,7 +106,7 @@ function newEntries(
   sessionId: string,
   sections: readonly Section[],
   areAllNew = false,
-): { entries: readonly Statement[]; accounts: readonly Statement[] } {
+): { events: readonly DurableEvent[]; entries: readonly Statement[]; accounts: readonly Statement[] } {
   const recorded = recordedEvents(sections);
   if (recorded.length === 0) return NOTHING_NEW;
   const row = registry.statement("SELECT agent_type, max(last_seq, copied_seq) AS journaled FROM sessions WHERE id = ?").get(sessionId) as
@@ -109,7 +115,7 @@ function newEntries(
   if (row === undefined) return NOTHING_NEW;
   const events = recorded.filter(({ seq }) => areAllNew || seq > row.journaled);
   const accounts = events.flatMap((event) => (isSecondEnd(registry, event) ? [] : accountingStatements(event)));
-  return { entries: journalStatements(events, row.agent_type), accounts };
+  return { events, entries: journalStatements(events, row.agent_type), accounts };
 }
 
 /** Whether a restart ends a turn that is already counted. A power cut can lose its first end in the log, and keep it in the registry. */

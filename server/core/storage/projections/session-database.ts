@@ -152,7 +152,9 @@ export function projectEvent(database: OpenDatabase, event: CountedEvent): void 
 function updateQueue(database: OpenDatabase, { order, changed, withdrawn }: QueueUpdated): void {
   if (withdrawn !== undefined) database.statement("UPDATE turns SET state = 'withdrawn' WHERE turn_id = ?").run(withdrawn);
   if (changed !== undefined) {
-    database.statement("UPDATE turns SET body = json_set(body, '$.text', ?) WHERE turn_id = ?").run(changed.text, changed.turnId);
+    database
+      .statement("UPDATE turns SET body = json_remove(json_set(body, '$.text', ?), '$.writtenBy') WHERE turn_id = ?")
+      .run(changed.text, changed.turnId);
   }
   const places = database.statement(`SELECT turn_id, position FROM turns WHERE ${QUEUED} ORDER BY position`).all() as {
     turn_id: string;

@@ -1,5 +1,7 @@
+import type { DurableEventBody } from "../../../../generated/gateway/serializers.ts";
 import type {
   Cost,
+  FailedTurn,
   FileChanged,
   FileRestored,
   FileSaved,
@@ -84,6 +86,12 @@ export function isCounted(type: string): boolean {
 export function isUpdate({ type, status }: { readonly type: string; readonly status?: unknown }): boolean {
   if (type === "session_state") return status !== "deactivating" && status !== "inactive";
   return type !== "checkpoint.created" && type !== "sandbox.removed" && type !== "files_unstored" && type !== "files_stored";
+}
+
+/** Returns the failure of a session's latest turn after an event: null if there is none, undefined if the event does not change it. */
+export function failureAfter(event: DurableEventBody): FailedTurn | null | undefined {
+  if (event.type === "turn_error") return { turnId: event.turnId, code: event.code, message: event.message };
+  return event.type === "session_rewound" || (event.type === "turn_started" && !event.withdrawn) ? null : undefined;
 }
 
 /** Returns the totals after an event. */

@@ -68,7 +68,7 @@ export async function runLocalTurn(options: LocalTurnOptions, session: SessionRu
     clientTurnId,
     async prompt() {
       await restoreSettings(call, terms?.settings ?? {});
-      return { text: turn.prompt };
+      return { text: turn.prompt, writtenBy: "gateway" };
     },
     async onAccepted(turnId) {
       if (assignment === undefined) return;

@@ -63,11 +63,11 @@ export class ThreadPosts {
     switch (event.type) {
       case "turn_started": {
         if (event.withdrawn === true) return;
-        const { turnId, text, userId, startedBy, clientTurnId } = event;
+        const { turnId, text, userId, startedBy, writtenBy, clientTurnId } = event;
         this.#turn = { turnId, part: 0, isAfterTool: false, subagentCalls: new Set() };
         this.#progress = "working";
         if (startedBy !== "agent" && !this.#isFromThread(clientTurnId))
-          this.#posts.set(`${turnId}/prompt`, { kind: "prompt", userId, text });
+          this.#posts.set(`${turnId}/prompt`, { kind: "prompt", userId, text, ...(writtenBy && { writtenBy }) });
         if (startedBy !== "agent") this.#setAnswer(this.#turn, "", null);
         return;
       }
@@ -175,6 +175,7 @@ export class ThreadPosts {
 
 function answerText(answers: Readonly<Record<string, unknown>> | undefined): string {
   return Object.values(answers ?? {})
+    .flat()
     .map((value) => (typeof value === "string" ? value : JSON.stringify(value)))
     .join(", ");
 }

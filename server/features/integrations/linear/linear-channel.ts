@@ -119,16 +119,26 @@ function commentTexts(post: Post, { author, url }: PostContext): string[] {
       return splitComment(post.markdown);
     case "note":
       return [post.text];
-    case "prompt":
-      return splitComment(`${author ?? "Somebody"} wrote in Diminuendo:\n\n${fenced(post.text)}`);
+    case "prompt": {
+      const from = post.writtenBy === "gateway" ? "Diminuendo wrote" : `${author ?? "Somebody"} wrote in Diminuendo`;
+      return splitComment(`${from}:\n\n${fenced(post.text)}`);
+    }
     case "request": {
-      const { title, details, choices, isTyped, outcome } = post;
+      const { title, details, lists = [], choices, isTyped, outcome } = post;
       const labels = choices.filter(({ answer }) => !answer.dismissed).map(({ label }) => `**${escapedMarkdown(label)}**`);
       const isQuestion = choices.every(({ effect }) => effect === "none");
       const hint = isTyped ? "Answer with a comment." : `Answer with a comment: ${labels.join(", ")}.`;
-      const open = isQuestion && (isTyped || labels.length > 0) ? hint : `Open ${session} to answer.`;
+      const open =
+        post.hint !== undefined
+          ? `Answer with a comment. ${post.hint}`
+          : isQuestion && (isTyped || labels.length > 0)
+            ? hint
+            : `Open ${session} to answer.`;
       const ended = outcome === null ? open : `${escapedMarkdown(outcome.text)}${author === null ? "" : ` (${escapedMarkdown(author)})`}`;
-      return [[escapedMarkdown(title), ...(details === "" ? [] : [fenced(details.slice(0, MAX_COMMENT_LENGTH))]), ended].join("\n\n")];
+      const listed = lists.map((lines) => lines.map(escapedMarkdown).join("\n"));
+      return [
+        [escapedMarkdown(title), ...(details === "" ? [] : [fenced(details.slice(0, MAX_COMMENT_LENGTH))]), ...listed, ended].join("\n\n"),
+      ];
     }
   }
 }

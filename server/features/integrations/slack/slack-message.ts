@@ -53,7 +53,7 @@ export async function slackMessages(tenantId: string, post: Post, { author, url 
     case "answer":
       return answerMessages(post, post.markdown === "" ? [] : await RICH_TEXT.convert(tenantId, post.markdown), url);
     case "prompt": {
-      const from = `${author ?? "Somebody"} wrote in Diminuendo:`;
+      const from = post.writtenBy === "gateway" ? "Diminuendo wrote:" : `${author ?? "Somebody"} wrote in Diminuendo:`;
       return quoted(post.text || " ").map((elements, index) =>
         message(`${from} ${post.text}`, [...(index === 0 ? [context(from)] : []), { type: "rich_text", elements }]),
       );
@@ -85,7 +85,8 @@ function answerMessages(
 }
 
 /** The buttons that allow something are there only if everything that they allow is there, too. */
-function requestMessage({ requestId, title, details, choices, isTyped, outcome }: RequestPost, author: string | null, url: string | null) {
+function requestMessage(post: RequestPost, author: string | null, url: string | null) {
+  const { requestId, title, details, lists = [], hint, choices, isTyped, outcome } = post;
   const parts = details === "" ? [] : preformatted(details);
   const isWhole = parts.length <= 1 && title.length <= SECTION_TEXT;
   const shown: Block[] = [section(title), ...parts.slice(0, 1).map((elements): Block => ({ type: "rich_text", elements }))];
@@ -103,10 +104,15 @@ function requestMessage({ requestId, title, details, choices, isTyped, outcome }
   });
   const hints = [
     ...(isWhole ? [] : ["This is only the beginning. Open the session to see all of it and to allow it."]),
-    ...(isWhole && isTyped ? ["Answer in this thread."] : []),
+    ...(hint !== undefined ? [`Answer in this thread. ${hint}`] : isWhole && isTyped ? ["Answer in this thread."] : []),
     ...(buttons.length > BUTTONS ? [`These are ${BUTTONS} of ${buttons.length} choices. Open the session to see all of them.`] : []),
   ];
-  return message(title, [...shown, ...hints.map(context), ...actions([...buttons.slice(0, BUTTONS), ...openButton(url)])]);
+  return message(title, [
+    ...shown,
+    ...lists.map((lines) => section(lines.join("\n"))),
+    ...hints.map(context),
+    ...actions([...buttons.slice(0, BUTTONS), ...openButton(url)]),
+  ]);
 }
 
 function message(text: string, blocks: readonly Block[]): SlackMessage {

@@ -253,7 +253,7 @@ export class PullRequests {
       this.#details.delete(record.id);
       await store();
       const prompt = feedbackPrompt(current.number, selected(feedback, ids));
-      const message = { type: "run_turn", sessionId: record.id, text: prompt.text, whenBusy: "queue" } as const;
+      const message = { type: "run_turn", sessionId: record.id, text: prompt.text, writtenBy: "gateway", whenBusy: "queue" } as const;
       const { turnId, queued, position, begin } = await session.accept(message, userId, null, {});
       begin();
       const existing = [...feedback.threads, ...feedback.checks].map(({ id }) => id);

@@ -23,7 +23,7 @@ export interface JobTurn {
   /** ID of the comparison or review, followed by `.NUMBER` at least once. It is the prefix of the `clientTurnId`. */
   readonly id: string;
   /** Called only if the turn has not been accepted yet. @param isRepeated whether a restart has ended an earlier start */
-  readonly prompt: (isRepeated: boolean) => Promise<Pick<NewTurn, "text" | "attachments">>;
+  readonly prompt: (isRepeated: boolean) => Promise<Pick<NewTurn, "text" | "attachments" | "writtenBy">>;
   readonly permissions: RequestPolicy["permissions"];
   /** Usage of earlier turns, to which that of this one is added. */
   readonly usage?: TurnUsage | undefined;

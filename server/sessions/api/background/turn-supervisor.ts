@@ -37,7 +37,7 @@ interface Supervision {
   readonly onSpent?: ((credits: string) => void) | undefined;
 }
 
-type Prompt = Pick<NewTurn, "text" | "attachments">;
+type Prompt = Pick<NewTurn, "text" | "attachments" | "writtenBy">;
 
 /** A turn for `runSupervised`. */
 interface SupervisedTurn extends Pick<Supervision, "interrupted" | "onSpent">, Partial<Pick<Supervision, "stop" | "onChange">> {

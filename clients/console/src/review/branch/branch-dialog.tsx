@@ -111,7 +111,7 @@ export function BranchDialog({ session, state, from, error, isBusy, onClose }: B
           <Button
             variant={operation.hasMarkers ? "primary" : "normal"}
             disabled={disabled}
-            onClick={() => run(runTurn(id, operation.prompt, []))}
+            onClick={() => run(runTurn(id, operation.prompt, [], "gateway"))}
           >
             Ask the agent
           </Button>

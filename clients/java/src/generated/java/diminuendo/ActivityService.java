@@ -12,7 +12,8 @@ public final class ActivityService {
 
   /**
    * Lists the sessions at work, with the questions and permission requests that wait for an answer, or streams the activity of all
-   * sessions. At work are sessions whose turn is running, queued, or was interrupted by the end of the gateway.
+   * sessions. At work are sessions whose turn is running, queued, or was interrupted by the end of the gateway, and those with work in
+   * the background or a pause.
    * <code>POST /api/v1/sessions/{sessionId}/answers</code> answers a request.
    * <p>With {@code Accept: text/event-stream}, the response is a stream of server-sent events: the same as after the message
    * {@code watch_sessions} on {@code /ws}, and the announcements to the tenant, such as {@code session_created}. Each stream begins with the current
@@ -25,7 +26,8 @@ public final class ActivityService {
 
   /**
    * Lists the sessions at work, with the questions and permission requests that wait for an answer, or streams the activity of all
-   * sessions. At work are sessions whose turn is running, queued, or was interrupted by the end of the gateway.
+   * sessions. At work are sessions whose turn is running, queued, or was interrupted by the end of the gateway, and those with work in
+   * the background or a pause.
    * <code>POST /api/v1/sessions/{sessionId}/answers</code> answers a request.
    * <p>With {@code Accept: text/event-stream}, the response is a stream of server-sent events: the same as after the message
    * {@code watch_sessions} on {@code /ws}, and the announcements to the tenant, such as {@code session_created}. Each stream begins with the current

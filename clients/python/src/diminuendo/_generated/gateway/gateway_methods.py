@@ -346,6 +346,7 @@ class GatewayMethods(ABC):
         text: Prompt,
         client_turn_id: Optional[ClientTurnId] = None,
         when_busy: Optional[Literal["reject", "queue", "interrupt"]] = None,
+        written_by: Optional[Literal["gateway"]] = None,
         attachments: Optional[Sequence[Attachment]] = None,
     ) -> Ack:
         """Runs a turn: sends a prompt to the session's agent and starts the agent if necessary. The reply `ack` means that the
@@ -368,6 +369,7 @@ class GatewayMethods(ABC):
 
           `queue` and `interrupt` fail with `QUEUE_FULL` if `queuedTurns` turns are queued; the running turn is then not
           stopped.
+        - written_by: Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such.
         - attachments: Files to send with the prompt.
         """
         reply: Ack = await self.request(
@@ -380,6 +382,7 @@ class GatewayMethods(ABC):
                 {
                     "clientTurnId": client_turn_id,
                     "whenBusy": when_busy,
+                    "writtenBy": written_by,
                     "attachments": attachments,
                 },
             ),
@@ -793,8 +796,8 @@ class GatewayMethods(ABC):
     ) -> Ack:
         """Subscribes the connection to the activity of all sessions of the tenant, without joining them. After the reply, the current state
         follows, with one `session_activity` for each session: first those that wait for an answer, then the others whose turn is running,
-        queued, or was interrupted by the end of the gateway, then the most recently updated ones. `activity_synced` ends it, and live
-        changes follow. No change is lost in between.
+        queued, or was interrupted by the end of the gateway, or that have work in the background or a pause, then the most recently updated
+        ones. `activity_synced` ends it, and live changes follow. No change is lost in between.
 
         Send the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted
         sessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,

@@ -1100,6 +1100,7 @@ class SessionsOperations:
         session_id: SessionId,
         text: Prompt,
         idempotency_key: Optional[str] = None,
+        written_by: Optional[Literal["gateway"]] = None,
         client_turn_id: Optional[ClientTurnId] = None,
         when_busy: Optional[Literal["reject", "queue", "interrupt"]] = None,
         attachments: Optional[Sequence[Attachment]] = None,
@@ -1115,6 +1116,7 @@ class SessionsOperations:
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
           different request, or if the first request is still being processed.
         - text: Text of the prompt.
+        - written_by: Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such.
         - client_turn_id: Turn ID chosen by the client. A turn that is sent again with the same ID is not run again.
         - when_busy: Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and
           run this one next.
@@ -1139,6 +1141,7 @@ class SessionsOperations:
                     "text": text,
                 },
                 {
+                    "writtenBy": written_by,
                     "clientTurnId": client_turn_id,
                     "whenBusy": when_busy,
                     "attachments": attachments,
@@ -1860,7 +1863,8 @@ class ActivityOperations:
         recent: Optional[int] = None,
     ) -> ActivityPage:
         """Lists the sessions at work, with the questions and permission requests that wait for an answer, or streams the activity of all
-        sessions. At work are sessions whose turn is running, queued, or was interrupted by the end of the gateway.
+        sessions. At work are sessions whose turn is running, queued, or was interrupted by the end of the gateway, and those with work in
+        the background or a pause.
         `POST /api/v1/sessions/{sessionId}/answers` answers a request.
 
         With `Accept: text/event-stream`, the response is a stream of server-sent events: the same as after the message

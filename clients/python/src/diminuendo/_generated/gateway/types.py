@@ -526,6 +526,37 @@ class SessionPullRequest(TypedDict):
     """Absent unless it is open, and the gateway has read the conditions for `commit`."""
 
 
+class FailedTurn(TypedDict):
+    """A turn that failed."""
+
+    turnId: TurnId
+    code: ErrorCode
+    """Machine-readable error code. `GATEWAY_RESTARTED` if the end of the gateway interrupted the turn."""
+    message: ErrorMessage
+
+
+ReviewState: TypeAlias = Literal[
+    "reviewing",
+    "waiting",
+    "testing",
+    "ready",
+    "fixing",
+    "confirming",
+    "stopped",
+    "failed",
+]
+"""State of a review.
+- `reviewing`: the reviewer works.
+- `waiting`: the reviewer needs a permission or an answer in its session.
+- `testing`: the gateway runs the tests of the findings.
+- `ready`: the results are complete.
+- `fixing`: the author has received findings, and its turn has not ended.
+- `confirming`: the gateway runs the reviewer's tests on the present files.
+- `stopped`: a user has stopped it before its findings were tested.
+- `failed`: it has no findings, and `message` has the reason.
+"""
+
+
 class Session(TypedDict):
     """A conversation with one agent in one workspace."""
 
@@ -588,6 +619,12 @@ class Session(TypedDict):
     """
     hasUnstoredFiles: NotRequired[bool]
     """True while changes to its files are only on one disk; absent otherwise. See `files_unstored`. Lists of sessions may omit it."""
+    failure: NotRequired[FailedTurn]
+    """Failure of the latest turn, until the next one starts or the session is rewound; absent otherwise. It outlasts restarts of the gateway.
+    A fork or an import begins without one.
+    """
+    reviewState: NotRequired[ReviewState]
+    """State of the review that is running for the session. Absent if none is running."""
 
 
 class RunningTurn(TypedDict):
@@ -799,15 +836,6 @@ class SessionPause(TypedDict):
     """Time at which the session continues by itself. Absent if it waits for a person."""
 
 
-class FailedTurn(TypedDict):
-    """A turn that failed."""
-
-    turnId: TurnId
-    code: ErrorCode
-    """Machine-readable error code. `GATEWAY_RESTARTED` if the end of the gateway interrupted the turn."""
-    message: ErrorMessage
-
-
 class SessionActivity(TypedDict):
     """State of a session, with the questions and permission requests that wait for an answer. Sent to connections that have sent
     `watch_sessions`, whenever the status of a session, its requests or the number of its queued turns change. Changes that follow each
@@ -832,9 +860,7 @@ class SessionActivity(TypedDict):
     pause: NotRequired[SessionPause]
     """Absent unless the session is paused."""
     failure: NotRequired[FailedTurn]
-    """Failure of the latest turn, until the next one starts. Reported since the last start of the gateway, including the turns that its
-    end interrupted.
-    """
+    """The same as `failure` of the session."""
 
 
 Cursor: TypeAlias = str
@@ -842,7 +868,7 @@ Cursor: TypeAlias = str
 
 
 class ActivityPage(TypedDict):
-    """A page of the tenant's sessions whose turn is running, queued or was interrupted, in the order of their IDs."""
+    """A page of the tenant's sessions at work, in the order of their IDs."""
 
     items: list[SessionActivity]
     """Items of this page."""
@@ -1056,6 +1082,10 @@ class TurnStarted(TypedDict):
     """User who started the turn; `system` if the agent started it."""
     startedBy: NotRequired[Literal["agent"]]
     """`agent` if the agent became active without a prompt. Absent if a user started the turn."""
+    writtenBy: NotRequired[Literal["gateway"]]
+    """`gateway` if the gateway has written the prompt on behalf of `userId`, such as the findings of a review or the prompt of an automation.
+    Clients SHOULD NOT show it as that user's words.
+    """
     attachments: NotRequired[list[Media]]
     """Files that were sent with the prompt."""
     frontEnd: NotRequired[FrontEndPrompt]
@@ -2360,27 +2390,6 @@ class ComparisonUpdated(TypedDict):
 
 ReviewId: TypeAlias = str
 """ID of a review, assigned by the gateway."""
-
-ReviewState: TypeAlias = Literal[
-    "reviewing",
-    "waiting",
-    "testing",
-    "ready",
-    "fixing",
-    "confirming",
-    "stopped",
-    "failed",
-]
-"""State of a review.
-- `reviewing`: the reviewer works.
-- `waiting`: the reviewer needs a permission or an answer in its session.
-- `testing`: the gateway runs the tests of the findings.
-- `ready`: the results are complete.
-- `fixing`: the author has received findings, and its turn has not ended.
-- `confirming`: the gateway runs the reviewer's tests on the present files.
-- `stopped`: a user has stopped it before its findings were tested.
-- `failed`: it has no findings, and `message` has the reason.
-"""
 
 
 class ReviewUpdated(TypedDict):
@@ -6224,6 +6233,8 @@ class HistoryMessage(TypedDict):
     turnId: TurnId
     role: Literal["user", "agent"]
     """Author of the message."""
+    writtenBy: NotRequired[Literal["gateway"]]
+    """`gateway` for a prompt that the gateway has written on behalf of a user."""
     text: str
     """Text of the message."""
     separatedText: NotRequired[str]
@@ -7935,6 +7946,8 @@ class NewTurn(TypedDict):
 
     text: Prompt
     """Text of the prompt."""
+    writtenBy: NotRequired[Literal["gateway"]]
+    """Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such."""
     clientTurnId: NotRequired[ClientTurnId]
     """Turn ID chosen by the client. A turn that is sent again with the same ID is not run again."""
     whenBusy: NotRequired[Literal["reject", "queue", "interrupt"]]
@@ -8508,6 +8521,8 @@ class QueuedTurn(TypedDict):
     """The prompt."""
     userId: UserId
     """User who sent the prompt."""
+    writtenBy: NotRequired[Literal["gateway"]]
+    """`gateway` if the gateway has written the prompt on behalf of `userId`. A change of the text removes it."""
     attachments: NotRequired[list[Media]]
     """Files that were sent with the prompt."""
     truncated: NotRequired[bool]
@@ -9228,6 +9243,8 @@ class RunTurn(TypedDict):
     `queue` and `interrupt` fail with `QUEUE_FULL` if `queuedTurns` turns are queued; the running turn is then not
     stopped.
     """
+    writtenBy: NotRequired[Literal["gateway"]]
+    """Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such."""
     attachments: NotRequired[list[Attachment]]
     """Files to send with the prompt."""
 
@@ -10439,8 +10456,8 @@ class UserName(TypedDict):
 class WatchSessions(TypedDict):
     """Subscribes the connection to the activity of all sessions of the tenant, without joining them. After the reply, the current state
     follows, with one `session_activity` for each session: first those that wait for an answer, then the others whose turn is running,
-    queued, or was interrupted by the end of the gateway, then the most recently updated ones. `activity_synced` ends it, and live
-    changes follow. No change is lost in between.
+    queued, or was interrupted by the end of the gateway, or that have work in the background or a pause, then the most recently updated
+    ones. `activity_synced` ends it, and live changes follow. No change is lost in between.
 
     Send the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted
     sessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
 /**
- * A page of the tenant's sessions whose turn is running, queued or was interrupted, in the order of their IDs.
+ * A page of the tenant's sessions at work, in the order of their IDs.
  * @param items Items of this page.
  * @param nextCursor Pass it as {@code cursor} to get the next page. Null on the last page.
  */

@@ -9,6 +9,7 @@ import java.util.List;
  * @param seq Position in the log: {@code seq} of the event that carries a user's message, or of the event that ended the agent's turn.
  * @param turnId Turn ID, assigned by the gateway.
  * @param role Author of the message. Values: {@code user}, {@code agent}.
+ * @param writtenBy {@code gateway} for a prompt that the gateway has written on behalf of a user. Optional.
  * @param text Text of the message.
  * @param separatedText Text of an agent's message for display: an empty line separates the texts before and after a tool call, question or permission
  * request. Absent if it equals {@code text}. Optional.
@@ -23,6 +24,7 @@ public record HistoryMessage(
     long seq,
     String turnId,
     String role,
+    String writtenBy,
     String text,
     String separatedText,
     long ts,

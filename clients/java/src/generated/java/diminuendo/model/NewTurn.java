@@ -8,6 +8,7 @@ import java.util.Objects;
 /**
  * Request body for running a turn. The fields are those of the message {@code run_turn}.
  * @param text Text of the prompt.
+ * @param writtenBy Set it to {@code gateway} when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such. Optional.
  * @param clientTurnId Turn ID chosen by the client. A turn that is sent again with the same ID is not run again. Optional.
  * @param whenBusy Behaviour if another turn is running or queued: fail with {@code TURN_IN_PROGRESS}, queue the turn, or stop the running turn and
  * run this one next.
@@ -16,6 +17,7 @@ import java.util.Objects;
  */
 public record NewTurn(
     String text,
+    String writtenBy,
     String clientTurnId,
     String whenBusy,
     List<Attachment> attachments) {
@@ -23,6 +25,7 @@ public record NewTurn(
 
   public static final class Builder {
     private String text;
+    private String writtenBy;
     private String clientTurnId;
     private String whenBusy;
     private List<Attachment> attachments;
@@ -31,6 +34,8 @@ public record NewTurn(
 
     /** Text of the prompt. */
     public Builder text(String value) { this.text = value; return this; }
+    /** Set it to {@code gateway} when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such. Optional. */
+    public Builder writtenBy(String value) { this.writtenBy = value; return this; }
     /** Turn ID chosen by the client. A turn that is sent again with the same ID is not run again. Optional. */
     public Builder clientTurnId(String value) { this.clientTurnId = value; return this; }
     /**
@@ -42,6 +47,6 @@ public record NewTurn(
     /** Files sent with the text. Optional. */
     public Builder attachments(List<Attachment> value) { this.attachments = value; return this; }
 
-    public NewTurn build() { return new NewTurn(Objects.requireNonNull(text, "text is required"), clientTurnId, whenBusy, attachments); }
+    public NewTurn build() { return new NewTurn(Objects.requireNonNull(text, "text is required"), writtenBy, clientTurnId, whenBusy, attachments); }
   }
 }

@@ -41,6 +41,9 @@ import java.util.Map;
  * @param isPersonal True once the session has used a personal key or sign-in of its creator; absent before. Requests that direct its agent then fail with
  * {@code FORBIDDEN} for other members, API keys and automations. They can still read, stop, fork, archive and delete it. Optional.
  * @param hasUnstoredFiles True while changes to its files are only on one disk; absent otherwise. See {@code files_unstored}. Lists of sessions may omit it. Optional.
+ * @param failure Failure of the latest turn, until the next one starts or the session is rewound; absent otherwise. It outlasts restarts of the gateway.
+ * A fork or an import begins without one. Optional.
+ * @param reviewState State of the review that is running for the session. Absent if none is running. See {@link ReviewState}. Optional.
  */
 public record Session(
     String id,
@@ -68,4 +71,6 @@ public record Session(
     ChangeTotals changes,
     SessionPullRequest pullRequest,
     Boolean isPersonal,
-    Boolean hasUnstoredFiles) {}
+    Boolean hasUnstoredFiles,
+    FailedTurn failure,
+    String reviewState) {}

@@ -18,8 +18,7 @@ import java.util.List;
  * @param queuedTurns Number of queued turns. The running turn is not counted.
  * @param background Work in the background that has not ended. The agent is not done while there is some. Absent if there is none. Optional.
  * @param pause Absent unless the session is paused. Optional.
- * @param failure Failure of the latest turn, until the next one starts. Reported since the last start of the gateway, including the turns that its
- * end interrupted. Optional.
+ * @param failure The same as {@code failure} of the session. Optional.
  */
 public record SessionActivity(
     Session session,

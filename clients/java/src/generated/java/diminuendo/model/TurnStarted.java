@@ -15,6 +15,8 @@ import java.util.List;
  * @param text The prompt. Empty if the agent started the turn.
  * @param userId User who started the turn; {@code system} if the agent started it.
  * @param startedBy {@code agent} if the agent became active without a prompt. Absent if a user started the turn. Optional.
+ * @param writtenBy {@code gateway} if the gateway has written the prompt on behalf of {@code userId}, such as the findings of a review or the prompt of an automation.
+ * Clients SHOULD NOT show it as that user's words. Optional.
  * @param attachments Files that were sent with the prompt. Optional.
  * @param frontEnd Present if the prompt comes from an AG-UI front end. Optional.
  * @param withdrawn True if the turn was withdrawn from the queue. {@code turn_stopped} follows at once, and clients SHOULD show neither. Optional.
@@ -28,6 +30,7 @@ public record TurnStarted(
     String text,
     String userId,
     String startedBy,
+    String writtenBy,
     List<Media> attachments,
     FrontEndPrompt frontEnd,
     Boolean withdrawn) implements DurableEvent, SessionStreamEvent {

@@ -1,0 +1,49 @@
+import type { SessionActivity, SessionPause } from "#sdk";
+
+/** The status of a session for lists. Unlike `Session.status`, it also covers the time between turns. */
+export interface TrueStatus {
+  /** `waiting`: for an answer. `held`: paused until a person acts. `paused`: continues by itself. */
+  readonly kind: "waiting" | "held" | "running" | "paused" | "background" | "reviewing" | "failed" | "idle";
+  /** A phrase that follows the name of the session. Empty if it is idle. */
+  readonly text: string;
+}
+
+const DAY_MS = 24 * 3600 * 1000;
+
+const HELD: Readonly<Record<SessionPause["reason"], string>> = {
+  usageLimit: "reached its usage limit",
+  signIn: "needs a sign-in",
+  credits: "is out of credits",
+};
+
+/** Decides the status of a session. Pure. @param timeZone by default that of the user */
+export function trueStatus(activity: SessionActivity, timeZone?: string): TrueStatus {
+  const { session, pendingRequests, pendingCount, activeTurn, queuedTurns, background = [], pause, failure } = activity;
+  if (pendingCount > 0) {
+    return { kind: "waiting", text: pendingRequests[0]?.type === "question_requested" ? "asks a question" : "asks for permission" };
+  }
+  if (activeTurn !== null) return { kind: "running", text: "Working" };
+  if (pause?.resumesAt !== undefined) {
+    const time = Date.parse(pause.resumesAt);
+    const day = time - Date.parse(session.updatedAt) < DAY_MS ? {} : ({ month: "short", day: "numeric" } as const);
+    const clock = new Date(time).toLocaleString("en", { ...day, hour: "2-digit", minute: "2-digit", hourCycle: "h23", timeZone });
+    return { kind: "paused", text: `waits until ${clock}` };
+  }
+  // A newer gateway may have further reasons.
+  if (pause !== undefined) return { kind: "held", text: HELD[pause.reason] ?? "is paused" };
+  if (queuedTurns > 0) return { kind: "running", text: "Working" };
+  if (background.length > 0) return { kind: "background", text: "works in the background" };
+  if (session.reviewState !== undefined)
+    return { kind: "reviewing", text: session.reviewState === "waiting" ? "review waits" : "in review" };
+  return failure !== undefined || session.status === "error" ? { kind: "failed", text: "Failed" } : { kind: "idle", text: "" };
+}
+
+/** Whether a session continues only after a person has acted. Pure. */
+export function needsPerson({ kind }: TrueStatus): boolean {
+  return kind === "waiting" || kind === "held";
+}
+
+/** Whether the work of a session has ended. Pure. */
+export function isAtRest({ kind }: TrueStatus): boolean {
+  return kind === "idle" || kind === "failed";
+}
