@@ -50,7 +50,7 @@ function report(target: Target, result: CheckResult): void {
 /** Runs checks in isolation, and reports each of them. No process of the agent remains afterwards. */
 async function runIsolated(plan: CheckPlan): Promise<void> {
   const child = spawnIsolated([process.execPath, RUN_CHECKS, JSON.stringify(plan)], { HOME: plan.folder });
-  interruption.signal.onabort = () => child.stdin.destroy();
+  interruption.signal.addEventListener("abort", () => child.stdin.destroy());
   const closed = once(child, "close");
   const remaining = new Set(plan.checks);
   for await (const line of createInterface({ input: child.stdout })) {
@@ -63,10 +63,10 @@ async function runIsolated(plan: CheckPlan): Promise<void> {
   for (const check of remaining) report(plan.target, { check, failure: "The run ended before this check.", seconds: 0 });
 }
 
-async function verify(target: Target, checks: readonly string[], { isSandboxed, keepsFolders }: VerifyOptions): Promise<void> {
+async function verify(target: Target, checks: readonly string[], { isSandboxed, pace, keepsFolders }: VerifyOptions): Promise<void> {
   const folder = await realpath(await mkdtemp(join(tmpdir(), "verify-agents-")));
   try {
-    if (!interruption.signal.aborted) await runIsolated({ target, folder, checks, isSandboxed, recordsMessages: keepsFolders });
+    if (!interruption.signal.aborted) await runIsolated({ target, folder, checks, isSandboxed, pace, recordsMessages: keepsFolders });
   } finally {
     if (keepsFolders) console.log(`kept     ${folder}`);
     else await rm(folder, { recursive: true, force: true });
@@ -99,8 +99,9 @@ if (problem !== null) {
 if (options.isSandboxed && spawnSync("bwrap", ["--version"]).status !== 0) cannotRun("Install bubblewrap, or add --no-sandbox.");
 await install(options);
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => interruption.abort());
-for (const [target, checks] of options.checks) {
-  await verify(target, checks, options);
+// The agents mostly wait for their model, so they run side by side. llama.cpp needs all cores.
+for (const group of Map.groupBy(options.checks, ([target]) => target === "llama.cpp").values()) {
+  await Promise.all(group.map(([target, checks]) => verify(target, checks, options)));
   if (interruption.signal.aborted) cannotRun("Interrupted.");
 }
 if (options.isComplete && counts.FAILED === 0) await writeTable();

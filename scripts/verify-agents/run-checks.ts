@@ -9,6 +9,7 @@ import { COMPARISON_SCENARIO, SHORT_SCENARIO } from "./checks/scenarios.ts";
 import type { CheckResult } from "./expected-failures.ts";
 import { LLAMA_CHECKS } from "./llama/checks.ts";
 import { LlamaRig } from "./llama/llama-rig.ts";
+import type { Pace } from "./model/pace.ts";
 import { Rig, type RigOptions } from "./rig/rig.ts";
 import type { Target } from "./targets.ts";
 
@@ -18,6 +19,8 @@ export interface CheckPlan extends Omit<RigOptions, "agent"> {
   readonly target: Target;
   /** Names of the checks. */
   readonly checks: readonly string[];
+  /** Pace of the scripted model at the start of each check. */
+  readonly pace: Pace;
 }
 
 /** A started gateway, and its checks by name. */
@@ -29,7 +32,7 @@ interface Suite {
 /** Time after which a check is considered to hang. */
 const CHECK_LIMIT_MS = 5 * 60_000;
 
-async function startSuite({ target, ...options }: CheckPlan): Promise<Suite> {
+async function startSuite({ target, pace, ...options }: CheckPlan): Promise<Suite> {
   if (target === "llama.cpp") {
     const rig = await LlamaRig.start(options.folder);
     return { gateway: rig.gateway, checks: Object.entries(LLAMA_CHECKS).map(([name, check]) => [name, () => check(rig)]) };
@@ -45,6 +48,7 @@ async function startSuite({ target, ...options }: CheckPlan): Promise<Suite> {
   }).map(([name, check]) => [
     name,
     async () => {
+      rig.model.pace = pace;
       await rig.deleteSessions();
       await check(await rig.createSession(), rig);
     },

@@ -43,7 +43,7 @@ export const anthropicMessages: ModelApi = {
     return { model, tools, userTexts, isStream: stream, wantsJson: false };
   },
 
-  write({ id, model, thought, text, call, usage }) {
+  write({ id, model, thought, text, call, usage }, split) {
     const counts = encodeUsage(usage);
     const events: StreamEvent[] = [];
     const content: object[] = [];
@@ -62,14 +62,18 @@ export const anthropicMessages: ModelApi = {
       addBlock(
         { type: "thinking", thinking: thought, signature: SIGNATURE },
         { thinking: "", signature: "" },
-        { type: "thinking_delta", thinking: thought },
+        ...split(thought).map((thinking) => ({ type: "thinking_delta", thinking })),
         { type: "signature_delta", signature: SIGNATURE },
       );
     }
-    if (text !== undefined) addBlock({ type: "text", text }, { text: "" }, { type: "text_delta", text });
+    if (text !== undefined) addBlock({ type: "text", text }, { text: "" }, ...split(text).map((text) => ({ type: "text_delta", text })));
     if (call !== undefined) {
       const block = { type: "tool_use", id: `toolu_${id}`, name: call.name, input: call.input };
-      addBlock(block, { input: {} }, { type: "input_json_delta", partial_json: JSON.stringify(call.input) });
+      addBlock(
+        block,
+        { input: {} },
+        ...split(JSON.stringify(call.input)).map((partial_json) => ({ type: "input_json_delta", partial_json })),
+      );
     }
     emit("message_delta", { delta: end, usage: counts });
     emit("message_stop");

@@ -34,18 +34,26 @@ export const geminiContent: ModelApi = {
     };
   },
 
-  write({ model, thought, text, call, usage }) {
+  write({ model, thought, text, call, usage }, split) {
     const counts = encodeUsage(usage);
-    const parts: object[] = [];
-    if (thought !== undefined) parts.push({ text: `**Thinking** ${thought}`, thought: true });
-    if (text !== undefined) parts.push({ text });
-    if (call !== undefined) parts.push({ functionCall: { name: call.name, args: call.input }, thoughtSignature: SIGNATURE });
+    // Thoughts and calls arrive whole.
+    const thoughts = thought === undefined ? [] : [{ text: `**Thinking** ${thought}`, thought: true }];
+    const calls = call === undefined ? [] : [{ functionCall: { name: call.name, args: call.input }, thoughtSignature: SIGNATURE }];
+    const partsWith = (texts: string[]): object[] => [...thoughts, ...texts.map((text) => ({ text })), ...calls];
+    const parts = partsWith(split(text ?? ""));
     const chunk = (chunkParts: object[], isLast: boolean) => ({
-      candidates: [{ index: 0, content: { role: "model", parts: chunkParts }, finishReason: isLast ? "STOP" : undefined }],
+      candidates: [
+        {
+          index: 0,
+          content: { role: "model", parts: chunkParts.length > 0 ? chunkParts : undefined },
+          finishReason: isLast ? "STOP" : undefined,
+        },
+      ],
       modelVersion: model,
       usageMetadata: isLast ? counts : undefined,
     });
-    return { events: parts.map((part, index) => ({ data: chunk([part], index === parts.length - 1) })), whole: chunk(parts, true) };
+    const chunks = [...parts.slice(0, -1).map((part) => chunk([part], false)), chunk(parts.slice(-1), true)];
+    return { events: chunks.map((data) => ({ data })), whole: chunk(partsWith(text === undefined ? [] : [text]), true) };
   },
 };
 

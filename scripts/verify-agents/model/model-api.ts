@@ -35,7 +35,7 @@ export interface Prompt {
   readonly wantsJson: boolean;
 }
 
-/** An answer of the model, independent of the protocol. */
+/** An answer of the model, independent of the protocol. Without a text and a call, it is the provider's empty answer. */
 export interface Answer {
   /** Unique among the answers of a model; part of the IDs of messages and calls. */
   readonly id: number;
@@ -59,8 +59,8 @@ export interface ModelApi {
   keyOf(headers: IncomingHttpHeaders): unknown;
   /** @throws Error if the provider would reject the request */
   read(body: unknown, path: string): Prompt;
-  /** Encodes an answer, both as a stream and as one JSON value. */
-  write(answer: Answer): { readonly events: readonly StreamEvent[]; readonly whole: unknown };
+  /** Encodes an answer, both as a stream and as one JSON value. @param split returns the pieces in which a text is streamed */
+  write(answer: Answer, split: (text: string) => string[]): { readonly events: readonly StreamEvent[]; readonly whole: unknown };
 }
 
 /** Throws unless each tool call has exactly one result, as all providers require. */

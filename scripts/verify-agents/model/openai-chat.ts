@@ -33,20 +33,27 @@ export const openAiChat: ModelApi = {
     return { model, tools: tools.map((tool) => tool.function), userTexts, isStream: stream, wantsJson: false };
   },
 
-  write({ id, model, thought, text, call, usage }) {
+  write({ id, model, thought, text, call, usage }, split) {
     const counts = encodeUsage(usage);
     const head = { id: `chatcmpl-${id}`, created: 1, model };
-    const tool_calls = call && [
-      { index: 0, id: `call_${id}`, type: "function", function: { name: call.name, arguments: JSON.stringify(call.input) } },
-    ];
+    const input = call === undefined ? "" : JSON.stringify(call.input);
+    const callsWith = (json: string) =>
+      call && [{ index: 0, id: `call_${id}`, type: "function", function: { name: call.name, arguments: json } }];
+    const content = text ?? (call === undefined ? "" : null);
     const finish_reason = call === undefined ? "stop" : "tool_calls";
-    const deltas = [{ role: "assistant" }, thought && { reasoning_content: thought }, text && { content: text }, call && { tool_calls }];
+    const deltas = [
+      { role: "assistant", content: content === null ? null : "" },
+      ...split(thought ?? "").map((reasoning_content) => ({ reasoning_content })),
+      ...split(text ?? "").map((content) => ({ content })),
+      call && { tool_calls: callsWith("") },
+      ...split(input).map((piece) => ({ tool_calls: [{ index: 0, function: { arguments: piece } }] })),
+    ];
     const chunks = [
       ...deltas.filter(Boolean).map((delta) => ({ choices: [{ index: 0, delta, finish_reason: null }] })),
       { choices: [{ index: 0, delta: {}, finish_reason }] },
       { choices: [], usage: counts },
     ];
-    const message = { role: "assistant", content: text ?? null, reasoning_content: thought, tool_calls };
+    const message = { role: "assistant", content, reasoning_content: thought, tool_calls: callsWith(input) };
     return {
       events: [...chunks.map((chunk) => ({ data: { ...head, object: "chat.completion.chunk", ...chunk } })), { data: "[DONE]" }],
       whole: { ...head, object: "chat.completion", choices: [{ index: 0, message, finish_reason }], usage: counts },

@@ -50,17 +50,19 @@ export const openAiResponses: ModelApi = {
     };
   },
 
-  write({ id, model, thought, text, call, usage }) {
+  write({ id, model, thought, text, call, usage }, split) {
     const counts = encodeUsage(usage);
     const events: StreamEvent[] = [];
     const output: object[] = [];
     const emit = (type: string, data: object) => events.push({ name: `response.${type}`, data: { type: `response.${type}`, ...data } });
-    const addItem = (item: { id: string; [field: string]: unknown }, empty: object, deltas: Record<string, object> = {}) => {
+    const addItem = (item: { id: string; [field: string]: unknown }, empty: object, deltas: Record<string, object[]>) => {
       const output_index = output.push(item) - 1;
       emit("output_item.added", { output_index, item: { ...item, ...empty } });
-      for (const [type, data] of Object.entries(deltas)) emit(type, { output_index, item_id: item.id, ...data });
+      for (const [type, pieces] of Object.entries(deltas))
+        for (const data of pieces) emit(type, { output_index, item_id: item.id, ...data });
       emit("output_item.done", { output_index, item });
     };
+    const deltasOf = (whole: string, place: object = {}) => split(whole).map((delta) => ({ ...place, delta }));
     const response = { id: `resp_${id}`, object: "response", created_at: 1, model };
 
     emit("created", { response: { ...response, status: "in_progress", output: [] } });
@@ -69,21 +71,28 @@ export const openAiResponses: ModelApi = {
         { type: "reasoning", id: `rs_${id}`, summary: [{ type: "summary_text", text: thought }], encrypted_content: SIGNATURE },
         { summary: [] },
         {
-          "reasoning_summary_part.added": { summary_index: 0, part: { type: "summary_text", text: "" } },
-          "reasoning_summary_text.delta": { summary_index: 0, delta: thought },
+          "reasoning_summary_part.added": [{ summary_index: 0, part: { type: "summary_text", text: "" } }],
+          "reasoning_summary_text.delta": deltasOf(thought, { summary_index: 0 }),
         },
       );
     }
-    if (text !== undefined) {
-      const message = { type: "message", id: `msg_${id}`, role: "assistant", content: [{ type: "output_text", text, annotations: [] }] };
-      addItem(message, { content: [] }, { "output_text.delta": { content_index: 0, delta: text } });
+    if (text !== undefined || call === undefined) {
+      const part = { type: "output_text", text: text ?? "", annotations: [] };
+      const message = { type: "message", id: `msg_${id}`, role: "assistant", content: [part] };
+      addItem(message, { content: [] }, { "output_text.delta": deltasOf(part.text, { content_index: 0 }) });
     }
     if (call !== undefined) {
       const item = { id: `fc_${id}`, call_id: `call_${id}`, name: call.name, namespace: call.namespace, status: "completed" };
-      if (typeof call.input === "string") addItem({ ...item, type: "custom_tool_call", input: call.input }, { input: "" });
-      else {
-        const delta = JSON.stringify(call.input);
-        addItem({ ...item, type: "function_call", arguments: delta }, { arguments: "" }, { "function_call_arguments.delta": { delta } });
+      const { input } = call;
+      if (typeof input === "string") {
+        addItem({ ...item, type: "custom_tool_call", input }, { input: "" }, { "custom_tool_call_input.delta": deltasOf(input) });
+      } else {
+        const json = JSON.stringify(input);
+        addItem(
+          { ...item, type: "function_call", arguments: json },
+          { arguments: "" },
+          { "function_call_arguments.delta": deltasOf(json) },
+        );
       }
     }
     const whole = { ...response, status: "completed", output, usage: counts };

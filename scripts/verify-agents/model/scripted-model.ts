@@ -6,9 +6,10 @@ import { setTimeout as delay } from "node:timers/promises";
 import { z } from "zod";
 import { anthropicMessages } from "./anthropic-messages.ts";
 import { geminiContent } from "./gemini-content.ts";
-import { type Answer, API_KEY, type Prompt, type StreamEvent, USAGE, type Usage } from "./model-api.ts";
+import { type Answer, API_KEY, type Prompt, USAGE, type Usage } from "./model-api.ts";
 import { openAiChat } from "./openai-chat.ts";
 import { openAiResponses } from "./openai-responses.ts";
+import { INSTANT, type Pace, piecesOf, sendStream } from "./pace.ts";
 import { type Action, toolCallFor } from "./tool-calls.ts";
 
 const APIS = [anthropicMessages, openAiResponses, openAiChat, geminiContent];
@@ -39,14 +40,6 @@ export type Step = (
   readonly afterMs?: number;
 };
 
-/** Times that the model takes, in ms. */
-export interface Pace {
-  /** Before the answer to a step. */
-  readonly stepMs: number;
-  /** Before the answer to a side request, such as that for a title. */
-  readonly sideMs: number;
-}
-
 /** A request that continued the conversation. */
 export interface ModelRequest {
   readonly model: string;
@@ -64,7 +57,7 @@ export interface ModelRequest {
 export class ScriptedModel {
   /** Whether somebody has entered `DEVICE_CODE`. */
   isCodeEntered = false;
-  pace: Pace = { stepMs: 0, sideMs: 0 };
+  pace: Pace = INSTANT;
   readonly requests: ModelRequest[] = [];
   readonly #scripts: ((model: string) => Step | undefined)[] = [];
   readonly #server = createServer((request, response) => {
@@ -123,15 +116,19 @@ export class ScriptedModel {
     if (this.#rejectsKeys || api.keyOf(request.headers) !== API_KEY) return sendError(response, 401, "Invalid API key.");
     const prompt = api.read(JSON.parse(body), path);
     const { afterMs, ...answer } = this.#nextAnswer(prompt, body);
-    const { events, whole } = api.write({ id: ++this.#answers, model: prompt.model, ...answer });
+    const { pace } = this;
+    const { events, whole } = api.write({ id: ++this.#answers, model: prompt.model, ...answer }, (text) => piecesOf(text, pace));
     await delay(afterMs, undefined, { ref: false });
-    if (prompt.isStream) response.writeHead(200, { "content-type": "text/event-stream" }).end(events.map(encodeEvent).join(""));
+    if (prompt.isStream) await sendStream(response, events, pace);
     else sendJson(response, 200, whole);
   }
 
   #nextAnswer({ model, tools, userTexts, wantsJson }: Prompt, body: string): Omit<Answer, "id" | "model"> & { afterMs: number } {
-    if (wantsJson || tools.length === 0)
-      return { usage: SIDE_USAGE, afterMs: this.pace.sideMs, text: wantsJson ? JSON.stringify(SIDE_JSON) : "A short text" };
+    if (wantsJson || tools.length === 0) {
+      // Gemini CLI waits for the choice of a model before each prompt, and asks a fast model for it.
+      const afterMs = wantsJson && model.startsWith("gemini") ? this.pace.stepMs / 4 : this.pace.sideMs;
+      return { usage: SIDE_USAGE, afterMs, text: wantsJson ? JSON.stringify(SIDE_JSON) : "A short text" };
+    }
     this.requests.push({ model, body });
     const latest = Math.max(
       ...userTexts
@@ -144,10 +141,6 @@ export class ScriptedModel {
     if ("subagent" in step) return { ...common, call: toolCallFor({ delegate: `Explore ${this.script(step.subagent)}` }, tools) };
     return "say" in step ? { ...common, thought: step.think, text: step.say || undefined } : { ...common, call: toolCallFor(step, tools) };
   }
-}
-
-function encodeEvent({ name, data }: StreamEvent): string {
-  return `${name === undefined ? "" : `event: ${name}\n`}data: ${typeof data === "string" ? data : JSON.stringify(data)}\n\n`;
 }
 
 function sendError(response: ServerResponse, status: number, message: string): void {
