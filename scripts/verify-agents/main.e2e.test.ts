@@ -11,12 +11,13 @@ const MAIN = fileURLToPath(new URL("main.ts", import.meta.url));
 test("arguments select agents and checks", () => {
   expect([...parseOptions([]).checks.keys()]).toEqual(["claude", "codex", "gemini", "opencode", "llama.cpp"]);
   expect([...parseOptions(["codex", "--only", "an image on"]).checks]).toEqual([["codex", ["passes an image on"]]]);
+  expect(parseOptions(["--only", "an image on", "--only", "creates a file"]).checks.get("codex")).toHaveLength(2);
   expect([...parseOptions(["--short"]).checks.values()].map((names) => names.length)).toEqual([1, 2, 1, 1]);
 });
 
 test("only a run of everything may rewrite the table", () => {
-  const runs = [[], ["--keep"], ["--short"], ["codex"], ["--only", "file"], ["--no-sandbox"]];
-  expect(runs.map((args) => parseOptions(args).isComplete)).toEqual([true, true, false, false, false, false]);
+  const runs = [[], ["--keep"], ["--short"], ["codex"], ["--only", "file"], ["--no-sandbox"], ["--instant"]];
+  expect(runs.map((args) => parseOptions(args).isComplete)).toEqual([true, true, false, false, false, false, false]);
 });
 
 test.each([

@@ -6,7 +6,7 @@ export const USAGE = `Usage: npm run verify:agents -- [--short] [--only TEXT] [-
 
   AGENT         ${TARGETS.join(", ")}; all by default
   --short       run only the scenario that CI runs
-  --only TEXT   run only the checks whose name contains TEXT
+  --only TEXT   run only the checks whose name contains TEXT; may be repeated
   --instant     let the scripted model answer at once, instead of taking seconds
   --no-sandbox  run the agents with SANDBOX=off instead of required
   --keep        keep each agent's folder, with the gateway's log and the agent's messages
@@ -31,24 +31,26 @@ export function parseOptions(args: readonly string[]): VerifyOptions {
     allowPositionals: true,
     options: {
       short: { type: "boolean" },
-      only: { type: "string" },
+      only: { type: "string", multiple: true },
       instant: { type: "boolean" },
       "no-sandbox": { type: "boolean" },
       keep: { type: "boolean" },
       help: { type: "boolean", short: "h" },
     },
   });
-  const { short = false, only = "", instant = false, keep = false, help = false } = values;
+  const { short = false, only = [""], instant = false, keep = false, help = false } = values;
   const unknown = positionals.filter((name) => !TARGETS.some((target) => target === name));
   if (unknown.length > 0) throw new Error(`Unknown agent: ${unknown.join(", ")}.`);
   const targets = TARGETS.filter((target) => positionals.length === 0 || positionals.includes(target));
-  const selected = targets.map((target) => [target, checksOf(target, short).filter((name) => name.includes(only))] as const);
+  const selected = targets.map(
+    (target) => [target, checksOf(target, short).filter((name) => only.some((text) => name.includes(text)))] as const,
+  );
   const checks = new Map(selected.filter(([, names]) => names.length > 0));
-  if (checks.size === 0) throw new Error(`No check has "${only}" in its name.`);
+  if (checks.size === 0) throw new Error(`No check has "${only.join('" or "')}" in its name.`);
   const isSandboxed = values["no-sandbox"] !== true;
   return {
     checks,
-    isComplete: targets.length === TARGETS.length && !short && only === "" && !instant && isSandboxed,
+    isComplete: targets.length === TARGETS.length && !short && values.only === undefined && !instant && isSandboxed,
     isSandboxed,
     pace: instant ? INSTANT : REALISTIC,
     keepsFolders: keep,

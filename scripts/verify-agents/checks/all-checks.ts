@@ -7,6 +7,7 @@ import { MCP_CHECKS } from "./mcp.ts";
 import { JOURNEY_CHECKS } from "./scenarios.ts";
 import { SETTINGS_CHECKS } from "./settings.ts";
 import { SIGN_IN_CHECKS } from "./sign-in.ts";
+import { SLOW_ANSWER_CHECKS } from "./slow-answers.ts";
 import { TRUST_CHECKS } from "./trust.ts";
 import { REPORT_CHECKS, TURN_CHECKS } from "./turns.ts";
 
@@ -15,6 +16,7 @@ export const ALL_CHECKS: Checks = {
   ...TURN_CHECKS,
   ...REPORT_CHECKS,
   ...SETTINGS_CHECKS,
+  ...SLOW_ANSWER_CHECKS,
   ...INTERRUPTION_CHECKS,
   ...HISTORY_CHECKS,
   ...ABILITY_CHECKS,
