@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Turn } from "../../../clients/typescript/src/index.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Rig } from "../rig/rig.ts";
-import { completionOf, type ScriptedSession, wasSent } from "../rig/scripted-session.ts";
+import { completionOf, type ScriptedSession } from "../rig/scripted-session.ts";
 import type { Checks } from "./check.ts";
 
 const ANSWER = "Mango first, guava second, lychee third.";
@@ -21,9 +21,7 @@ export const SLOW_ANSWER_CHECKS: Checks = {
     const turn = await beginSlowAnswer(session, rig);
     await session.joined.steer("Also use PAPAYA");
     await completionOf(turn);
-    const body = rig.model.requests.at(-1)?.body ?? "";
-    const counts = ["Name three fruits", "Also use PAPAYA"].map((text) => body.split(text).length - 1);
-    assert.deepEqual(counts, [1, 1], `The model has the prompt ${counts[0]} times, and the guidance ${counts[1]} times.`);
+    for (const text of ["Name three fruits", "Also use PAPAYA"]) assertSentOnce(rig.model, text);
   },
 
   async "stop ends the wait for the model, and the agent remembers the prompt"(session, { model }) {
@@ -35,7 +33,9 @@ export const SLOW_ANSWER_CHECKS: Checks = {
     const next = await session.run([{ say: "Still here." }]);
     assert(!next.events.some(({ type }) => type === "context.restored"), "The agent was restarted.");
     assert.equal(next.end.finalText, "Still here.");
-    assert(wasSent(next, "PAPAYA"), "The model lacks the stopped prompt.");
+    assertSentOnce(model, "Remember PAPAYA");
+    await session.run();
+    assertSentOnce(model, "Remember PAPAYA");
   },
 };
 
@@ -52,6 +52,12 @@ async function beginSlowAnswer(session: ScriptedSession, { model }: Rig): Promis
   assert(shown !== ANSWER, "The answer arrives only as a whole.");
   model.pace = pace;
   return turn;
+}
+
+/** Asserts that the latest request to the model contains a text exactly once. */
+function assertSentOnce({ requests }: Rig["model"], text: string): void {
+  const count = (requests.at(-1)?.body ?? "").split(text).length - 1;
+  assert(count === 1, `The model has "${text}" ${count} times.`);
 }
 
 /** Waits briefly, and asserts that a turn has not ended. */

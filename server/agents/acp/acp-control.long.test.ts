@@ -89,6 +89,26 @@ test("an agent that answers a cancelled prompt with an error has cancelled it", 
   expect(await outcome).toEqual(CANCELLED);
 });
 
+test.each([
+  ["gemini", "grumble", /earlier.*grumble.*onlyif.*sayagain$/s],
+  // It keeps a prompt that is stopped during a tool call.
+  ["gemini", "work", /^again$/],
+  ["codex", "grumble", /^again$/],
+])("%s, stopped at %j, is reminded of what it has forgotten once, and not with a command", async (program, text, expected) => {
+  const { instance, output, outcome } = await begin(text, [program]);
+  await output.until(() => output.saidText === "working");
+  instance.cancel();
+  await outcome;
+  const answerTo = async (text: string) => {
+    const next = new RecordingOutput();
+    await instance.prompt({ text, attachments: [] }, next);
+    return next.saidText;
+  };
+  expect(await answerTo("/stats now")).toBe("now");
+  expect(await answerTo("say again")).toMatch(expected);
+  expect(await answerTo("say more")).toBe("more");
+});
+
 test("a turn that is cancelled before the agent has it never reaches the agent", async () => {
   const { instance } = await startTestAgent();
   const output = new RecordingOutput();

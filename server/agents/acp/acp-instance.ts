@@ -398,7 +398,9 @@ export class AcpInstance implements AgentInstance, RequestContext {
       this.#lacking = null;
     }
     this.#reports.passTo(turn.output);
-    return isCommand && this.known?.readsCommandLast === true ? withCommandLast(completed) : withMediaKept(completed, this.known);
+    if (isCommand && this.known?.readsCommandLast === true) return withCommandLast(completed);
+    const reminder = isCommand || turn.isCancelled ? [] : this.#runner.takeReminder();
+    return withMediaKept([...reminder, ...completed], this.known);
   }
 
   #update(params: unknown): void {

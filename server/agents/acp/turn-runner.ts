@@ -24,6 +24,10 @@ export class TurnRunner {
   #endsWithResponse = false;
   /** Whether the agent has cancelled its last prompt, instead of completing it. */
   #wasInterrupted = false;
+  /** Whether the last stop has interrupted a tool call, instead of a request to the model. */
+  #wasStoppedInCall = false;
+  /** Reminder of a stopped turn that the agent has forgotten. */
+  #forgotten: ContentBlock[] = [];
 
   /** @param onAnswer called when the agent has responded to a prompt that was not cancelled */
   constructor(prompts: AgentPrompts, commands: TurnCommands, onAnswer: () => void, forgetsCancelledPrompt: () => boolean) {
@@ -72,6 +76,8 @@ export class TurnRunner {
         const guidance = turn.takeGuidance();
         request.push(...guidance);
         outcome = await this.#prompt(turn, [...blocks, ...guidance]);
+        if (turn.isCancelled && this.#wasInterrupted && !this.#wasStoppedInCall && this.#forgetsCancelledPrompt())
+          this.#forgotten = turn.mapper.work.reminderAfterStop(request);
         // The agent has abandoned its tool calls together with the cancelled prompt.
         if (turn.isGuided) turn.end("The tool call was cancelled because a user steered the turn.");
         await this.#steering.delivered;
@@ -87,8 +93,14 @@ export class TurnRunner {
 
   /** Cancels the agent's work in the turn. */
   cancel(): void {
+    this.#wasStoppedInCall = this.#steerable?.mapper.hasOpenToolCalls === true;
     if (this.#isOnItsOwn) this.#prompts.cancelAny();
     else this.#prompts.cancel();
+  }
+
+  /** Returns, once, the blocks that have to precede the next prompt because the agent has forgotten a stopped turn. */
+  takeReminder(): ContentBlock[] {
+    return this.#forgotten.splice(0);
   }
 
   /** Called when the agent was active after the end of its turn. */

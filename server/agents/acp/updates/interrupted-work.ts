@@ -7,6 +7,9 @@ const MAX_OUTPUT_UNITS = 2000;
 
 const INTRODUCTION =
   "You were working on the request above when a user interrupted you with the guidance below. Continue the work, and do not repeat these tool calls, which have ended:";
+const BEFORE_STOPPED = "A user sent you the following request earlier, and then stopped you:\n\n";
+const AFTER_STOPPED =
+  "That is the end of the stopped request. Continue it only if the new request below asks for that. These of its tool calls have ended:";
 
 /** The latest tool calls of a turn, for an agent that forgets a cancelled prompt with all its results. */
 export class InterruptedWork {
@@ -19,7 +22,16 @@ export class InterruptedWork {
 
   /** Returns the blocks that precede the guidance. @param request everything that users have sent in the turn so far */
   reminder(request: readonly ContentBlock[]): ContentBlock[] {
-    // As JSON, so that no output can pose as guidance.
-    return [...request, { type: "text", text: `\n\n${INTRODUCTION}\n${JSON.stringify(this.#calls)}\n\n` }];
+    return [...request, this.#callsAfter(INTRODUCTION)];
+  }
+
+  /** Returns the blocks that precede the next prompt after a stop. @param request everything that users have sent in the stopped turn */
+  reminderAfterStop(request: readonly ContentBlock[]): ContentBlock[] {
+    return [{ type: "text", text: BEFORE_STOPPED }, ...request, this.#callsAfter(AFTER_STOPPED)];
+  }
+
+  #callsAfter(introduction: string): ContentBlock {
+    // As JSON, so that no output can pose as a user's text.
+    return { type: "text", text: `\n\n${introduction}\n${JSON.stringify(this.#calls)}\n\n` };
   }
 }
