@@ -188,8 +188,8 @@ export const LIMITS = {
    */
   unpromptedHold: 60000,
   /**
-   * Time without output from the agent after which a turn fails. Time spent waiting for a user's answer does not count. The agent
-   * catalogue can override it with `silenceMs`. In ms.
+   * Time without output from the agent after which a turn fails. Time spent waiting for a user's answer does not count. An answer
+   * of a model through the key proxy counts as output. The agent catalogue can override it with `silenceMs`. In ms.
    */
   agentSilence: 600000,
   /** Number of tokens that a model can process in one request, unless the agent catalogue sets `contextTokens`. In tokens. */

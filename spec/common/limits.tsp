@@ -276,8 +276,8 @@ enum Limit {
   @unit("ms") unpromptedHold: 60000,
 
   /**
-   * Time without output from the agent after which a turn fails. Time spent waiting for a user's answer does not count. The agent
-   * catalogue can override it with `silenceMs`.
+   * Time without output from the agent after which a turn fails. Time spent waiting for a user's answer does not count. An answer
+   * of a model through the key proxy counts as output. The agent catalogue can override it with `silenceMs`.
    */
   @unit("ms") agentSilence: 600000,
 

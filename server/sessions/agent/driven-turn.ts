@@ -98,6 +98,8 @@ export class DrivenTurn implements TurnOutput {
 
   /** Reports the usage that the key proxy has counted, also beyond the output limit. It does not interrupt the agent's thought. */
   emitCounted(event: UsageEvent): void {
+    // Some agents send nothing while a sub-agent works. Its requests show that the turn does not hang.
+    this.#options.onActivity();
     this.#options.report({ kind: "update", event: { ...this.#options.secrets.removeFrom(event), turnId: this.turnId } });
   }
 

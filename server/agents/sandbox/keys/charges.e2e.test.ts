@@ -58,6 +58,12 @@ test("a turn that ends with the gateway is charged what the proxy has counted", 
   await eventually(async () => expect(await rest("/billing/balance")).toMatchObject({ available: "99", reserved: "0" }));
 });
 
+test("an agent is not silent while its model answers requests", async () => {
+  const { client, sessionId } = await startMetered({ ...PRICING, reserve: "50" }, "100", { silenceMs: 3000 });
+  const end = await client.runTurn(sessionId, `for i in $(seq 8); do ${ASK} > answer; sleep 0.5; done`);
+  expect(end).toMatchObject({ type: "turn_complete", usage: { inputTokens: 8000 } });
+});
+
 test("a turn whose request is rejected costs no tokens, and one that may have gone round the proxy costs `unreported`", async () => {
   const { client, sessionId } = await startMetered({ ...PRICING, turn: "0.1" }, "100", { env: { REPORTS_NOTHING: "1" } });
   const usage = { inputTokens: 0, outputTokens: 0, credits: "0.1", meteredByProxy: true };

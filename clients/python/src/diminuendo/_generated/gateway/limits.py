@@ -269,8 +269,8 @@ queued, also the maximum time for an unanswered request. In ms.
 """
 
 AGENT_SILENCE: Final = 600000
-"""Time without output from the agent after which a turn fails. Time spent waiting for a user's answer does not count. The agent
-catalogue can override it with `silenceMs`. In ms.
+"""Time without output from the agent after which a turn fails. Time spent waiting for a user's answer does not count. An answer
+of a model through the key proxy counts as output. The agent catalogue can override it with `silenceMs`. In ms.
 """
 
 MODEL_CONTEXT: Final = 128000
