@@ -2403,11 +2403,24 @@ type TurnComplete struct {
 	StopReason string `json:"stopReason"`
 	// Usage of a turn as reported by the agent.
 	Usage TurnUsage `json:"usage"`
+	// Work that is pending in the background. If present, the agent is not done, and another turn follows: the agent starts it when the work
+	// ends, or the gateway does after `backgroundWait` or when the agent exits. The first end of a turn without this field is the real end.
+	Background []BackgroundWork `json:"background,omitzero"`
 }
 
 func (v *TurnComplete) GetType() string { return v.Type }
 
 func (v *TurnComplete) GetSeq() int64 { return v.Seq }
+
+// BackgroundWork: A command or sub-agent that an agent has started in the background, and after which it may continue by itself.
+type BackgroundWork struct {
+	// Values: `command`, `subagent`.
+	Kind string `json:"kind"`
+	// The command line or the agent's description of it, or the task of the sub-agent.
+	Title string `json:"title"`
+	// Start of the work, in Unix milliseconds.
+	StartedAt int64 `json:"startedAt"`
+}
 
 // TurnStopped: The turn was stopped by a user, or cut off by forking the session.
 type TurnStopped struct {
@@ -2724,6 +2737,8 @@ type ToolResult struct {
 	Content []ToolContent `json:"content,omitzero"`
 	// Duration of the tool call in milliseconds.
 	DurationMs *int64 `json:"durationMs,omitzero"`
+	// True if the call has only started a command or sub-agent, which continues in the background.
+	InBackground *bool `json:"inBackground,omitzero"`
 }
 
 func (v *ToolResult) GetType() string { return v.Type }
@@ -4398,7 +4413,8 @@ type SessionActivity struct {
 	PendingCount int64 `json:"pendingCount"`
 	// Number of queued turns. The running turn is not counted.
 	QueuedTurns int64 `json:"queuedTurns"`
-	// Work in the background that has not ended. The agent is not done while there is some. Absent if there is none.
+	// Work in the background that has not ended, for at most `backgroundWait` after its turn. The agent is not done while there is some.
+	// Absent if there is none.
 	Background []BackgroundWork `json:"background,omitzero"`
 	// Absent unless the session is paused.
 	Pause *SessionPause `json:"pause,omitzero"`
@@ -4417,16 +4433,6 @@ type RunningTurn struct {
 	// Turn ID, assigned by the gateway.
 	TurnID string `json:"turnId"`
 	// Start of the turn, in Unix milliseconds.
-	StartedAt int64 `json:"startedAt"`
-}
-
-// BackgroundWork: A command or sub-agent that an agent has started in the background, and after which it may continue by itself.
-type BackgroundWork struct {
-	// Values: `command`, `subagent`.
-	Kind string `json:"kind"`
-	// The command line, or the task of the sub-agent.
-	Title string `json:"title"`
-	// Start of the work, in Unix milliseconds.
 	StartedAt int64 `json:"startedAt"`
 }
 

@@ -48,6 +48,7 @@ export function summaryOf(tool: ToolItem, workspace: Workspace): CallSummary {
   const resultNow = () => {
     if (tool.status === "interrupted") return "interrupted";
     if (hasFailed) return (kind === "execute" ? exit : null) ?? "failed";
+    if (tool.inBackground) return "started in the background";
     if (tool.status === "pending" || tool.status === "in_progress" || diffs.length > 0) return "";
     return resultOf(tool, kind, title, relativePaths(output, workspace));
   };

@@ -27,3 +27,8 @@ export function lossText({ storedAt, lostEvents }: { readonly storedAt?: number;
 
 /** Reasons why a turn waits for its model. */
 export const RETRY_REASONS = { overloaded: "The model is overloaded.", rate_limited: "The model's rate limit is reached." };
+
+/** Describes pending background work in one line. Pure. */
+export function backgroundText(work: readonly { readonly title: string }[]): string {
+  return `In the background: ${work.map(({ title }) => title).join(", ")}`;
+}

@@ -103,6 +103,8 @@ const schema_21b5d77dd9db = {"type":"object","required":["type"],"properties":{"
 
 const schema_2413489796f3 = {"type":"object","properties":{"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"reason":{"type":"string","enum":["size","repository","submodule"]},"unreadable":{"type":"boolean","const":true}},"required":["path","reason"]};
 
+const schema_25de0dae9b66 = {"type":"object","properties":{"kind":{"type":"string","enum":["command","subagent"]},"title":{"type":"string"},"startedAt":{"$ref":"spec://protocol/#/$defs/UnixMillis"}},"required":["kind","title","startedAt"]};
+
 const schema_2ce5f086ea78 = {"type":"object","properties":{"type":{"type":"string","const":"file_restored"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"mode":{"$ref":"spec://protocol/#/$defs/FileMode"},"change":{"type":"string","enum":["created","modified","deleted"]},"baseline":{"$ref":"spec://protocol/#/$defs/FileBaseline"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","path","iteration","size","hash","change","userId"]};
 
 const schema_2f1852c2d20f = {"type":"object","properties":{"permissions":{"type":"string","enum":["reject","allow","ask"]},"questions":{"type":"string","enum":["dismiss","ask"]},"git":{"type":"string","enum":["read","write"]},"hosts":{"$ref":"spec://protocol/#/$defs/PermittedHosts"}},"required":[]};
@@ -155,9 +157,9 @@ const schema_ae2666ce0fee = {"type":"string","enum":["comment","review","pullReq
 
 const schema_b9c66a000f75 = {"type":"string","enum":["reviewing","waiting","testing","ready","fixing","confirming","stopped","failed"]};
 
-const schema_c2780b0cd047 = {"type":"object","properties":{"type":{"type":"string","const":"branch.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["merge","rebase","continue","abort"]},"branch":{"type":"string"},"hasConflicts":{"type":"boolean"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","commit","how","hasConflicts","userId"]};
+const schema_bbe3e955154e = {"type":"object","properties":{"type":{"type":"string","const":"turn_complete"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"finalText":{"type":"string"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"},"background":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/BackgroundWork"}}},"required":["type","sessionId","seq","ts","turnId","finalText","stopReason","usage"]};
 
-const schema_c3ff6d176dcf = {"type":"object","properties":{"type":{"type":"string","const":"turn_complete"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"finalText":{"type":"string"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["type","sessionId","seq","ts","turnId","finalText","stopReason","usage"]};
+const schema_c2780b0cd047 = {"type":"object","properties":{"type":{"type":"string","const":"branch.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["merge","rebase","continue","abort"]},"branch":{"type":"string"},"hasConflicts":{"type":"boolean"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","commit","how","hasConflicts","userId"]};
 
 const schema_cc41be6417b8 = {"type":"string","enum":["inactive","activating","ready","running","waiting","deactivating","error"]};
 
@@ -4708,6 +4710,80 @@ return false;
 }
 }
 validate_type_AutomationTriggers.errors = vErrors;
+return errors === 0;
+}
+
+function validate_type_BackgroundWork(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((data.kind === undefined) && (missing0 = "kind")) || ((data.title === undefined) && (missing0 = "title"))) || ((data.startedAt === undefined) && (missing0 = "startedAt"))){
+validate_type_BackgroundWork.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.kind !== undefined){
+let data0 = data.kind;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate_type_BackgroundWork.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((data0 === "command") || (data0 === "subagent"))){
+validate_type_BackgroundWork.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_25de0dae9b66.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.title !== undefined){
+const _errs3 = errors;
+if(typeof data.title !== "string"){
+validate_type_BackgroundWork.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.startedAt !== undefined){
+let data2 = data.startedAt;
+const _errs5 = errors;
+const _errs6 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+validate_type_BackgroundWork.errors = [{instancePath:instancePath+"/startedAt",schemaPath:"spec://protocol/#/$defs/UnixMillis/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs6){
+if((typeof data2 == "number") && (isFinite(data2))){
+if(data2 < 0 || isNaN(data2)){
+validate_type_BackgroundWork.errors = [{instancePath:instancePath+"/startedAt",schemaPath:"spec://protocol/#/$defs/UnixMillis/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate_type_BackgroundWork.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_BackgroundWork.errors = vErrors;
 return errors === 0;
 }
 
@@ -21442,6 +21518,19 @@ var valid0 = _errs21 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.inBackground !== undefined){
+const _errs24 = errors;
+if(typeof data.inBackground !== "boolean"){
+validate_type_ToolResult.errors = [{instancePath:instancePath+"/inBackground",schemaPath:"#/properties/inBackground/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs24 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -21855,7 +21944,7 @@ validate_type_TurnComplete.errors = [{instancePath:instancePath+"/stopReason",sc
 return false;
 }
 if(!((((data6 === "end_turn") || (data6 === "max_tokens")) || (data6 === "max_turn_requests")) || (data6 === "refusal"))){
-validate_type_TurnComplete.errors = [{instancePath:instancePath+"/stopReason",schemaPath:"#/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_c3ff6d176dcf.properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+validate_type_TurnComplete.errors = [{instancePath:instancePath+"/stopReason",schemaPath:"#/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_bbe3e955154e.properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs17 === errors;
@@ -21874,6 +21963,37 @@ var valid0 = _errs19 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.background !== undefined){
+let data8 = data.background;
+const _errs20 = errors;
+if(errors === _errs20){
+if(Array.isArray(data8)){
+var valid5 = true;
+const len0 = data8.length;
+for(let i0=0; i0<len0; i0++){
+const _errs22 = errors;
+if(!(validate_type_BackgroundWork(data8[i0], {instancePath:instancePath+"/background/" + i0,parentData:data8,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate_type_BackgroundWork.errors : vErrors.concat(validate_type_BackgroundWork.errors);
+errors = vErrors.length;
+}
+var valid5 = _errs22 === errors;
+if(!valid5){
+break;
+}
+}
+}
+else {
+validate_type_TurnComplete.errors = [{instancePath:instancePath+"/background",schemaPath:"#/properties/background/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs20 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }

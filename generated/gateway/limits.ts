@@ -180,7 +180,10 @@ export const LIMITS = {
    * extend it. In ms.
    */
   lastWordsTime: 1000,
-  /** Time without output after which a turn started by the agent itself ends, if no tool call or request is open. In ms. */
+  /**
+   * Time without output after which a turn started by the agent itself ends, if no tool call or request is open, and the agent does not
+   * report that it works. In ms.
+   */
   unpromptedQuiet: 1000,
   /**
    * Maximum time that a turn started by the agent itself stays open for a tool call without output. While another turn is
@@ -214,6 +217,11 @@ export const LIMITS = {
    * agent catalogue can override it with `backgroundMs`. In ms.
    */
   agentBackground: 7200000,
+  /**
+   * Maximum time after the end of its turn for which a command or sub-agent in the background counts as pending, so that a server does not
+   * delay reviews, automations and notifications for ever. A lower `backgroundMs` in the agent catalogue replaces it. In ms.
+   */
+  backgroundWait: 900000,
   /** Maximum time that guidance waits for a running tool call, if it has to interrupt the agent. In ms. */
   guidanceHold: 300000,
   /** Time for which the agents of a gateway that was killed wait for another one. In ms. */

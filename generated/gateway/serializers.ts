@@ -1814,6 +1814,10 @@ export function serializeTurnUsage(value: TurnUsage): string {
   return json + "}";
 }
 
+export function serializeBackgroundWork(value: BackgroundWork): string {
+  return "{\"kind\":\"" + value.kind + "\",\"title\":" + JSON.stringify(value.title) + ",\"startedAt\":" + jsonNumber(value.startedAt) + "}";
+}
+
 export function serializeToolLocation(value: ToolLocation): string {
   let json = "{\"path\":" + JSON.stringify(value.path);
   if (value.line !== undefined) json += ",\"line\":" + jsonNumber(value.line);
@@ -1951,10 +1955,6 @@ export function serializePlanUpdated(value: Untyped<PlanUpdated>): string {
 
 export function serializeRunningTurn(value: RunningTurn): string {
   return "{\"turnId\":\"" + value.turnId + "\",\"startedAt\":" + jsonNumber(value.startedAt) + "}";
-}
-
-export function serializeBackgroundWork(value: BackgroundWork): string {
-  return "{\"kind\":\"" + value.kind + "\",\"title\":" + JSON.stringify(value.title) + ",\"startedAt\":" + jsonNumber(value.startedAt) + "}";
 }
 
 export function serializeSessionPause(value: SessionPause): string {
@@ -2909,7 +2909,9 @@ function logTextDelta(value: LogBody<TextDelta>, head: string): string {
 }
 
 function logTurnComplete(value: LogBody<TurnComplete>, head: string): string {
-  return "{\"type\":\"turn_complete\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"finalText\":" + JSON.stringify(value.finalText) + ",\"stopReason\":\"" + value.stopReason + "\",\"usage\":" + serializeTurnUsage(value.usage) + "}";
+  let json = "{\"type\":\"turn_complete\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"finalText\":" + JSON.stringify(value.finalText) + ",\"stopReason\":\"" + value.stopReason + "\",\"usage\":" + serializeTurnUsage(value.usage);
+  if (value.background !== undefined) json += ",\"background\":" + `[${value.background.map(serializeBackgroundWork).join(",")}]`;
+  return json + "}";
 }
 
 function logTurnStopped(value: LogBody<TurnStopped>, head: string): string {
@@ -2976,6 +2978,7 @@ function logToolResult(value: LogBody<ToolResult>, head: string): string {
   let json = "{\"type\":\"tool_result\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"toolCallId\":" + JSON.stringify(value.toolCallId) + ",\"output\":" + (JSON.stringify(value.output) ?? "null");
   if (value.content !== undefined) json += ",\"content\":" + `[${value.content.map(serializeToolContent).join(",")}]`;
   if (value.durationMs !== undefined) json += ",\"durationMs\":" + jsonNumber(value.durationMs);
+  if (value.inBackground !== undefined) json += ",\"inBackground\":" + value.inBackground;
   return json + "}";
 }
 

@@ -44,6 +44,12 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     isRace: true,
   },
   {
+    check: "a background command is pending until its real end",
+    agents: ["gemini", "opencode"],
+    failure: /No command is pending/,
+    cause: "The agent reports neither its background commands nor their end.",
+  },
+  {
     check: "shows which sub-agent made a call",
     agents: ["gemini", "opencode"],
     failure: /no call of the sub-agent/,

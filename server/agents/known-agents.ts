@@ -85,8 +85,8 @@ export interface KnownAgent {
   readonly readsCommandLast?: boolean;
   /** Slash commands with which it starts a conversation that it cannot reopen. The gateway rejects them. */
   readonly clearCommands?: readonly string[];
-  /** Notification with which it lists its background tasks, in `message.tasks`. */
-  readonly taskListMethod?: string;
+  /** Notification with which it passes on the messages of Claude Code that `sessionMeta` asks for, in `message`. */
+  readonly rawMessageMethod?: string;
   /** `_meta` of the client's capabilities without which `session/delete` only archives a session. */
   readonly deletionMeta?: Readonly<Record<string, unknown>>;
   readonly fork?: ForkFacts;
@@ -210,6 +210,8 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
         emitRawSDKMessages: [
           { type: "system", subtype: "api_retry" },
           { type: "system", subtype: "background_tasks_changed" },
+          { type: "system", subtype: "session_state_changed" },
+          { type: "result" },
         ],
       },
     },
@@ -225,7 +227,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     discardsCommandContext: true,
     readsCommandLast: true,
     clearCommands: ["clear", "reset", "new"],
-    taskListMethod: "_claude/sdkMessage",
+    rawMessageMethod: "_claude/sdkMessage",
     holdsGuidance: true,
     fork: { countsCostFromZero: true },
     home: {

@@ -266,7 +266,10 @@ enum Limit {
    */
   @unit("ms") lastWordsTime: 1000,
 
-  /** Time without output after which a turn started by the agent itself ends, if no tool call or request is open. */
+  /**
+   * Time without output after which a turn started by the agent itself ends, if no tool call or request is open, and the agent does not
+   * report that it works.
+   */
   @unit("ms") unpromptedQuiet: 1000,
 
   /**
@@ -310,6 +313,12 @@ enum Limit {
    * agent catalogue can override it with `backgroundMs`.
    */
   @unit("ms") agentBackground: 7200000,
+
+  /**
+   * Maximum time after the end of its turn for which a command or sub-agent in the background counts as pending, so that a server does not
+   * delay reviews, automations and notifications for ever. A lower `backgroundMs` in the agent catalogue replaces it.
+   */
+  @unit("ms") backgroundWait: 900000,
 
   /** Maximum time that guidance waits for a running tool call, if it has to interrupt the agent. */
   @unit("ms") guidanceHold: 300000,

@@ -14,7 +14,7 @@ model RunningTurn {
 model BackgroundWork {
   kind: "command" | "subagent";
 
-  /** The command line, or the task of the sub-agent. */
+  /** The command line or the agent's description of it, or the task of the sub-agent. */
   title: string;
 
   /** Start of the work, in Unix milliseconds. */
@@ -68,7 +68,10 @@ model SessionActivity {
   /** Number of queued turns. The running turn is not counted. */
   queuedTurns: Count;
 
-  /** Work in the background that has not ended. The agent is not done while there is some. Absent if there is none. */
+  /**
+   * Work in the background that has not ended, for at most `backgroundWait` after its turn. The agent is not done while there is some.
+   * Absent if there is none.
+   */
   background?: BackgroundWork[];
 
   /** Absent unless the session is paused. */

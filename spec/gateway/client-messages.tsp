@@ -269,7 +269,8 @@ model RunTurn {
 
 /**
  * Stops the running turn. The agent is asked to end the turn and is killed if it does not do so within
- * `agentStopTimeout`. Fails with `NO_ACTIVE_TURN` if no turn is running.
+ * `agentStopTimeout`. After a turn that has completed with `background`, it ends that work by shutting the agent down. Otherwise it fails
+ * with `NO_ACTIVE_TURN` if no turn is running.
  */
 @message
 @chapter("Turns")

@@ -87,6 +87,12 @@ model TurnComplete {
   stopReason: "end_turn" | "max_tokens" | "max_turn_requests" | "refusal";
 
   usage: TurnUsage;
+
+  /**
+   * Work that is pending in the background. If present, the agent is not done, and another turn follows: the agent starts it when the work
+   * ends, or the gateway does after `backgroundWait` or when the agent exits. The first end of a turn without this field is the real end.
+   */
+  background?: BackgroundWork[];
 }
 
 /** The turn was stopped by a user, or cut off by forking the session. */
@@ -278,6 +284,9 @@ model ToolResult {
 
   /** Duration of the tool call in milliseconds. */
   durationMs?: Count;
+
+  /** True if the call has only started a command or sub-agent, which continues in the background. */
+  inBackground?: boolean;
 }
 
 /** A tool call failed, or the turn ended before it. */

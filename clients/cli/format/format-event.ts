@@ -19,7 +19,7 @@ import { summaryOf } from "../../shared/call-summary.ts";
 import { usageCost } from "../../shared/cost-text.ts";
 import { type DiffLine, diffLines } from "../../shared/line-diff.ts";
 import { readableTitle, subjectOf } from "../../shared/request-subject.ts";
-import { failureText, lossText, RETRY_REASONS, withoutFence } from "../../shared/turn-text.ts";
+import { backgroundText, failureText, lossText, RETRY_REASONS, withoutFence } from "../../shared/turn-text.ts";
 import { UNSTORED_WARNING } from "../../shared/unstored-text.ts";
 import { fewLines, harmless, oneLine, type Style } from "../style.ts";
 
@@ -134,7 +134,8 @@ function eventLines(
       return `${style("yellow", "↪")} ${harmless(event.content)}${style("dim", `  ${harmless(event.userId)}`)}`;
     case "turn_complete": {
       const reason = event.stopReason === "end_turn" ? "" : `${event.stopReason.replaceAll("_", " ")}, `;
-      return [...unfinished(turn, style), style("dim", `— ${reason}${usage(event.usage, context)}`)].join("\n");
+      const pending = event.background ? [style("cyan", oneLine(backgroundText(event.background), TITLE_LENGTH))] : [];
+      return [...unfinished(turn, style), style("dim", `— ${reason}${usage(event.usage, context)}`), ...pending].join("\n");
     }
     case "turn_stopped":
       return [...unfinished(turn, style), `${style("yellow", "Stopped.")} ${style("dim", `— ${usage(event.usage, context)}`)}`].join("\n");
@@ -269,12 +270,19 @@ function endLines(event: ToolResult | ToolError, turn: TurnView | null, style: S
   const tool: ToolItem =
     event.type === "tool_error"
       ? { ...known, status: event.interrupted ? "interrupted" : "failed", error: event.message }
-      : { ...known, status: "completed", output: event.output, ...(event.content && { content: event.content }) };
+      : {
+          ...known,
+          status: "completed",
+          output: event.output,
+          ...(event.content && { content: event.content }),
+          ...(event.inBackground && { inBackground: true }),
+        };
   const { kind, title, result, hasFailed, text, diffs, added, removed } = summaryOf(tool, { cwd });
   const counts = [added > 0 && `+${added}`, removed > 0 && `−${removed}`].filter(Boolean).join(" ");
   const took = event.type === "tool_result" && (event.durationMs ?? 0) >= 1000 && seconds(event.durationMs ?? 0);
   const facts = [oneLine(result, RESULT_LENGTH), counts, took, tool.allowedByRule && "always allowed"].filter(Boolean);
-  const mark = hasFailed || tool.status === "interrupted" ? style("red", "✗") : style("green", "✓");
+  const mark =
+    hasFailed || tool.status === "interrupted" ? style("red", "✗") : tool.inBackground ? style("cyan", "…") : style("green", "✓");
   const isShown = text !== "" && text !== result && (hasFailed || !["read", "search", "plan"].includes(kind));
   // A command reports its failure at the end.
   const lines = hasFailed && kind === "execute" ? harmless(text).split("\n").slice(-RESULT_LINES) : fewLines(text, RESULT_LINES);

@@ -1,4 +1,5 @@
 import { ABILITY_CHECKS } from "./abilities.ts";
+import { BACKGROUND_CHECKS } from "./background.ts";
 import type { Checks } from "./check.ts";
 import { CONFIGURATION_CHECKS } from "./configuration.ts";
 import { HISTORY_CHECKS } from "./history.ts";
@@ -18,6 +19,7 @@ export const ALL_CHECKS: Checks = {
   ...SETTINGS_CHECKS,
   ...SLOW_ANSWER_CHECKS,
   ...INTERRUPTION_CHECKS,
+  ...BACKGROUND_CHECKS,
   ...HISTORY_CHECKS,
   ...ABILITY_CHECKS,
   ...MCP_CHECKS,

@@ -1,8 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { type ClientConnection, type ContentBlock, methods } from "@agentclientprotocol/sdk";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAgent, ErrorCode } from "../../../generated/gateway/types.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
-import { isRecord } from "../../core/util/objects.ts";
+import { type Fields, fieldsAt, fieldsOf, isRecord } from "../../core/util/objects.ts";
 import { type KnownAgent, knownAgentOf } from "../known-agents.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { RunningProcess } from "../process/process-group.ts";
@@ -21,6 +22,8 @@ import { TurnCommands } from "../terminals/turn-commands.ts";
 import { AcpTurn } from "./acp-turn.ts";
 import { agentErrorOf, explainExit, programFailureMessage } from "./agent-failure.ts";
 import { AgentPrompts, PromptFailure } from "./agent-prompts.ts";
+import { AgentSignals } from "./agent-signals.ts";
+import { BackgroundTasks } from "./background-tasks.ts";
 import { PendingUpdates, requireTurn, showsActivity } from "./pending-updates.ts";
 import { AgentLog } from "./program/agent-log.ts";
 import { AgentStream } from "./program/agent-stream.ts";
@@ -42,7 +45,8 @@ import { deleteSessions } from "./session/session-deletion.ts";
 import { TurnRunner } from "./turn-runner.ts";
 import { keepLargeMedia } from "./updates/content-blocks.ts";
 import { EventMapper } from "./updates/event-mapper.ts";
-import { listsBackgroundWork, SessionReports } from "./updates/session-reports.ts";
+import { ResumedUsage } from "./updates/resumed-usage.ts";
+import { SessionReports } from "./updates/session-reports.ts";
 import { SubagentSessions } from "./updates/subagent-sessions.ts";
 import { TerminalOwners } from "./updates/terminal-owners.ts";
 import type { UnfinishedCalls } from "./updates/tool-calls.ts";
@@ -112,8 +116,9 @@ export class AcpInstance implements AgentInstance, RequestContext {
   readonly #prompts: AgentPrompts;
   readonly #runner: TurnRunner;
   readonly #commands: TurnCommands;
-  /** Whether the agent's last list of its background tasks contains work. */
-  #hasTasks = false;
+  readonly #tasks: BackgroundTasks;
+  readonly #signals: AgentSignals;
+  readonly #resumedUsage = new ResumedUsage();
   readonly #pending = new PendingUpdates();
   /** Time of the last replayed update. */
   #replayedAt = Number.NEGATIVE_INFINITY;
@@ -139,6 +144,13 @@ export class AcpInstance implements AgentInstance, RequestContext {
     this.#reports = new SessionReports((title) => {
       if (!showsAddition(title, context.launchSettings.instructions)) context.titleChanged?.(title);
     }, clean);
+    this.#tasks = new BackgroundTasks({
+      waitMs: Math.min(entry.backgroundMs ?? LIMITS.backgroundWait, LIMITS.backgroundWait),
+      onChange: (work) => context.backgroundChanged?.(work),
+      needTurn: () => void this.#needTurn(),
+      clean,
+    });
+    this.#signals = new AgentSignals(this.#tasks);
     const failure = new PromptFailure({ known: () => this.known, cancel: () => this.#prompts.cancel(), clean });
     this.#stream = new AgentStream({
       stdin: group.stdin,
@@ -152,7 +164,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
       onNotification: (notification) => {
         failure.notified(notification);
         this.#authentication.notified(notification);
-        if (notification.method === this.known?.taskListMethod) this.#hasTasks = listsBackgroundWork(notification.params) ?? this.#hasTasks;
+        if (notification.method === this.known?.rawMessageMethod) this.#rawMessage(fieldsAt(notification.params, "message"));
       },
       readsErrorsAsText: () => this.#setup.readsErrorsAsText,
       onResult: (request, result) => this.#setup.answered(request, result),
@@ -279,7 +291,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
   }
 
   async hasBackgroundWork(): Promise<boolean> {
-    return this.#hasTasks || (await this.#commands.isAnyRunning());
+    return this.#tasks.isBusy || (await this.#commands.isAnyRunning());
   }
 
   /** Creates the error for an agent that is running but did not become ready. */
@@ -296,7 +308,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
     return this.#run(output, null);
   }
 
-  finishSoon(): void {
+  finishSoon(isSilent = false): void {
+    if (isSilent) this.#signals.forget();
     this.#turn?.finishSoon();
   }
 
@@ -312,13 +325,24 @@ export class AcpInstance implements AgentInstance, RequestContext {
       candidates: () => mapper.toolCallsWithoutTerminal,
       earlier: this.#earlierTerminals,
     });
-    const mapper = new EventMapper({ root: this.root, output, usage: this.#usage, now, unfinished: this.#unfinished, terminals });
+    const onCommandLeft = (id: string, title: string | undefined) => this.#tasks.add(id, "command", title);
+    const mapper = new EventMapper({
+      root: this.root,
+      output,
+      usage: this.#usage,
+      now,
+      unfinished: this.#unfinished,
+      terminals,
+      onCommandLeft,
+    });
     const hosted = new HostedTerminals({ root: this.root, output: terminals, warn: (message, text) => this.#log.warn(message, text) });
-    const turn = new AcpTurn(output, mapper, hosted, terminals);
+    const turn = new AcpTurn(output, mapper, hosted, terminals, () => this.#signals.current);
     if (this.#session?.canFork) this.#writer?.revise();
     this.#usage.beginTurn();
     this.#turn = turn;
     this.#terminals.output = terminals;
+    const isSilent = input === null && !this.#pending.hasUpdates && !this.#signals.isResuming;
+    for (const notice of this.#tasks.beginTurn(isSilent)) output.emit(notice);
     this.#pending.passTo(turn);
     if (input === null) this.#reports.passTo(output);
     const outcome = this.#runner.run(turn, input === null ? null : () => this.#blocksOf(turn, input)).finally(async () => {
@@ -332,6 +356,11 @@ export class AcpInstance implements AgentInstance, RequestContext {
       this.#lastTurn = turn;
       this.#terminals.output = null;
     });
+    const endTasks = (isComplete: boolean) => this.#tasks.endTurn(isComplete, this.#signals.isResuming);
+    outcome.then(
+      ({ kind }) => endTasks(kind === "complete"),
+      () => endTasks(false),
+    );
     // Store the total before the turn is charged, so that no later process counts it again.
     const stored = outcome.finally(() => this.#writer?.written);
     this.#running = stored.catch(() => undefined);
@@ -407,7 +436,18 @@ export class AcpInstance implements AgentInstance, RequestContext {
     if (!isRecord(params)) return;
     const { sessionId, update } = params;
     if (this.sessionId !== null && sessionId !== this.sessionId && !this.subagents.has(sessionId)) return;
+    // Until its first turn, an agent may replay the states of its former process.
+    if ((this.#turn ?? this.#lastTurn) !== null) this.#signals.update(fieldsOf(update), sessionId !== this.sessionId);
     for (const converted of this.subagents.convert(sessionId, update)) this.#handle(converted);
+  }
+
+  #rawMessage(message: Fields): void {
+    this.#signals.message(message);
+    // The first output may take a minute.
+    if (this.#turn === null && this.#signals.isResuming) void this.#needTurn();
+    const usage = this.#resumedUsage.read(message);
+    const event = usage && this.#turn && this.#usage.resumed(usage, this.#prompts.isPrompted);
+    if (event) this.#turn?.output.emit(event);
   }
 
   #handle(update: unknown): void {
@@ -423,8 +463,11 @@ export class AcpInstance implements AgentInstance, RequestContext {
     if (this.#session?.isFormer === true && this.#turn === null && this.#lastTurn === null) this.#usage.replay(update);
     if (this.#prompts.isPrompted) this.#restorer?.taken();
     const isActive = showsActivity(update);
+    // The output of a server must neither start turns nor keep one open.
+    const isBackgroundOutput = this.#tasks.has(fieldsOf(update)["toolCallId"]);
+    if (this.#turn === null && isBackgroundOutput && this.#pending.defer(update)) return;
     if (this.#turn !== null) {
-      if (isActive) this.#turn.recordActivity();
+      if (isActive && !isBackgroundOutput) this.#turn.recordActivity();
       this.#turn.mapper.update(update);
       if (isRecord(update) && update["sessionUpdate"] === "usage_update") {
         this.#writer?.setCost(this.#usage.cost.state);
@@ -475,6 +518,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     else await this.#stream.backpressure.drain(this.#stream.finished);
     // If the prompt was already answered, the turn completes normally.
     this.#turn?.agentEnded();
+    this.#tasks.close();
     this.#pending.passTo(null);
     await Promise.race([this.#stderrRead, delay(this.#isShuttingDown ? 0 : STDERR_MS, null, { ref: false })]);
     this.#group.stdout.destroy();

@@ -4,7 +4,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { TurnOutput } from "../runtime/agent-runtime.ts";
 import type { RequestAnswer } from "../runtime/turn-outcome.ts";
 import type { HostedTerminals } from "./requests/hosted-terminals.ts";
-import { endOfSilentTurn, type SilentTurn } from "./turn-deadline.ts";
+import { endOfSilentTurn, type SilentTurn, type WorkSignal } from "./turn-deadline.ts";
 import type { EventMapper } from "./updates/event-mapper.ts";
 import type { TerminalOwners } from "./updates/terminal-owners.ts";
 
@@ -18,11 +18,14 @@ export class AcpTurn {
   /** Terminals that run on the client of the turn. */
   readonly hosted: HostedTerminals;
   readonly terminalOwners: TerminalOwners;
+  readonly #signal: () => WorkSignal | undefined;
   #requests = new AbortController();
   #guidance: string[] = [];
   #cancelled = false;
   /** Number of open questions and permission requests. */
   #openRequests = 0;
+  /** Time since which a request has been open. */
+  #askedAt = 0;
   #activeAt = performance.now();
   #awaitedSince: number | null = null;
   #hasAgentEnded = false;
@@ -31,7 +34,14 @@ export class AcpTurn {
   /** Wakes `whileToolRuns`. */
   #onActivity: () => void = () => undefined;
 
-  constructor(output: TurnOutput, mapper: EventMapper, hosted: HostedTerminals, terminalOwners: TerminalOwners) {
+  constructor(
+    output: TurnOutput,
+    mapper: EventMapper,
+    hosted: HostedTerminals,
+    terminalOwners: TerminalOwners,
+    signal: () => WorkSignal | undefined,
+  ) {
+    this.#signal = signal;
     this.output = output;
     this.mapper = mapper;
     this.hosted = hosted;
@@ -107,6 +117,7 @@ export class AcpTurn {
     if (signal.aborted) return null;
     const { promise, resolve } = Promise.withResolvers<null>();
     signal.addEventListener("abort", () => resolve(null), { once: true });
+    if (this.#openRequests === 0) this.#askedAt = performance.now();
     this.#openRequests++;
     this.#onActivity();
     try {
@@ -142,6 +153,7 @@ export class AcpTurn {
         hasOpenTools: this.mapper.hasOpenToolCalls,
         isCancelled: this.#cancelled,
         awaitedSince: this.#awaitedSince,
+        signal: this.#signal(),
       });
       const left = end - performance.now();
       if (left <= 0) break;
@@ -172,10 +184,10 @@ export class AcpTurn {
     this.mapper.endToolCalls(reason);
   }
 
-  /** Cancels open requests if another turn has been waiting for longer than `unpromptedHold`. */
+  /** Cancels open requests if another turn has been waiting for them for longer than `unpromptedHold`. */
   async #overdue(): Promise<void> {
     if (this.#awaitedSince === null) return new Promise(() => undefined);
-    const left = this.#awaitedSince + LIMITS.unpromptedHold - performance.now();
+    const left = Math.max(this.#awaitedSince, this.#askedAt) + LIMITS.unpromptedHold - performance.now();
     if (left > 0) await delay(Math.min(left, CHECK_MS), undefined, { ref: false });
     else this.cancelRequests();
   }

@@ -31,9 +31,13 @@ export function requireTurn(needTurn: () => Promise<void>): TransformStream<AnyM
   });
 }
 
+/** Maximum number of updates that wait for a turn without asking for one. */
+const MAX_DEFERRED = 1000;
+
 /** Buffers the updates of an agent that has no turn until it gets one. */
 export class PendingUpdates {
   #updates: unknown[] = [];
+  #deferred: unknown[] = [];
   #isAsking = false;
   #requests = 0;
   #resume: () => void = () => undefined;
@@ -47,6 +51,18 @@ export class PendingUpdates {
   /** Buffers an update for the next turn. */
   add(update: unknown): void {
     this.#updates.push(update);
+  }
+
+  /** Buffers an update that needs no turn of its own. Returns false if there are too many. */
+  defer(update: unknown): boolean {
+    if (this.#deferred.length >= MAX_DEFERRED || this.#updates.length > 0) return false;
+    this.#deferred.push(update);
+    return true;
+  }
+
+  /** Whether the next turn receives any update. */
+  get hasUpdates(): boolean {
+    return this.#updates.length > 0;
   }
 
   /** Returns the next turn, for a question or permission request. Null if there will be none. */
@@ -73,7 +89,7 @@ export class PendingUpdates {
   /** Passes the buffered updates to a turn. Null discards them, because there will be no further turn. */
   passTo(turn: AcpTurn | null): void {
     const { resolve } = this.#next;
-    const updates = this.#updates;
+    const updates = [...this.#deferred.splice(0), ...this.#updates];
     this.#updates = [];
     this.#isAsking = false;
     this.#next = Promise.withResolvers();

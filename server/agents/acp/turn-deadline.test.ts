@@ -13,6 +13,8 @@ const answered: SilentTurn = {
   endsWithResponse: false,
 };
 const own: SilentTurn = { ...answered, isAnswered: false };
+const working = { state: "working", at: 1500, mayResume: false } as const;
+const idle = { ...working, state: "idle" } as const;
 
 test.each<[string, SilentTurn, number]>([
   ["an answer is waited on for a moment", answered, 1000 + lastWordsQuiet],
@@ -28,6 +30,17 @@ test.each<[string, SilentTurn, number]>([
   ["tools that say nothing make way soon", { ...own, activeAt: 2000, awaitedSince: 2001, hasOpenTools: true }, 2000 + unpromptedQuiet],
   ["tools that talk make way later", { ...own, activeAt: 9000, awaitedSince: 2000, hasOpenTools: true }, 2000 + agentStopTimeout],
   ["when it is stopped it ends as soon as the agent is quiet", { ...own, activeAt: 9000, isCancelled: true }, 9000 + lastWordsQuiet],
+  ["no silence ends the turn of an agent that works", { ...own, signal: working }, Number.POSITIVE_INFINITY],
+  ["a prompt waits for it only for a while", { ...own, signal: working, awaitedSince: 2000 }, 1500 + unpromptedHold],
+  [
+    "a prompt does not wait for sub-agents",
+    { ...own, signal: { ...working, state: "delegating" }, awaitedSince: 2000 },
+    1000 + lastWordsQuiet,
+  ],
+  ["a stop does not wait for the signal", { ...own, signal: working, isCancelled: true }, 1000 + lastWordsQuiet],
+  ["the signal ends the turn", { ...own, signal: idle }, 1500 + lastWordsQuiet],
+  ["but not at once after background work has ended", { ...own, signal: { ...idle, mayResume: true } }, 1500 + unpromptedQuiet],
+  ["a signal from before the turn does not count", { ...own, signal: { ...idle, at: 0 } }, 1000 + unpromptedQuiet],
 ])("%s", (_name, turn, end) => {
   expect(endOfSilentTurn(turn)).toBe(end);
 });

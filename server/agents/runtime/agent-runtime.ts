@@ -2,6 +2,7 @@ import type { McpServer } from "@agentclientprotocol/sdk";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import type {
   AgentCommand,
+  BackgroundWork,
   Cost,
   ErrorCode,
   HistoryMessage,
@@ -233,6 +234,8 @@ export interface AgentContext {
   readonly titleChanged?: (title: string) => void;
   /** Called when the agent becomes active without a turn. The gateway then starts one with `listen` or `prompt`. */
   readonly activityStarted: () => void;
+  /** Called whenever the pending background work changes. Omitted if nobody waits for it. */
+  readonly backgroundChanged?: (work: readonly BackgroundWork[]) => void;
   /** Starts every program of the agent. The agent closes it before it reports its exit. */
   readonly sandbox: Sandbox;
   /** Starts a command on a terminal of the session, where it outlives the agent. Omitted for an agent that ends with the gateway. */
@@ -355,8 +358,12 @@ export interface AgentInstance {
   readonly isActive?: boolean;
   /** Returns whether commands or tasks of earlier turns are running, which a shutdown would end. Never rejects. */
   hasBackgroundWork?(): Promise<boolean>;
-  /** Called when another turn is waiting: a turn started by the agent itself should end soon. */
-  finishSoon?(): void;
+  /**
+   * Called when another turn is waiting: a turn started by the agent itself should end soon.
+   *
+   * @param isSilent true if the reason is that the agent has exceeded `silenceMs`, so that its report that it works no longer counts
+   */
+  finishSoon?(isSilent?: boolean): void;
   /** Cancels the running turn. `prompt` then resolves with `cancelled`. */
   cancel(): void;
   /** Adds an instruction to the running turn. Returns false if the agent has finished its work, so that it needs a new prompt. */

@@ -32,6 +32,17 @@ const OWNER_MS = 5000;
 /** Texts of failed turns that people can do something about are in the session. */
 const ENDINGS = { "turn.completed": "The agent has finished.", "turn.failed": "The turn has failed." } as const;
 
+/** The starts and ends of turns among the newest entries of a session, newest first. */
+const RECENT_TURNS = `
+  SELECT type, actor, data
+  FROM (SELECT sequence, type, actor, data FROM journal WHERE subject = ? ORDER BY sequence DESC LIMIT 1000) AS recent
+  WHERE type IN ('turn.started', 'turn.completed', 'turn.stopped', 'turn.failed') ORDER BY sequence DESC`;
+
+/** Whether the data of an entry about the end of a turn says that the work continues. */
+function isContinued(json: string): boolean {
+  return (JSON.parse(json) as JournalData["turn.completed"]).continues === true;
+}
+
 /** A user to notify of the end of a turn, with the name of the session. */
 type AbsentUser = Pick<Notice, "userId" | "title">;
 
@@ -82,7 +93,7 @@ export class JournalWatch {
       case "turn.completed":
       case "turn.failed": {
         const ending = { text: ENDINGS[type as keyof typeof ENDINGS], subject, key: (data as JournalData["turn.failed"]).turnId };
-        return absent === undefined ? [] : notify({ ...absent, kind: "turnEnded", ...ending });
+        return absent === undefined || isContinued(json) ? [] : notify({ ...absent, kind: "turnEnded", ...ending });
       }
       case "budget.exceeded":
         return this.#budgetExceeded(tenantId, subject, (data as JournalData["budget.exceeded"]).period, time);
@@ -140,14 +151,26 @@ export class JournalWatch {
     const { storage, broadcaster, settings } = this.#options;
     if (broadcaster.participants(sessionId).size > 0) return undefined;
     const session = await readSession(storage, tenantId, sessionId);
-    if (session === null || session.turnUser === null) return undefined;
-    const { turnUser: userId, name } = session;
+    const userId = session && (session.turnUser ?? (await this.#waitingUser(tenantId, sessionId)));
+    if (session === null || userId === null) return undefined;
     const isWanted = await settings.read(tenantId, userId).then(
       ({ settings: chosen }) => routesOf("turnEnded", chosen, 0).length > 0,
       // The job reads them again.
       () => true,
     );
-    return isWanted && !(await this.#isWatchedElsewhere(tenantId, sessionId)) ? { userId, title: name } : undefined;
+    return isWanted && !(await this.#isWatchedElsewhere(tenantId, sessionId)) ? { userId, title: session.name } : undefined;
+  }
+
+  /** Returns the user whose work the agent has continued in its last turn; null if that turn has followed a real end. */
+  async #waitingUser(tenantId: string, sessionId: string): Promise<string | null> {
+    const rows = await this.#options.storage.query<{ type: string; actor: string; data: string }>(
+      { kind: "registry", tenantId },
+      RECENT_TURNS,
+      [`sessions/${sessionId}`],
+    );
+    const earlier = rows.slice(rows.findIndex(({ type }) => type === "turn.started"));
+    const first = earlier.find(({ type, actor, data }) => (type === "turn.started" ? !actor.startsWith("agent:") : !isContinued(data)));
+    return first?.type === "turn.started" ? first.actor.replace(/^user:/, "") : null;
   }
 
   /** Whether a session that another gateway owns has subscribers. */

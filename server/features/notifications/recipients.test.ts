@@ -132,6 +132,26 @@ test("the end of a turn is told to whoever started it, if they want that and nob
 });
 
 test.each([
+  ["with pending work notifies nobody", [true], 0],
+  ["of the resumed work notifies the user of the prompt", [true, true, false], 1],
+  ["that follows a real end notifies nobody", [true, false, false], 0],
+])("the end of a turn %s", async (_name, continuing, count) => {
+  const { storage } = await start();
+  await registerSession(storage, "acme", "s");
+  const subject = "sessions/s";
+  const ends = continuing.map((continues, index) => ({ turnId: `t${index}`, ...(continues && { continues }) }));
+  for (const [index, data] of ends.entries()) {
+    const actor = { actor: index === 0 ? "user:bob" : "agent:claude", address: null, correlationId: null };
+    for (const type of ["turn.started", "turn.completed"]) await storage.transact(ACME, journalEntry(actor, stub({ type, subject, data })));
+  }
+  const settings = { read: async () => ({ settings: { channels: { turnEnded: ["inbox"] } } }) };
+  const watch = new JournalWatch(stub({ storage, settings, broadcaster: { participants: () => new Set() }, gateways: {} }));
+  await storage.transact(ACME, await watch.read("acme", [stub({ type: "turn.completed", subject, data: JSON.stringify(ends.at(-1)) })]));
+  const jobs = await storage.query<{ input: string }>(ACME, "SELECT input FROM jobs", []);
+  expect(jobs.map(({ input }) => JSON.parse(input).userId)).toEqual(Array(count).fill("bob"));
+});
+
+test.each([
   ["bob", true],
   ["left", false],
   ["stranger", false],

@@ -75,7 +75,7 @@ export class TurnCall {
   async #runTurns(supervisor: TurnSupervisor, interrupted: AbortSignal): Promise<TurnResult> {
     const { storage, checker } = this.#options;
     const { sessionId, turnId, userId, schema, maxCorrections } = this.#call;
-    const onChange = () => void this.#react().catch((error: unknown) => this.#failed.abort(error));
+    const onChange = () => void this.#react(supervisor.turnId ?? this.#turnId).catch((error: unknown) => this.#failed.abort(error));
     for (let corrections = 0; ; corrections++) {
       const end = await supervisor.end({ turnId: this.#turnId, userId, stop: this.#late.signal, interrupted, onChange });
       const report = await readTurnReport(await upToDateQuery(storage, sessionId), end);
@@ -110,12 +110,12 @@ export class TurnCall {
   }
 
   /** Answers the open requests of the current turn, as far as the policy does. @throws GatewayError if the turn was withdrawn */
-  async #react(): Promise<void> {
+  async #react(currentTurnId: string): Promise<void> {
     const { withdrawn } = this.#session.state;
     const now = this.#options.now();
     // The log gets the end of a withdrawn turn only after the running turn.
     if (withdrawn.some(({ turnId }) => turnId === this.#turnId)) throw this.#stoppedAt(now);
-    if (now < this.#deadline) await answerRequests(this.#session, this.#turnId, this.#call, () => this.#asCaller());
+    if (now < this.#deadline) await answerRequests(this.#session, currentTurnId, this.#call, () => this.#asCaller());
   }
 
   /** Returns a call in the name of the caller. @throws GatewayError if the member or their API key has lost access */

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { InlineAttachment, ModelUsage } from "../../../generated/gateway/types.ts";
+import type { BackgroundWork, InlineAttachment, ModelUsage } from "../../../generated/gateway/types.ts";
 import { startTimeout, untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import type { DrivenAgent } from "../../agents/driven-agent.ts";
 import { isOwnMachine } from "../../agents/process/process-environment.ts";
@@ -114,6 +114,8 @@ export class AgentDriver {
   #lastUserId: string | undefined;
   /** Number of changes of settings that the agent has not confirmed yet. */
   #openChanges = 0;
+  /** Pending background work of the current agent. */
+  #background: readonly BackgroundWork[] = [];
 
   constructor(options: AgentDriverOptions) {
     this.#options = options;
@@ -188,7 +190,7 @@ export class AgentDriver {
       isWaiting: () => turn.isWaiting,
       onSilent: () => {
         // A turn that the agent has started by itself ends without an error: no user waits for it.
-        if (isUnprompted) this.finishSoon();
+        if (isUnprompted) this.finishSoon(true);
         else void this.#fail(turn, { code: "UPSTREAM_TIMEOUT", message: `The agent was silent for ${Math.round(silenceMs / 1000)} s.` });
       },
     });
@@ -230,6 +232,7 @@ export class AgentDriver {
     // A failed turn is free without usage.
     if (this.#turn === turn && (outcome.kind !== "failed" || this.#stoppedTurnId === turnId)) this.#meter.reportUnused();
     this.#isComplete = outcome.kind === "complete" && this.#stoppedTurnId !== turnId;
+    this.reportBackground();
     await this.#endTurn(turn, { kind: "finished", turnId, outcome });
     this.#startIdleTimer();
     this.reportUnpromptedActivity();
@@ -255,10 +258,15 @@ export class AgentDriver {
     this.#options.report({ kind: "unprompted_activity", turnId: randomUUID(), chargedTo: this.#lastUserId });
   }
 
-  /** Asks the agent to end a turn that it has started by itself, because another turn is queued. */
-  finishSoon(): void {
+  /** Asks the agent to end a turn that it has started by itself, because another turn is queued or the agent is silent. */
+  finishSoon(isSilent = false): void {
     this.#hurry.resolve();
-    this.#instance?.finishSoon?.();
+    this.#instance?.finishSoon?.(isSilent);
+  }
+
+  /** Repeats the pending background work, which a gateway that has taken over since may not know. */
+  reportBackground(): void {
+    if (this.#background.length > 0) this.#options.report({ kind: "background", work: this.#background });
   }
 
   /** Asks the agent to end the turn. Reports `stop_timed_out` if the turn has not ended after `timeoutMs`. */
@@ -386,6 +394,7 @@ export class AgentDriver {
     const { agent, state, log, report, mcpServers, hostOf, sharing } = this.#options;
     const profile = new AgentProfile({ state, log, report, turn: () => this.#turn, now: () => performance.now() });
     this.#profile = profile;
+    this.#background = [];
     const isCurrent = () => this.#profile === profile;
     return {
       ...environment,
@@ -411,6 +420,11 @@ export class AgentDriver {
       },
       titleChanged: (title) => {
         if (isCurrent()) report({ kind: "title", title });
+      },
+      backgroundChanged: (work) => {
+        if (!isCurrent()) return;
+        this.#background = this.#secrets.removeFrom(work);
+        report({ kind: "background", work: this.#background });
       },
       outdated: () => {
         if (isCurrent()) report({ kind: "outdated" });

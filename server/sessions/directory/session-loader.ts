@@ -6,6 +6,7 @@ import { needsSlot } from "../agent/limit/agent-limit.ts";
 import { sessionNotFound } from "../errors.ts";
 import type { Query } from "../history/history.ts";
 import { readOpenTurn } from "../history/read-open-turn.ts";
+import { readContinuedEnd } from "../history/work-end.ts";
 import { isTurnWaiting, readRunningTurn } from "../hosting/read-running-turn.ts";
 import { readUnloggedUsage } from "../hosting/usage-record.ts";
 import { SessionLog } from "../log/session-log.ts";
@@ -70,6 +71,7 @@ export class SessionLoader {
     const runtime = this.build(record, new SessionLog(eventLog, tenantId, sessionId, lastSeq), hydrated, false);
     const wasInterrupted = running !== null || LIVE_SESSION_STATUS.has(status);
     const open = wasInterrupted ? await readOpenTurn(query) : null;
+    if (LIVE_SESSION_STATUS.has(status) && open === null) runtime.awaitBackground(await readContinuedEnd(query));
     // The entry of the agent may have changed since the former gateway started it.
     const canContinue = LIVE_SESSION_STATUS.has(status) && entry !== null && !runtime.isHeld;
     if (!canContinue) {

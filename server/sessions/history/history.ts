@@ -25,6 +25,12 @@ type ConversationEvent = TurnStarted | Steered | TurnEnd;
 /** Final event of a turn. */
 export type TurnEnd = TurnComplete | TurnStopped | TurnError;
 
+/** The real end of the work of a prompt: the end of its last turn, with the usage of all. */
+export type WorkEnd = TurnEnd & {
+  /** Ends of the turns before it, after each of which the agent has continued by itself. */
+  readonly earlier?: readonly TurnEnd[];
+};
+
 /** A part of the log, without the event `afterSeq`. */
 export interface LogRange {
   readonly afterSeq: number;
@@ -158,9 +164,10 @@ export async function readTurnStartAt(query: Query, seq: number): Promise<number
   return row?.type === "turn_started" ? row.seq : null;
 }
 
-/** Returns the time from the start of a turn to its end, in ms. */
-export async function readTurnDuration(query: Query, end: TurnEnd): Promise<number> {
-  const start = (await readTurnStartAt(query, end.seq - 1)) ?? end.seq;
+/** Returns the time from the start of work to its end, in ms. */
+export async function readTurnDuration(query: Query, end: WorkEnd): Promise<number> {
+  const { seq } = end.earlier?.[0] ?? end;
+  const start = (await readTurnStartAt(query, seq - 1)) ?? seq;
   const [started = end] = await query<{ ts: number }>("SELECT json ->> '$.ts' AS ts FROM events WHERE seq = ?", [start]);
   return Math.max(0, end.ts - started.ts);
 }

@@ -1,5 +1,6 @@
 import type { Steered, TurnStarted } from "../../../generated/gateway/types.ts";
 import { CONVERSATION, HAS_TEXT, type Query, readConversationStarts } from "./history.ts";
+import { readContinuedEnd } from "./work-end.ts";
 
 /** Number of prompts that are read from each end of a conversation. */
 const PROMPTS_PER_END = 20;
@@ -10,7 +11,7 @@ const PROMPTS = `
 
 const ORIGIN = `
   SELECT CASE WHEN json ->> '$.startedBy' IS NULL THEN json ->> '$.userId' END AS userId,
-    (SELECT client_turn_id FROM turns WHERE turn_id = ?) AS clientTurnId
+    (SELECT client_turn_id FROM turns WHERE turn_id = json ->> '$.turnId') AS clientTurnId, seq
   FROM ${CONVERSATION} WHERE type = 'turn_started' AND json ->> '$.turnId' = ? ORDER BY seq DESC LIMIT 1`;
 
 interface TurnOrigin {
@@ -54,9 +55,13 @@ export async function hasOtherAuthors(query: Query, userId: string): Promise<boo
   return (await query(sql, [userId])).length > 0;
 }
 
-/** Returns undefined if the turn was rewound. */
+/** Returns the origin of a turn, or of the one whose background work it continues. Undefined if the turn was rewound. */
 export async function readTurnOrigin(query: Query, turnId: string): Promise<TurnOrigin | undefined> {
-  return (await query<TurnOrigin>(ORIGIN, [turnId, turnId]))[0];
+  const [found] = await query<TurnOrigin & { seq: number }>(ORIGIN, [turnId]);
+  if (found === undefined) return undefined;
+  const { seq, ...origin } = found;
+  const continued = origin.userId === null ? await readContinuedEnd(query, seq) : null;
+  return continued === null ? origin : readTurnOrigin(query, continued.turnId);
 }
 
 /** Returns the agent that has changed files last, if a new conversation has replaced it since. */

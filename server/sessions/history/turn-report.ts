@@ -2,7 +2,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { TurnFile } from "../../../generated/gateway/types.ts";
 import { limitTurnText } from "../state/limit-event.ts";
 import { SEPARATORS_SQL, TEXT_COLUMNS } from "../state/turn-text.ts";
-import { type Query, TURN_START, type TurnEnd } from "./history.ts";
+import { type Query, TURN_START, type TurnEnd, type WorkEnd } from "./history.ts";
 
 /** The results of a turn that has ended. */
 export interface TurnReport {
@@ -39,19 +39,22 @@ const REJECTED = `
   SELECT max(json ->> '$.title') AS title FROM events WHERE ${OF_TURN} AND type IN ('permission_requested', 'approval_resolved')
   GROUP BY json ->> '$.requestId' HAVING total(json ->> '$.approved') = 0 AND title IS NOT NULL ORDER BY min(seq)`;
 
-export async function readTurnReport(query: Query, end: TurnEnd): Promise<TurnReport> {
-  const ofTurn = [end.seq, end.seq, end.turnId];
+export async function readTurnReport(query: Query, end: WorkEnd): Promise<TurnReport> {
+  const ofTurns = async <Row>(sql: string) =>
+    (await Promise.all([...(end.earlier ?? []), end].map(({ seq, turnId }) => query<Row>(sql, [seq, seq, turnId])))).flat();
   const [lastMessage, files, rejected] = await Promise.all([
     readLastMessage(query, end),
-    query<TurnFile>(FILES, ofTurn),
-    query<{ title: string }>(REJECTED, ofTurn),
+    ofTurns<TurnFile>(FILES),
+    ofTurns<{ title: string }>(REJECTED),
   ]);
   return { end, lastMessage, files, rejectedPermissions: rejected.map(({ title }) => title) };
 }
 
 /** See `TurnResult.text`. */
-export async function readLastMessage(query: Query, { seq, turnId }: TurnEnd): Promise<string> {
+export async function readLastMessage(query: Query, { seq, turnId, earlier = [] }: WorkEnd): Promise<string> {
   const [message] = await query<{ text: string | null }>(LAST_MESSAGE, [seq, seq, turnId, LIMITS.eventBytes]);
+  const before = earlier.at(-1);
+  if (!message?.text && before !== undefined) return readLastMessage(query, { ...before, earlier: earlier.slice(0, -1) });
   // A further message of a turn begins with a blank line.
   return limitTurnText(message?.text ?? "").replace(/^\n+/, "");
 }

@@ -169,6 +169,7 @@ export class HostedSession {
         // The clients of the former gateway are gone.
         this.#clients.clear();
         this.#inputs.resume(message.seq);
+        if (this.isRunning) this.#driver.reportBackground();
         for (const call of this.#calls.unanswered) this.#options.send({ type: "call", sessionId: this.#options.sessionId, ...call });
         break;
       case "discard":

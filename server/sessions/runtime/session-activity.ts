@@ -24,13 +24,14 @@ const ACTIVITY_EVENTS: ReadonlySet<string> = new Set([
 
 /** Whether a step of the state machine changed the activity of a session. */
 export function changesActivity(before: SessionState, after: SessionState, events: readonly { type: string }[]): boolean {
+  if (before.background !== after.background) return true;
   return before.queue.length !== after.queue.length || events.some(({ type }) => ACTIVITY_EVENTS.has(type));
 }
 
 /** Returns the activity of a session in memory. */
 export function activityOf(
   session: Session,
-  { active, queue }: SessionState,
+  { active, queue, background }: SessionState,
   requests: readonly PendingRequest[],
   failure: FailedTurn | null,
 ): Activity {
@@ -40,6 +41,7 @@ export function activityOf(
     pendingRequests: firstRequests(requests),
     pendingCount: requests.length,
     queuedTurns: queue.length,
+    ...(background.length === 0 ? {} : { background: [...background] }),
     ...(failure === null ? {} : { failure }),
   };
 }

@@ -1,7 +1,7 @@
 import type { McpServer } from "@agentclientprotocol/sdk";
 import type { RunTurnReceived } from "../../../generated/gateway/handlers.ts";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
-import type { AgentCommand, StateSnapshot, TurnUsage } from "../../../generated/gateway/types.ts";
+import type { AgentCommand, StateSnapshot, TurnComplete, TurnUsage } from "../../../generated/gateway/types.ts";
 import { withTimeout } from "../../../packages/async/timeout.ts";
 import type { DrivenAgent } from "../../agents/driven-agent.ts";
 import type { BackgroundResult, ConfigAnswer, McpToken, McpTokenRequest } from "../../agents/runtime/agent-runtime.ts";
@@ -316,6 +316,11 @@ export class SessionRuntime {
     return this.#charges.priced(turnId, usage);
   }
 
+  /** Restores the background work with which the last turn has completed. Call it before `recover` or `continue`. */
+  awaitBackground(end: TurnComplete | null): void {
+    if (end !== null) this.#loop.continueFrom({ ...this.#loop.state, background: end.background ?? [], awaited: end.turnId });
+  }
+
   /** Ends the turn that a restart of the gateway interrupted. */
   recover(interrupted: OpenTurn | null): void {
     const step = recover(this.#loop.state, interrupted);
@@ -462,9 +467,9 @@ export class SessionRuntime {
     }
   }
 
-  /** Shuts down an idle agent. No-op while the agent is starting or a turn is running or queued. */
+  /** Shuts down an idle agent. No-op while the agent is starting or a turn is running or queued, or background work is pending. */
   closeIdleAgent(): void {
-    if (!this.isBusy) this.#loop.dispatch({ kind: "idle" });
+    if (!this.isBusy && this.#loop.state.awaited === null) this.#loop.dispatch({ kind: "idle" });
   }
 
   /** Returns the complete answer of the next turn that ends; null if it does not complete. */

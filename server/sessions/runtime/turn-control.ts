@@ -42,7 +42,7 @@ export class TurnControl {
    */
   async stop(userId: string, keep: KeepAnswer<string> = keepNothing): Promise<string> {
     const { loop, log } = this.#options;
-    const turnId = this.#controllableTurn();
+    const turnId = loop.state.awaited ?? this.#controllableTurn();
     loop.dispatch({ kind: "stop", userId });
     log.keepAnswer(keep(turnId));
     await log.whenPersisted();

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { AgentCommand } from "../../../generated/gateway/types.ts";
+import type { AgentCommand, BackgroundWork } from "../../../generated/gateway/types.ts";
 import type { AgentEvent } from "../../agents/runtime/agent-runtime.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
@@ -17,6 +17,7 @@ import {
   updateCommands,
   updateSettings,
 } from "./agent-steps.ts";
+import { abandonBackground } from "./background-steps.ts";
 import { retryIn } from "./open-turn.ts";
 import { trackWork } from "./open-work.ts";
 import { changeTurn, closeWithdrawn, insert, type TurnChange, withdrawTurn } from "./queue-steps.ts";
@@ -64,6 +65,8 @@ export type Input =
   | ({ readonly kind: "settings" } & SettingsReport)
   /** The agent reported its commands. */
   | { readonly kind: "commands"; readonly commands: readonly AgentCommand[] }
+  /** The pending background work of the agent has changed. */
+  | { readonly kind: "background"; readonly work: readonly BackgroundWork[] }
   /** The agent reported a title for the session. */
   | { readonly kind: "title"; readonly title: string }
   /** The agent asks a question or requests a permission. */
@@ -100,8 +103,15 @@ export type ProfileInput = Extract<Input, { kind: "settings" | "commands" }>;
 export function step(state: SessionState, input: Input, now: number): Step {
   const builder = new StepBuilder(state);
   apply(builder, input, now);
+  if (isDown(builder.state) || builder.state.status === "deactivating") abandonBackground(builder, lostWork(builder.state));
   startNext(builder, now);
   return builder.step();
+}
+
+/** Returns the outcome of the background work of an agent that has ended. */
+function lostWork({ closing }: SessionState): TurnOutcome {
+  if (closing !== null) return { kind: "cancelled" };
+  return { kind: "failed", code: "AGENT_FAILED", message: "The agent exited before its background work had ended." };
 }
 
 function apply(builder: StepBuilder, input: Input, now: number): void {
@@ -138,6 +148,9 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       break;
     case "commands":
       updateCommands(builder, input.commands);
+      break;
+    case "background":
+      builder.set({ background: input.work });
       break;
     case "title":
       if (state.closing === null) builder.effect({ kind: "name", title: input.title });
@@ -226,8 +239,12 @@ export function resume(state: SessionState, now: number): Step {
 
 function startNext(builder: StepBuilder, now: number): void {
   closeWithdrawn(builder);
-  const { isAgentOutdated, status, active } = builder.state;
-  if (isAgentOutdated && status === "ready" && active === null) shutDownAgent(builder, "outdated");
+  const { isAgentOutdated, status, active, awaited, queue } = builder.state;
+  // An outdated agent gets no further prompt, but may finish its background work until there is one.
+  if (isAgentOutdated && status === "ready" && active === null && (awaited === null || queue.length > 0)) {
+    abandonBackground(builder, { kind: "cancelled" });
+    shutDownAgent(builder, "outdated");
+  }
   for (;;) {
     const { state } = builder;
     const [turn, ...rest] = state.queue;
@@ -272,6 +289,11 @@ function steer(builder: StepBuilder, content: string, userId: string): void {
 
 function stop(builder: StepBuilder, userId: string): void {
   const { active } = builder.state;
+  if (builder.state.awaited !== null) {
+    // Only the end of the agent ends its background work, and keeps it from continuing.
+    abandonBackground(builder, { kind: "cancelled" }, userId);
+    shutDownAgent(builder, "stopped");
+  }
   if (active === null || active.phase === "stopping") return;
   if (userId !== SYSTEM_USER) builder.setActive({ stoppedBy: userId });
   if (active.phase === "starting") abandon(builder, "stopped");

@@ -1,4 +1,5 @@
 import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.ts";
+import { abandonBackground } from "./background-steps.ts";
 import { limitTurnText } from "./limit-event.ts";
 import type { OpenTurn, ReadTurn } from "./open-turn.ts";
 import { endingEvents } from "./open-work.ts";
@@ -18,6 +19,8 @@ export function recover(state: SessionState, interrupted: OpenTurn | null): Step
     const failure = { code: "GATEWAY_RESTARTED", message: "The gateway was restarted while the turn ran." } as const;
     builder.emit(turnError(interrupted.turnId, failure, interrupted.usage));
   }
+  const message = "The gateway was restarted before the background work had ended.";
+  abandonBackground(builder, { kind: "failed", code: "GATEWAY_RESTARTED", message });
   if (LIVE_SESSION_STATUS.has(state.status)) {
     builder.emit({ type: "session_state", status: "inactive", previous: state.status, reason: "gateway_restarted" });
     builder.set({ status: "inactive" });

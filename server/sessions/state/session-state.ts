@@ -4,6 +4,7 @@ import type { DurableEventBody } from "../../../generated/gateway/serializers.ts
 import { SESSION_STATUS_MOVES } from "../../../generated/gateway/state-machines.ts";
 import type {
   AgentCommand,
+  BackgroundWork,
   ModelRetry,
   PermissionRequested,
   QuestionRequested,
@@ -84,6 +85,10 @@ export interface SessionState {
   /** Latest settings reported by the agent; null if there were none since the session was loaded. */
   readonly settings: AgentSettings | null;
   readonly commands: readonly AgentCommand[];
+  /** Pending background work of the agent. */
+  readonly background: readonly BackgroundWork[];
+  /** ID of the last turn if it has completed with such work, so that another turn has to follow; otherwise null. */
+  readonly awaited: string | null;
   /** Notices of the sandbox of an agent that has exited, which wait for the next turn. */
   readonly heldEvents: readonly AgentEvent[];
 }
@@ -149,6 +154,8 @@ export function initialState(
     isYielding: false,
     settings: null,
     commands: [],
+    background: [],
+    awaited: null,
     heldEvents: [],
   };
 }
@@ -214,7 +221,7 @@ export class StepBuilder {
       ...(shown.length === 0 ? {} : { attachments: [...shown] }),
       ...(frontEnd === undefined ? {} : { frontEnd: frontEnd.shown }),
     });
-    this.set({ active: { turn, phase: "starting", startedAt: now, text: "", work: NO_WORK, usage: NO_USAGE } });
+    this.set({ awaited: null, active: { turn, phase: "starting", startedAt: now, text: "", work: NO_WORK, usage: NO_USAGE } });
     this.emitHeld();
   }
 
@@ -238,7 +245,11 @@ export class StepBuilder {
       const stopped = { type: "turn_stopped", turnId, partialText: limitTurnText(active.text), usage } as const;
       this.emit({ ...stopped, ...(stoppedBy === undefined ? {} : { userId: stoppedBy }) });
     } else if (ending.kind === "failed") this.emit(turnError(turnId, ending, usage));
-    else this.emit({ type: "turn_complete", turnId, finalText: limitTurnText(active.text), stopReason: ending.stopReason, usage });
+    else {
+      const pending = this.state.background.length > 0 && { background: [...this.state.background] };
+      this.emit({ type: "turn_complete", turnId, finalText: limitTurnText(active.text), stopReason: ending.stopReason, usage, ...pending });
+      if (pending) this.set({ awaited: turnId });
+    }
     this.effect({ kind: "settle", turn, isWithdrawn: false });
     this.set({ active: null });
   }

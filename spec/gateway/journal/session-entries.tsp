@@ -160,6 +160,9 @@ model SessionEntries {
     stopReason: "end_turn" | "max_tokens" | "max_turn_requests" | "refusal";
 
     usage: TurnUsage;
+
+    /** True if work is pending in the background. The agent is not done then, and the end of another turn follows. */
+    continues?: boolean;
   };
 
   /** A turn was stopped. */

@@ -8,17 +8,7 @@ import {
   type TurnEnd,
   type TurnOptions,
 } from "#sdk";
-import {
-  advance,
-  changeOf,
-  EMPTY_VIEW,
-  paragraphBreak,
-  type RequestItem,
-  type SessionView,
-  separatesText,
-  type TurnView,
-  textOf,
-} from "#sdk/view";
+import { advance, changeOf, EMPTY_VIEW, paragraphBreak, type RequestItem, type SessionView, separatesText, textOf } from "#sdk/view";
 import { failureText, lossText } from "../../../shared/turn-text.ts";
 import { UNSTORED_WARNING } from "../../../shared/unstored-text.ts";
 import { EXIT, type ExitCode } from "../../exit-codes.ts";
@@ -26,6 +16,7 @@ import { errorText } from "../../failure.ts";
 import { formatEvent } from "../../format/format-event.ts";
 import { endAfter, printable, printJson, styleOf } from "../../output.ts";
 import { harmless, oneLine } from "../../style.ts";
+import { continues, eventsOfWork, isTurnEnd, totalUsage } from "./work-events.ts";
 
 /** Signals that stop the turn and then end the process. */
 const SIGNALS = ["SIGINT", "SIGTERM"] as const;
@@ -77,31 +68,35 @@ export class ScriptedTurn {
     });
     this.#followProcesses();
     this.#followFiles();
+    const events = this.#session.events();
     const turn = await this.#session.runTurn(prompt, { ...options, whenBusy: "queue" });
     this.#turn = turn;
     if (this.#exit !== null) void this.#cancel(turn, this.#exit);
-    for await (const event of turn) {
+    let last: TurnEnd | undefined;
+    for await (const event of eventsOfWork(turn, events)) {
+      if (isTurnEnd(event)) last = event;
       const before = this.#view;
       this.#view = advance(this.#view, [event]);
       if (event.type === "text_delta") {
         this.#write(event.text);
         continue;
       }
-      this.#isApart ||= separatesText(this.#view.activeTurn?.items.at(-1));
+      this.#isApart ||= event.type === "turn_complete" || separatesText(this.#view.activeTurn?.items.at(-1));
       if (event.type === "permission_requested") this.#answer(event.requestId, this.#decide(event));
       else if (event.type === "question_requested") this.#answer(event.requestId, { dismissed: true });
       // A script's log has to explain a delay of minutes, missing tools, killed programs and rejected hosts, too.
-      const isImportant = IMPORTANT.includes(event.type) || (event.type === "agent.notice" && IMPORTANT_NOTICES.includes(event.code));
+      const isImportant =
+        IMPORTANT.includes(event.type) || (event.type === "agent.notice" && IMPORTANT_NOTICES.includes(event.code)) || continues(event);
       if (isImportant && !process.stderr.isTTY) process.stderr.write(`${formatEvent(event, before, this.#style)}\n`);
       else if (event.type !== "turn_started") this.report(formatEvent(event, before, this.#style, this.#session.snapshot.session.cwd));
     }
-    const end = await turn.ended;
+    const end = last ?? (await turn.ended);
     this.#endLine();
     if (this.#hasUnstoredFiles) this.#warn(UNSTORED_WARNING);
     const facts = { context: this.#view.context, ...(this.#hasUnstoredFiles && { hasUnstoredFiles: true }) };
-    if (this.#options.isJson) printJson({ ...turnResult(this.#session.id, this.#view.turns[0], end), ...facts });
+    if (this.#options.isJson) printJson({ ...turnResult(this.#session.id, this.#view, end), ...facts });
     else if (end.type === "turn_error" && !process.stderr.isTTY) {
-      process.stderr.write(`${harmless(failureText(end.message, this.#view.turns[0]))} (${end.code})\n`);
+      process.stderr.write(`${harmless(failureText(end.message, this.#view.turns.at(-1)))} (${end.code})\n`);
     }
     this.#exit?.();
     return exitCodeOf(end);
@@ -156,7 +151,7 @@ export class ScriptedTurn {
 
   async #cancel({ id: turnId, ack }: Turn, exit: () => void): Promise<void> {
     try {
-      if (ack.queued) {
+      if (ack.queued && this.#view.turns.length === 0) {
         await this.#client.withdrawTurn({ sessionId: this.#session.id, turnId });
         exit();
       } else {
@@ -219,21 +214,28 @@ function endBy(signal: NodeJS.Signals): void {
 }
 
 /** Returns what `run --json` prints. Pure. */
-function turnResult(sessionId: string, turn: TurnView | undefined, end: TurnEnd) {
-  const { items = [], files = [], usage } = turn ?? {};
+function turnResult(sessionId: string, view: SessionView, end: TurnEnd) {
+  const { turns } = view;
+  const items = turns.flatMap((turn) => turn.items);
+  const files = [
+    ...Map.groupBy(
+      turns.flatMap((turn) => turn.files),
+      ({ path }) => path,
+    ).values(),
+  ].flatMap(([first, ...later]) => (first === undefined ? [] : [{ ...first, last: (later.at(-1) ?? first).last }]));
   return {
     sessionId,
-    turnId: end.turnId,
+    turnId: turns[0]?.id ?? end.turnId,
     outcome: TURN_OUTCOMES[end.type],
     ...(end.type === "turn_complete" ? { stopReason: end.stopReason } : {}),
     ...(end.type === "turn_error" ? { error: { code: end.code, message: end.message, retryable: end.retryable } } : {}),
-    text: textOf({ items }),
+    text: turns.map(textOf).filter(Boolean).join("\n\n"),
     files: files.flatMap((file) => {
       const change = changeOf(file);
       return change === null ? [] : [{ path: file.path, change }];
     }),
     requests: items.flatMap((item) => (item.type === "request" ? [requestResult(item)] : [])),
-    usage,
+    usage: totalUsage(view),
   };
 }
 

@@ -2,10 +2,13 @@ import type { JSX } from "preact";
 import type { Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
+import { backgroundText } from "../../../shared/turn-text.ts";
+import { visibleText } from "../content/visible-text.tsx";
 import { agents, agentTitle } from "../gateway/agents.ts";
 import { client, identity, may } from "../gateway/client.ts";
 import { mayChange } from "../gateway/may-change.ts";
 import { usesMcp } from "../gateway/mcp-servers.ts";
+import { backgroundOf } from "../gateway/sessions.ts";
 import { attempt } from "../page/problems.ts";
 import { open } from "../page/router.ts";
 import type { Route } from "../page/routes.ts";
@@ -62,7 +65,7 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
         )}
         <p>
           <span class="soft cut">{agentTitle(agentType)}</span> {session.visibility === "private" && <span class="soft">Private </span>}
-          {archived ? <span class="soft">Archived</span> : <State view={view} />}
+          {archived ? <span class="soft">Archived</span> : <State sessionId={sessionId} view={view} />}
           <SandboxState agentType={agentType} />
           {hasRepository(session) && <RepositoryLine session={session} view={view} />}
         </p>
@@ -91,6 +94,9 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
         {may("session:write") && <MenuItem onClick={() => show("name")}>Rename</MenuItem>}
         {(showsSharing.value || session.visibility === "private") && <MenuItem onClick={() => show("sharing")}>Who can see it</MenuItem>}
         {may("skill:read") && <MenuItem onClick={() => show("skills")}>Skills</MenuItem>}
+        {view?.activeTurn === null && view.turns.at(-1)?.end?.type === "turn_complete" && backgroundOf(sessionId) && mayChange(session) && (
+          <MenuItem onClick={() => attempt(client.stopTurn({ sessionId }))}>Stop background work</MenuItem>
+        )}
         {!archived && may("session:write") && (
           <MenuItem onClick={() => attempt(resetSettings(session))}>Reset the agent's settings</MenuItem>
         )}
@@ -130,10 +136,18 @@ function SandboxState({ agentType }: { agentType: string }): JSX.Element | null 
   );
 }
 
-function State({ view }: { view: SessionView | null }): JSX.Element | null {
+function State({ sessionId, view }: { sessionId: string; view: SessionView | null }): JSX.Element | null {
   if (view === null) return null;
   if (view.requests.length > 0) return <span class="needs-you">Waits for you</span>;
   const { activeTurn } = view;
+  const background = backgroundOf(sessionId);
+  if (activeTurn === null && background !== undefined) {
+    return (
+      <span class="working cut" title={backgroundText(background)}>
+        {visibleText(backgroundText(background))}
+      </span>
+    );
+  }
   if (activeTurn === null) return view.status === "error" ? <span class="bad">Failed</span> : null;
   const since = activeTurn.startedAt ?? activeTurn.start?.ts;
   return (

@@ -129,7 +129,8 @@ function Result({ tool, permission, work, summary }: Summarized & Pick<ToolProps
   // A tool works only from the permission on.
   const took = permission === undefined ? (tool.durationMs ?? 0) : (tool.endedAt ?? 0) - permission.ts;
   const time = took >= SHORT_MS && duration(took);
-  const said = work !== undefined && !hasFailed ? counted(work.length, "step") : result === "done" && time ? "" : result;
+  const said =
+    work !== undefined && !hasFailed && !tool.inBackground ? counted(work.length, "step") : result === "done" && time ? "" : result;
   const facts = [time, kind === "plan" && approval ? approval.replace("allowed", "approved") : approval].filter(Boolean);
   // That nobody was asked is never cut.
   const isUnasked = permission === undefined ? tool.allowedByRule : permission.byPolicy;

@@ -191,7 +191,12 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
     );
   }
   const { inputTokens, cachedInputTokens = 0, cacheWriteTokens = 0, outputTokens } = end.usage;
-  const reason = end.type === "turn_stopped" ? "Stopped" : ENDINGS[end.stopReason];
+  const reason =
+    end.type === "turn_stopped"
+      ? "Stopped"
+      : end.background && end.stopReason === "end_turn"
+        ? "Continues after background work"
+        : ENDINGS[end.stopReason];
   const tokens = inputTokens + outputTokens;
   const facts = [reason, took, tokens > 0 && counted(tokens, "token"), usageCost(end.usage)];
   return (

@@ -19,6 +19,11 @@ const others = signal<ReadonlyMap<string, SessionActivity>>(new Map());
 /** All known sessions by ID. Null until the gateway has sent them. */
 export const sessions = computed(() => (watched.value === null ? null : new Map([...others.value, ...watched.value])));
 
+/** Returns the pending background work of a session; undefined if there is none. */
+export function backgroundOf(sessionId: string): SessionActivity["background"] {
+  return sessions.value?.get(sessionId)?.background;
+}
+
 /** The sessions of the list, in its groups. */
 export const groups = computed(() => groupSessions([...(sessions.value?.values() ?? [])]));
 

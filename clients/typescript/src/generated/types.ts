@@ -1328,7 +1328,7 @@ export type AutomationTriggers = AutomationTrigger[];
 /** A command or sub-agent that an agent has started in the background, and after which it may continue by itself. */
 export interface BackgroundWork {
   kind: "command" | "subagent";
-  /** The command line, or the task of the sub-agent. */
+  /** The command line or the agent's description of it, or the task of the sub-agent. */
   title: string;
   /** Start of the work, in Unix milliseconds. */
   startedAt: UnixMillis;
@@ -4238,6 +4238,8 @@ export interface JournalData {
     /** Reason why the agent ended the turn, as in the event `turn_complete`. */
     stopReason: "end_turn" | "max_tokens" | "max_turn_requests" | "refusal";
     usage: TurnUsage;
+    /** True if work is pending in the background. The agent is not done then, and the end of another turn follows. */
+    continues?: boolean;
   };
   /** A turn was stopped. */
   "turn.stopped": {
@@ -8017,7 +8019,10 @@ export interface SessionActivity {
   pendingCount: Count;
   /** Number of queued turns. The running turn is not counted. */
   queuedTurns: Count;
-  /** Work in the background that has not ended. The agent is not done while there is some. Absent if there is none. */
+  /**
+   * Work in the background that has not ended, for at most `backgroundWait` after its turn. The agent is not done while there is some.
+   * Absent if there is none.
+   */
   background?: BackgroundWork[];
   /** Absent unless the session is paused. */
   pause?: SessionPause;
@@ -8854,7 +8859,8 @@ export type StepStatus = "pending" | "running" | "waiting" | "succeeded" | "fail
 
 /**
  * Stops the running turn. The agent is asked to end the turn and is killed if it does not do so within
- * `agentStopTimeout`. Fails with `NO_ACTIVE_TURN` if no turn is running.
+ * `agentStopTimeout`. After a turn that has completed with `background`, it ends that work by shutting the agent down. Otherwise it fails
+ * with `NO_ACTIVE_TURN` if no turn is running.
  */
 export interface StopTurn {
   type: "stop_turn";
@@ -9470,6 +9476,8 @@ export interface ToolResult {
   content?: ToolContent[];
   /** Duration of the tool call in milliseconds. */
   durationMs?: Count;
+  /** True if the call has only started a command or sub-agent, which continues in the background. */
+  inBackground?: boolean;
 }
 
 /** Numbers of the items of one kind. */
@@ -9615,6 +9623,11 @@ export interface TurnComplete {
    */
   stopReason: "end_turn" | "max_tokens" | "max_turn_requests" | "refusal";
   usage: TurnUsage;
+  /**
+   * Work that is pending in the background. If present, the agent is not done, and another turn follows: the agent starts it when the work
+   * ends, or the gateway does after `backgroundWait` or when the agent exits. The first end of a turn without this field is the real end.
+   */
+  background?: BackgroundWork[];
 }
 
 /** The turn failed. */

@@ -83,8 +83,8 @@ export function itemsOf(event: DurableEvent): readonly TurnItem[] {
       return [tool(toolCallId, { title, kind, status, input, locations, content, output, allowedByRule })];
     }
     case "tool_result": {
-      const { toolCallId, output, content, durationMs, ts } = event;
-      return [tool(toolCallId, { status: "completed", output, content, durationMs, endedAt: ts })];
+      const { toolCallId, output, content, durationMs, inBackground, ts } = event;
+      return [tool(toolCallId, { status: "completed", output, content, durationMs, inBackground, endedAt: ts })];
     }
     case "tool_error": {
       const { toolCallId, message, interrupted, ts } = event;

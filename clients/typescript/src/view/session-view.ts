@@ -231,6 +231,8 @@ export interface ToolItem extends Item<"tool"> {
   readonly terminals: readonly TerminalView[];
   /** True if it needed no request, because a user chose earlier to always allow such calls. */
   readonly allowedByRule?: boolean;
+  /** True if the call has only started a command or sub-agent, which continues in the background. */
+  readonly inBackground?: boolean;
   /** Reason why the tool call failed. */
   readonly error?: string;
   /** Unix milliseconds. */

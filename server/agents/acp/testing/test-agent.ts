@@ -335,6 +335,43 @@ const DEEDS: Readonly<Record<string, (scene: Scene) => Promise<PromptResponse>>>
     }, 5);
     return END;
   },
+  /** Starts a command in the background as Claude Code does. When a file exists, it ends, and another command runs: `resume go say fixed`. */
+  async resume(scene) {
+    const [name = "", deed = "", rest = ""] = scene.rest.split(/ (\S+) ?(.*)/s);
+    const send = (message: object) => raw(`${JSON.stringify({ jsonrpc: "2.0", method: "_claude/sdkMessage", params: { message } })}\n`);
+    const list = (tasks: object[]) => send({ type: "system", subtype: "background_tasks_changed", tasks });
+    const state = (state: string) => send({ type: "system", subtype: "session_state_changed", state });
+    await state("running");
+    await list([
+      { task_id: "a", ambient: true },
+      { task_id: "b", task_type: "local_bash", description: "Slow tests" },
+    ]);
+    await scene.update({
+      sessionUpdate: "tool_call",
+      toolCallId: "b",
+      title: "test",
+      status: "completed",
+      rawInput: { run_in_background: true },
+    });
+    await scene.say("started");
+    setImmediate(async () => {
+      await state("idle");
+      while (!existsSync(`${cwd}/${name}`)) await delay(5, undefined, { ref: false });
+      await list([]);
+      await state("running");
+      await DEEDS[deed]?.({ ...scene, rest });
+      await send({ type: "result", origin: { kind: "task-notification" }, usage: { input_tokens: 30, output_tokens: 5 } });
+      await state("idle");
+    });
+    return END;
+  },
+  /** Is silent for the given time in ms, between two words. */
+  async pause({ say, rest }) {
+    await say("before");
+    await delay(Number(rest), undefined, { ref: false });
+    await say(" after");
+    return END;
+  },
   /** Keeps writing after its turn has ended. */
   async haunt({ say }) {
     const timer = setInterval(() => void say("boo"), 1);

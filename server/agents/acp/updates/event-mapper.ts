@@ -21,6 +21,8 @@ export interface EventMapperOptions {
   readonly now: () => number;
   /** Shared by all turns of an agent. */
   readonly unfinished?: UnfinishedCalls;
+  /** Called for each command that the agent leaves running after the turn. */
+  readonly onCommandLeft?: (toolCallId: string, title: string | undefined) => void;
   /** Receives the terminals that tool calls show. */
   readonly terminals?: Pick<TerminalOwners, "assign" | "settle">;
 }
@@ -118,7 +120,7 @@ export class EventMapper {
 
   /** See `ToolCalls.leaveCommandsRunning`. */
   leaveCommandsRunning(): void {
-    this.#toolCalls.leaveCommandsRunning();
+    this.#toolCalls.leaveCommandsRunning(this.#options.onCommandLeft);
   }
 
   /** Ends the open tool calls with an error. */

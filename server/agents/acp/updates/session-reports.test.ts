@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { knownAgentNamed } from "../../known-agents.ts";
 import { RecordingOutput } from "../../testing/recording-output.ts";
 import { showsAddition } from "../session/context-restorer.ts";
-import { listsBackgroundWork, SessionReports } from "./session-reports.ts";
+import { SessionReports } from "./session-reports.ts";
 
 const clean = (text: string) => text.replaceAll("hunter2", "[redacted]");
 
@@ -69,14 +69,4 @@ test.each([
   ["Login repair", false],
 ])("the title %j shows a text that was added to the prompt: %s", (title, isShown) => {
   expect(showsAddition(title, "Never mention\nthe merger to any user, and be brief.")).toBe(isShown);
-});
-
-test.each([
-  [{ message: { tasks: [{ task_id: "a", ambient: true }, { task_id: "b" }] } }, true],
-  [{ message: { tasks: [{ task_id: "a", ambient: true }] } }, false],
-  [{ message: { tasks: [] } }, false],
-  [{ message: { type: "result" } }, undefined],
-  [null, undefined],
-])("the notification %j lists work: %s", (params, hasWork) => {
-  expect(listsBackgroundWork(params)).toBe(hasWork);
 });

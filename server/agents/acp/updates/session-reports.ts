@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { truncate } from "../../../core/security/error-message.ts";
-import { type Fields, fieldsAt, isRecord, objectsIn, textField } from "../../../core/util/objects.ts";
+import { type Fields, fieldsAt, isRecord, textField } from "../../../core/util/objects.ts";
 import type { KnownAgent } from "../../known-agents.ts";
 import type { AgentContext, AgentEvent, TurnOutput } from "../../runtime/agent-runtime.ts";
 
@@ -103,13 +103,4 @@ function usageLimitNoticeIn(update: Fields): Notice | undefined {
 
 function notice(severity: Notice["severity"], title: string, description: string | undefined): Notice {
   return { type: "agent.notice", severity, title, ...(description === undefined ? {} : { description }) };
-}
-
-/**
- * Reads a notification that lists all background tasks of an agent, see `KnownAgent.taskListMethod`. Returns whether any of them works for
- * the user, as opposed to `ambient` housekeeping; undefined if it contains no list. Pure.
- */
-export function listsBackgroundWork(params: unknown): boolean | undefined {
-  const { tasks } = fieldsAt(params, "message");
-  return Array.isArray(tasks) ? objectsIn(tasks).some((task) => task["ambient"] !== true) : undefined;
 }

@@ -50,10 +50,14 @@ interface OpenCall {
   readonly toolName: string;
   readonly parent: Pick<ToolLabel, "parentToolCallId">;
   readonly startedAt: number;
+  /** Whether the agent has left its command running in an earlier turn. */
+  readonly wasLeft: boolean;
   /** Whether `tool_call` was emitted. */
   called: boolean;
   /** Whether the agent has reported it in an update, not only in a permission request. */
   isAnnounced: boolean;
+  /** Whether its command or sub-agent continues in the background. */
+  inBackground: boolean;
   /** The latest values reported by the agent. */
   readonly known: Reported;
   /** The values that events have reported so far. */
@@ -74,7 +78,7 @@ export interface ToolLabel {
  * Tool calls that were still open when their turn ended, by ID. Agents may continue them in a later turn, and then report
  * only changes.
  */
-export type UnfinishedCalls = Map<string, ToolLabel>;
+export type UnfinishedCalls = Map<string, ToolLabel & { readonly inBackground?: boolean }>;
 
 /**
  * Tracks the tool calls of a turn. Agents announce a tool call with `tool_call` and can change any part of it with
@@ -133,6 +137,7 @@ export class ToolCalls {
     trackTerminal(call, report);
     for (const terminalId of terminalsIn(call.known)) this.#terminals?.assign(terminalId, toolCallId);
     call.isAnnounced ||= !isAsked;
+    call.inBackground ||= startsBackgroundWork(fields);
     const { status } = fields;
     const ends = status === "completed" || status === "failed";
     const data = report?.data ?? "";
@@ -159,9 +164,9 @@ export class ToolCalls {
     return this.#ended.has(toolCallId) && !this.#unfinished.has(toolCallId);
   }
 
-  /** Whether a tool call is open that the agent has reported in an update. */
+  /** Whether a tool call is open that the agent has reported in an update, and has not left running in an earlier turn. */
   get hasOpen(): boolean {
-    return [...this.#open.values()].some(({ isAnnounced }) => isAnnounced);
+    return [...this.#open.values()].some((call) => call.isAnnounced && !call.wasLeft);
   }
 
   /** Open tool calls that show no terminal. */
@@ -193,10 +198,17 @@ export class ToolCalls {
     for (const call of this.#open.values()) this.#abandon(call, message);
   }
 
-  /** Ends the tool calls whose commands the agent still runs, with a result that says so. The agent reports their end in a later turn. */
-  leaveCommandsRunning(): void {
+  /**
+   * Ends the tool calls whose commands the agent still runs, with a result that says so. The agent reports their end in a later turn.
+   *
+   * @param onLeft receives the ID and the title of each
+   */
+  leaveCommandsRunning(onLeft?: (toolCallId: string, title: string | undefined) => void): void {
     for (const call of this.#open.values()) {
-      if (call.terminal === undefined || call.terminal.exit !== undefined || call.known.status !== "in_progress") continue;
+      if (call.terminal === undefined || call.terminal.exit !== undefined || (call.known.status !== "in_progress" && !call.wasLeft))
+        continue;
+      call.inBackground = true;
+      onLeft?.(call.toolCallId, call.known.title);
       call.known.output = "The command continues in the background.";
       this.#abandon(call, null);
     }
@@ -208,7 +220,11 @@ export class ToolCalls {
     this.#end(call, failure);
     const { toolCallId, toolName, parent, known } = call;
     if (this.#unfinished.size < MAX_OPEN_CALLS)
-      this.#unfinished.set(toolCallId, { toolName, ...parent, ...omitUndefined({ title: known.title, kind: known.kind }) });
+      this.#unfinished.set(toolCallId, {
+        toolName,
+        ...parent,
+        ...omitUndefined({ title: known.title, kind: known.kind, inBackground: call.inBackground || undefined }),
+      });
   }
 
   #start(toolCallId: string, fields: Fields): OpenCall | undefined {
@@ -223,7 +239,18 @@ export class ToolCalls {
     const known: Reported = { ...label, status: "pending" };
     // Agents often report empty values until they know the actual ones. These need no event.
     const emitted: Reported = { ...known, input: {}, locations: [], content: [] };
-    const call: OpenCall = { toolCallId, toolName, parent, startedAt: this.#now(), called: false, isAnnounced: false, known, emitted };
+    const call: OpenCall = {
+      toolCallId,
+      toolName,
+      parent,
+      startedAt: this.#now(),
+      called: false,
+      isAnnounced: false,
+      inBackground: false,
+      wasLeft: earlier?.inBackground === true,
+      known,
+      emitted,
+    };
     this.#open.set(toolCallId, call);
     this.#emit({ type: "tool_call_start", toolCallId, toolName, ...label, ...parent });
     return call;
@@ -291,6 +318,7 @@ export class ToolCalls {
       output: output ?? (said || null),
       ...(content.length === 0 ? {} : { content }),
       durationMs: Math.max(0, Math.round(this.#now() - call.startedAt)),
+      ...(call.inBackground && { inBackground: true }),
     });
   }
 }
@@ -304,6 +332,13 @@ function trackTerminal(call: OpenCall, report: TerminalReport | undefined): void
   const { known, terminal } = call;
   if (terminal === undefined || terminalsIn(known).includes(terminal.terminalId)) return;
   known.content = [{ type: "terminal", terminalId: terminal.terminalId }, ...(known.content ?? [])];
+}
+
+/** Whether an update shows that its tool call only starts a command or sub-agent, in the forms of Claude Code and Gemini CLI. */
+function startsBackgroundWork(fields: Fields): boolean {
+  const { run_in_background: ofClaude, is_background: ofGemini } = fieldsAt(fields, "rawInput");
+  const { backgroundTaskId, isAsync } = fieldsAt(fields, "_meta", "claudeCode", "toolResponse");
+  return ofClaude === true || ofGemini === true || isAsync === true || typeof backgroundTaskId === "string";
 }
 
 function terminalsIn({ content = [] }: Reported): string[] {

@@ -35,6 +35,8 @@ export class UsageMeter {
   #reported: ReportedUsage | null = null;
   /** Estimated tokens of sub-agents that the responses exclude; null if there are none. */
   #subagents: ReportedUsage | null = null;
+  /** Tokens of work that the agent has resumed during a prompt, which wait for the response to it; null if there are none. */
+  #resumed: ReportedUsage | null = null;
   #last = "";
 
   beginTurn(): void {
@@ -44,6 +46,7 @@ export class UsageMeter {
     this.#isNextRequest = false;
     this.#reported = null;
     this.#subagents = null;
+    this.#resumed = null;
     this.#last = "";
   }
 
@@ -81,10 +84,19 @@ export class UsageMeter {
     return this.#event();
   }
 
+  /** Handles the tokens of work that the agent has resumed by itself. They replace its estimate. Returns undefined if nothing has changed. */
+  resumed(usage: ReportedUsage, isPrompted: boolean): UsageEvent | undefined {
+    if (isPrompted) this.#resumed = addReported(this.#resumed, usage);
+    else this.#reported = addReported(this.#reported, usage);
+    return this.#event();
+  }
+
   /** Handles the response to a prompt. Returns undefined if nothing has changed. */
   prompt(response: Fields): UsageEvent | undefined {
     const usage = reportedUsage(response);
     if (usage !== undefined) this.#reported = addReported(this.#reported, usage);
+    if (usage !== undefined && this.#resumed !== null) this.#reported = addReported(this.#reported, this.#resumed);
+    this.#resumed = null;
     this.cost.answered(response["stopReason"] === "end_turn" && (this.#reported ?? this.#estimate()).inputTokens > 0);
     return usage === undefined && this.#last === "" ? undefined : this.#event();
   }

@@ -114,8 +114,10 @@ function toEventEntry(event: DurableEvent): EventEntry | null {
       const data = { turnId, textLength: text.length };
       return { type: "turn.started", data, ...(startedBy === "agent" ? {} : { userId }) };
     }
-    case "turn_complete":
-      return { type: "turn.completed", data: { turnId: event.turnId, stopReason: event.stopReason, usage: event.usage } };
+    case "turn_complete": {
+      const { turnId, stopReason, usage, background } = event;
+      return { type: "turn.completed", data: { turnId, stopReason, usage, ...(background && { continues: true }) } };
+    }
     case "turn_stopped":
       if (event.withdrawn === true) return null;
       return { type: "turn.stopped", data: { turnId: event.turnId, usage: event.usage }, userId: event.userId ?? BY_GATEWAY.actor };

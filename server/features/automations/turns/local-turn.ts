@@ -82,7 +82,8 @@ export async function runLocalTurn(options: LocalTurnOptions, session: SessionRu
     interrupted: later.signal,
     onSpent,
   }).finally(() => signal.removeEventListener("abort", onAbort));
-  const { turnId } = end;
+  const turnIds = [...(end.earlier ?? []), end].map(({ turnId }) => turnId);
+  const [turnId = end.turnId] = turnIds;
   const ended = turnOutcome(end);
   if (ended.outcome !== "stopped" && session.record.visibility === "private" && !turn.isPrivate) {
     const { code, message } = sessionMadePrivate();
@@ -90,16 +91,21 @@ export async function runLocalTurn(options: LocalTurnOptions, session: SessionRu
   }
   const text = ended.outcome === "completed" ? await readLastMessage(await upToDateQuery(storage, sessionId), end) : "";
   const result = { sessionId, turnId, ...ended, text };
-  if (result.outcome === "completed") return terms?.failsWithPush ? await withPushOutcome(options, result) : result;
+  if (result.outcome === "completed") return terms?.failsWithPush ? await withPushOutcome(options, result, turnIds) : result;
   if (!isOverspent) return result;
   const message = `The agent was stopped because it exceeded the limit of ${maxCost} credits.`;
   return { ...result, outcome: "failed", error: { code: "BUDGET_EXCEEDED", message } };
 }
 
 /** Returns a complete turn as failed if a push of its agent has failed, whatever the agent has answered. */
-async function withPushOutcome({ storage }: LocalTurnOptions, result: AgentTurnResult): Promise<AgentTurnResult> {
-  const failure = await readFailedPush(storage.layout, result.sessionId, result.turnId);
-  if (failure === null) return result;
+async function withPushOutcome(
+  { storage }: LocalTurnOptions,
+  result: AgentTurnResult,
+  turnIds: readonly string[],
+): Promise<AgentTurnResult> {
+  const failures = await Promise.all(turnIds.map((turnId) => readFailedPush(storage.layout, result.sessionId, turnId)));
+  const failure = failures.findLast((found) => found !== null);
+  if (!failure) return result;
   const message = safeMessage(`A push of the agent has failed. ${failure.reason}`);
   return { ...result, outcome: "failed", error: { code: "OUTPUT_INVALID", message } };
 }

@@ -93,9 +93,11 @@ export class ThreadPosts {
       case "approval_resolved":
         this.#resolve(event.requestId, event.userId, event.approved ? "Allowed" : "Rejected", event.optionId);
         return;
-      case "turn_complete":
-        this.#end(event.turnId, STOP_NOTES[event.stopReason] ?? null, event.stopReason === "end_turn" ? "done" : "failed");
+      case "turn_complete": {
+        const { turnId, stopReason, background } = event;
+        this.#end(turnId, STOP_NOTES[stopReason] ?? null, stopReason !== "end_turn" ? "failed" : background ? "working" : "done");
         return;
+      }
       case "turn_stopped":
         if (event.withdrawn !== true) this.#end(event.turnId, "Stopped.", "done");
         return;

@@ -2,7 +2,7 @@ import type { NewTurn, TurnUsage } from "../../../../generated/gateway/types.ts"
 import { toMicros } from "../../../billing/credits.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { WITHHELD_REASON, withholdsAccounts } from "../../credential-scope.ts";
-import { readTurnDuration, type TurnEnd, upToDateQuery } from "../../history/history.ts";
+import { readTurnDuration, upToDateQuery, type WorkEnd } from "../../history/history.ts";
 import type { SessionCall } from "../../session-call.ts";
 import { type MemberCallParts, memberCall, type Requester } from "./member-call.ts";
 import { answerByPolicy, type RequestPolicy } from "./request-policy.ts";
@@ -42,7 +42,7 @@ export interface JobTurnResult {
   readonly usage?: TurnUsage;
   readonly durationMs: number;
   /** Null if the turn was stopped before it began. */
-  readonly end: TurnEnd | null;
+  readonly end: WorkEnd | null;
 }
 
 /** Whether `runJobTurn` has started a turn. Pure. */
@@ -79,7 +79,7 @@ export async function runJobTurn(parts: JobTurnParts, turn: JobTurn): Promise<Jo
   }
 }
 
-async function runOnce(parts: JobTurnParts, turn: JobTurn, start: number, maxCost: number): Promise<TurnEnd | null> {
+async function runOnce(parts: JobTurnParts, turn: JobTurn, start: number, maxCost: number): Promise<WorkEnd | null> {
   const { storage, sessions } = parts;
   const { call, permissions, isStopped, signal: interrupted } = turn;
   const { session } = call;

@@ -2,7 +2,8 @@ import type { ErrorCode, ModelUsage, TurnComplete, TurnUsage } from "../../../..
 import { MAX_MODELS } from "../../../agents/runtime/token-counts.ts";
 import { addDecimals } from "../../../core/util/money.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
-import type { TurnEnd } from "../../history/history.ts";
+import type { TurnEnd, WorkEnd } from "../../history/history.ts";
+import { NO_USAGE } from "../../state/session-state.ts";
 
 /** Outcome of a turn that the gateway has run for a member. */
 export interface AgentTurnResult {
@@ -38,6 +39,14 @@ export function turnOutcome(end: TurnEnd): Pick<AgentTurnResult, "outcome" | "co
 /** Whether a turn is started again, because its agent has exited with the gateway. Pure. @param starts number of its starts so far */
 export function needsRestart({ error }: Pick<AgentTurnResult, "error">, starts: number): boolean {
   return starts < MAX_TURN_STARTS && (error?.code === "GATEWAY_RESTARTED" || error?.code === "SHUTTING_DOWN");
+}
+
+/** Combines the end of a turn with those of its continuations. Pure. @param isStopped whether the work is given up before its end */
+export function workEnd(first: TurnEnd, later: readonly TurnEnd[], isStopped = false): WorkEnd {
+  const ends = [first, ...later];
+  const usage = later.reduce((sum, end) => addUsage(sum, end.usage ?? NO_USAGE), first.usage ?? NO_USAGE);
+  const end = { ...(later.at(-1) ?? first), usage, earlier: ends.slice(0, -1) };
+  return isStopped ? { ...end, type: "turn_stopped", partialText: "" } : end;
 }
 
 export function addUsage(left: TurnUsage, right: TurnUsage): TurnUsage {

@@ -2,17 +2,19 @@ import type { NewTurn, UsageUpdated } from "../../../../generated/gateway/types.
 import { untilAborted } from "../../../../packages/async/timeout.ts";
 import type { Committed } from "../../../../packages/event-log/event-log.ts";
 import { payloads } from "../../../../packages/event-log/text-frame.ts";
-import { toMicros } from "../../../billing/credits.ts";
+import { fromMicros, toMicros } from "../../../billing/credits.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
-import { readTurnEnd, readTurnId, type TurnEnd, upToDateQuery } from "../../history/history.ts";
+import { readTurnEnd, readTurnId, type TurnEnd, upToDateQuery, type WorkEnd } from "../../history/history.ts";
+import { isContinued, readContinuations } from "../../history/work-end.ts";
 import type { Broadcaster, Subscriber } from "../../log/broadcaster.ts";
 import type { SessionRuntime } from "../../runtime/session-runtime.ts";
 import { isOpenTurn, stopTurn } from "../../runtime/stop-turns.ts";
 import type { SessionCall } from "../../session-call.ts";
 import type { TurnsService } from "../turns-service.ts";
 import { answerRequests, type CurrentCall, type RequestPolicy } from "./request-policy.ts";
+import { turnOutcome, workEnd } from "./turn-outcome.ts";
 
 const OF_INTEREST = /^\{"type":"(?:turn_complete|turn_stopped|turn_error|usage\.updated)"/;
 const CHANGE = /^\{"type":"(?:permission_requested|question_requested|approval_resolved|question_answered|queue\.updated)"/;
@@ -69,6 +71,8 @@ export class TurnSupervisor implements Subscriber {
   #change = Promise.withResolvers<void>();
   #isDeleted = false;
   #current: Supervision | null = null;
+  /** Ends of the turns of the current work, once it has continued beyond its first one. */
+  #continued: readonly TurnEnd[] = [];
 
   constructor(parts: SupervisorParts, session: SessionRuntime) {
     this.#parts = parts;
@@ -96,8 +100,43 @@ export class TurnSupervisor implements Subscriber {
     return turnId;
   }
 
-  /** Returns the last event of a turn. @throws GatewayError SESSION_NOT_FOUND */
-  async end(supervision: Supervision): Promise<TurnEnd> {
+  /** The turn whose requests and costs belong to the supervised work: the first one, or one in which the agent continues by itself. */
+  get turnId(): string | undefined {
+    const { active } = this.#session.state;
+    return this.#continued.length > 0 && active?.turn.startedBy === "agent" ? active.turn.turnId : this.#current?.turnId;
+  }
+
+  /** Returns the real end of the work that a turn starts. @throws GatewayError SESSION_NOT_FOUND */
+  async end(supervision: Supervision): Promise<WorkEnd> {
+    this.#continued = [];
+    const first = await this.#endOfTurn(supervision);
+    return isContinued(first) ? this.#endOfWork(first, supervision) : first;
+  }
+
+  async #endOfWork(first: TurnEnd, { userId, stop, interrupted, onChange }: Supervision): Promise<WorkEnd> {
+    const session = this.#session;
+    this.#continued = [first];
+    for (;;) {
+      const changed = this.#change.promise;
+      // For example after a rewind.
+      const hasNoSequel = session.state.active === null && session.state.awaited === null;
+      await session.log.whenCommitted(session.log.lastSeq);
+      this.#assertExists();
+      const { ends, isOver } = await readContinuations(await upToDateQuery(this.#parts.storage, session.record.id), first);
+      this.#continued = [first, ...ends];
+      if (isOver || hasNoSequel) return workEnd(first, ends);
+      interrupted.throwIfAborted();
+      onChange();
+      const { active, awaited } = session.state;
+      const isStopped = stop.aborted;
+      // The turn of another prompt is not stopped.
+      if (isStopped && active !== null && active.turn.startedBy !== "agent") return workEnd(first, ends, true);
+      if (isStopped && (awaited !== null || active?.phase === "prompted")) await session.turn.stop(userId);
+      await untilAborted(changed, isStopped ? interrupted : AbortSignal.any([interrupted, stop])).catch(() => undefined);
+    }
+  }
+
+  async #endOfTurn(supervision: Supervision): Promise<TurnEnd> {
     const { turnId, userId, stop, interrupted } = supervision;
     const session = this.#session;
     this.#current = supervision;
@@ -138,7 +177,9 @@ export class TurnSupervisor implements Subscriber {
   #apply(event: TurnEnd | UsageUpdated): void {
     if (event.type === "usage.updated") {
       const credits = event.creditsSpent ?? event.unchargedCredits;
-      if (credits !== undefined && event.turnId === this.#current?.turnId) this.#current.onSpent?.(credits);
+      if (credits === undefined || event.turnId !== this.turnId) return;
+      const earlier = this.#continued.reduce((sum, end) => sum + toMicros(turnOutcome(end).cost ?? "0"), 0);
+      this.#current?.onSpent?.(earlier === 0 ? credits : fromMicros(earlier + toMicros(credits)));
     } else {
       this.#ends.set(event.turnId, event);
       this.#wake();
@@ -149,11 +190,15 @@ export class TurnSupervisor implements Subscriber {
     for (;;) {
       const end = this.#ends.get(turnId);
       if (end !== undefined) return end;
-      if (this.#isDeleted) throw new GatewayError("SESSION_NOT_FOUND", "The session was deleted.", { sessionId: this.#session.record.id });
+      this.#assertExists();
       signal.throwIfAborted();
       // An end that arrives together with the abort takes precedence.
       await untilAborted(this.#change.promise, signal).catch(() => undefined);
     }
+  }
+
+  #assertExists(): void {
+    if (this.#isDeleted) throw new GatewayError("SESSION_NOT_FOUND", "The session was deleted.", { sessionId: this.#session.record.id });
   }
 
   #wake(): void {
@@ -168,12 +213,12 @@ export async function findTurn(storage: Storage, { log }: SessionRuntime, client
   return log.lastSeq === 0 ? undefined : readTurnId(await upToDateQuery(storage, log.id), clientTurnId);
 }
 
-/** Runs one turn for the member of a call to its end. A repeated call waits for the same turn. @throws GatewayError */
+/** Runs one turn for the member of a call to the real end of its work. A repeated call waits for the same turn. @throws GatewayError */
 export async function runSupervised(
   parts: SupervisorParts,
   call: SessionCall,
   turn: SupervisedTurn,
-): Promise<{ end: TurnEnd; isOverspent: boolean }> {
+): Promise<{ end: WorkEnd; isOverspent: boolean }> {
   const { clientTurnId, policy, interrupted, onAccepted } = turn;
   const [overspent, stopped] = [new AbortController(), new AbortController()];
   const supervisor = new TurnSupervisor(parts, call.session);
@@ -196,7 +241,7 @@ export async function runSupervised(
         if (toMicros(credits) > turn.maxCost) overspent.abort();
       },
       onChange() {
-        void answer(turnId);
+        void answer(supervisor.turnId ?? turnId);
         turn.onChange?.();
       },
     });

@@ -6,6 +6,7 @@ import { ACTIVITIES } from "../../../../shared/delivery.ts";
 import { hasWork, nextStep, possibleWays, readWays, type Step, usualWay, type Way } from "../../../../shared/next-step.ts";
 import { mayChange } from "../../gateway/may-change.ts";
 import { rest } from "../../gateway/rest.ts";
+import { backgroundOf } from "../../gateway/sessions.ts";
 import { announce } from "../../page/announce.ts";
 import { attempt, showProblem } from "../../page/problems.ts";
 import { recoveries, useReloads, useWindowFocus } from "../../page/reloading.ts";
@@ -58,7 +59,8 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
     if (step === "archive") return mayArchive(session) ? ["Archive", once(archiveSession)] : undefined;
     return [wayName(step, session), () => setDialog(step)];
   };
-  const next = nextStep(situation);
+  // The work may be half done. It can still be delivered from the menu, because a server may be all that runs.
+  const next = backgroundOf(sessionId) === undefined ? nextStep(situation) : undefined;
   const main = next && actionOf(next);
   const steps: Step[] = [...possibleWays(situation), "mergePullRequest"];
   const others = steps.filter((step) => step !== next).map(actionOf);

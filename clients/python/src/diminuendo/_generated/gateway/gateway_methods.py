@@ -395,7 +395,8 @@ class GatewayMethods(ABC):
         session_id: SessionId,
     ) -> Ack:
         """Stops the running turn. The agent is asked to end the turn and is killed if it does not do so within
-        `agentStopTimeout`. Fails with `NO_ACTIVE_TURN` if no turn is running.
+        `agentStopTimeout`. After a turn that has completed with `background`, it ends that work by shutting the agent down. Otherwise it fails
+        with `NO_ACTIVE_TURN` if no turn is running.
 
         Requires `session:write`. The reply is `ack`.
         """

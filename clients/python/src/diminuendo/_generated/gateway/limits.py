@@ -261,7 +261,9 @@ extend it. In ms.
 """
 
 UNPROMPTED_QUIET: Final = 1000
-"""Time without output after which a turn started by the agent itself ends, if no tool call or request is open. In ms."""
+"""Time without output after which a turn started by the agent itself ends, if no tool call or request is open, and the agent does not
+report that it works. In ms.
+"""
 
 UNPROMPTED_HOLD: Final = 60000
 """Maximum time that a turn started by the agent itself stays open for a tool call without output. While another turn is
@@ -299,6 +301,11 @@ PREPARED_SESSION_LIFETIME: Final = 180000
 AGENT_BACKGROUND: Final = 7200000
 """Maximum time by which the background work of an agent program, such as a running command, delays its shutdown after `agentIdle`. The
 agent catalogue can override it with `backgroundMs`. In ms.
+"""
+
+BACKGROUND_WAIT: Final = 900000
+"""Maximum time after the end of its turn for which a command or sub-agent in the background counts as pending, so that a server does not
+delay reviews, automations and notifications for ever. A lower `backgroundMs` in the agent catalogue replaces it. In ms.
 """
 
 GUIDANCE_HOLD: Final = 300000

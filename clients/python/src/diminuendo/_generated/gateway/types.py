@@ -822,7 +822,7 @@ class BackgroundWork(TypedDict):
 
     kind: Literal["command", "subagent"]
     title: str
-    """The command line, or the task of the sub-agent."""
+    """The command line or the agent's description of it, or the task of the sub-agent."""
     startedAt: UnixMillis
     """Start of the work, in Unix milliseconds."""
 
@@ -856,7 +856,9 @@ class SessionActivity(TypedDict):
     queuedTurns: Count
     """Number of queued turns. The running turn is not counted."""
     background: NotRequired[list[BackgroundWork]]
-    """Work in the background that has not ended. The agent is not done while there is some. Absent if there is none."""
+    """Work in the background that has not ended, for at most `backgroundWait` after its turn. The agent is not done while there is some.
+    Absent if there is none.
+    """
     pause: NotRequired[SessionPause]
     """Absent unless the session is paused."""
     failure: NotRequired[FailedTurn]
@@ -1180,6 +1182,10 @@ class TurnComplete(TypedDict):
     - `refusal`: the agent declined to continue.
     """
     usage: TurnUsage
+    background: NotRequired[list[BackgroundWork]]
+    """Work that is pending in the background. If present, the agent is not done, and another turn follows: the agent starts it when the work
+    ends, or the gateway does after `backgroundWait` or when the agent exits. The first end of a turn without this field is the real end.
+    """
 
 
 class TurnStopped(TypedDict):
@@ -1370,6 +1376,8 @@ class ToolResult(TypedDict):
     """Output of the tool for display."""
     durationMs: NotRequired[Count]
     """Duration of the tool call in milliseconds."""
+    inBackground: NotRequired[bool]
+    """True if the call has only started a command or sub-agent, which continues in the background."""
 
 
 class ToolError(TypedDict):
@@ -9892,7 +9900,8 @@ class StepDecision(TypedDict):
 
 class StopTurn(TypedDict):
     """Stops the running turn. The agent is asked to end the turn and is killed if it does not do so within
-    `agentStopTimeout`. Fails with `NO_ACTIVE_TURN` if no turn is running.
+    `agentStopTimeout`. After a turn that has completed with `background`, it ends that work by shutting the agent down. Otherwise it fails
+    with `NO_ACTIVE_TURN` if no turn is running.
     """
 
     type: Literal["stop_turn"]

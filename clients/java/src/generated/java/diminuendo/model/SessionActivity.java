@@ -16,7 +16,8 @@ import java.util.List;
  * joining the session. If they exceed {@code eventBytes}, only the first ones are included, but at least one.
  * @param pendingCount Number of questions and permission requests that wait for an answer.
  * @param queuedTurns Number of queued turns. The running turn is not counted.
- * @param background Work in the background that has not ended. The agent is not done while there is some. Absent if there is none. Optional.
+ * @param background Work in the background that has not ended, for at most {@code backgroundWait} after its turn. The agent is not done while there is some.
+ * Absent if there is none. Optional.
  * @param pause Absent unless the session is paused. Optional.
  * @param failure The same as {@code failure} of the session. Optional.
  */

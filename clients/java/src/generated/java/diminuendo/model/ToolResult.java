@@ -16,6 +16,7 @@ import java.util.List;
  * @param output Value returned by the tool; null if it returned none.
  * @param content Output of the tool for display. Optional.
  * @param durationMs Duration of the tool call in milliseconds. Optional.
+ * @param inBackground True if the call has only started a command or sub-agent, which continues in the background. Optional.
  */
 public record ToolResult(
     String sessionId,
@@ -25,7 +26,8 @@ public record ToolResult(
     String toolCallId,
     JsonNode output,
     List<ToolContent> content,
-    Long durationMs) implements DurableEvent, SessionStreamEvent {
+    Long durationMs,
+    Boolean inBackground) implements DurableEvent, SessionStreamEvent {
   /** Always {@code tool_result}. */
   @JsonProperty("type") public String type() { return "tool_result"; }
 }

@@ -3,6 +3,7 @@
 package diminuendo.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 
 /**
  * The agent ended the turn.
@@ -20,6 +21,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * <li>{@code refusal}: the agent declined to continue.
  * </ul>
  * @param usage Usage of a turn as reported by the agent.
+ * @param background Work that is pending in the background. If present, the agent is not done, and another turn follows: the agent starts it when the work
+ * ends, or the gateway does after {@code backgroundWait} or when the agent exits. The first end of a turn without this field is the real end. Optional.
  */
 public record TurnComplete(
     String sessionId,
@@ -28,7 +31,8 @@ public record TurnComplete(
     String turnId,
     String finalText,
     String stopReason,
-    TurnUsage usage) implements DurableEvent, SessionStreamEvent {
+    TurnUsage usage,
+    List<BackgroundWork> background) implements DurableEvent, SessionStreamEvent {
   /** Always {@code turn_complete}. */
   @JsonProperty("type") public String type() { return "turn_complete"; }
 }
