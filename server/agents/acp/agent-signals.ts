@@ -43,8 +43,9 @@ export class AgentSignals {
     const before = this.#listed;
     // Ambient tasks are housekeeping.
     this.#listed = objectsIn(tasks).flatMap((task) => {
-      const id = textField(task, "task_id");
-      if (id === undefined || task["ambient"] === true) return [];
+      if (task["ambient"] === true) return [];
+      // The prefix keeps these IDs apart from those of tool calls.
+      const id = `task ${textField(task, "task_id")}`;
       this.#tasks.add(id, SUBAGENT_TASK.test(textField(task, "task_type") ?? "") ? "subagent" : "command", textField(task, "description"));
       return [id];
     });

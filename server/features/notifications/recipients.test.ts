@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { InboxPage } from "../../../generated/gateway/types.ts";
 import { memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
-import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
+import { BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
 import { openTestStorage, registerSession } from "../../core/storage/testing/test-storage.ts";
 import { changeRows, registryPath } from "../../test/fixtures/disk-state.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
@@ -136,13 +136,13 @@ test.each([
   ["of the resumed work notifies the user of the prompt", [true, true, false], 1],
   ["that follows a real end notifies nobody", [true, false, false], 0],
 ])("the end of a turn %s", async (_name, continuing, count) => {
-  const { storage } = await start();
+  const { storage } = await openTestStorage();
   await registerSession(storage, "acme", "s");
   const subject = "sessions/s";
   const ends = continuing.map((continues, index) => ({ turnId: `t${index}`, ...(continues && { continues }) }));
   for (const [index, data] of ends.entries()) {
     const actor = { actor: index === 0 ? "user:bob" : "agent:claude", address: null, correlationId: null };
-    for (const type of ["turn.started", "turn.completed"]) await storage.transact(ACME, journalEntry(actor, stub({ type, subject, data })));
+    for (const type of ["turn.started", "turn.completed"]) await storage.transact(ACME, [eventEntry(actor, stub({ type, subject, data }))]);
   }
   const settings = { read: async () => ({ settings: { channels: { turnEnded: ["inbox"] } } }) };
   const watch = new JournalWatch(stub({ storage, settings, broadcaster: { participants: () => new Set() }, gateways: {} }));

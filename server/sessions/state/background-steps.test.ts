@@ -10,10 +10,19 @@ const waiting: SessionState = {
 };
 
 test.each<[Input, object]>([
-  [{ kind: "agent_exited", failure: null }, { type: "turn_error", code: "AGENT_FAILED" }],
-  [{ kind: "close", reason: "shutdown" }, { type: "turn_error", code: "SHUTTING_DOWN" }],
+  [
+    { kind: "agent_exited", failure: null },
+    { type: "turn_error", code: "AGENT_FAILED" },
+  ],
+  [
+    { kind: "close", reason: "shutdown" },
+    { type: "turn_error", code: "SHUTTING_DOWN" },
+  ],
   [{ kind: "close", reason: "rewound" }, { type: "turn_stopped" }],
-  [{ kind: "stop", userId: "ada" }, { type: "turn_stopped", userId: "ada" }],
+  [
+    { kind: "stop", userId: "ada" },
+    { type: "turn_stopped", userId: "ada" },
+  ],
 ])("pending work gets its end after %j", (input, end) => {
   const { state, events } = step(waiting, input, 2);
   expect(events.filter(({ type }) => type.startsWith("turn_"))).toMatchObject([{ type: "turn_started", startedBy: "agent" }, end]);
