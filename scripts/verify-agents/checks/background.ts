@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { TurnEnd, TurnUsage } from "../../../clients/typescript/src/index.ts";
 import { USAGE } from "../model/model-api.ts";
@@ -15,13 +16,21 @@ const POLL_MS = 100;
 export const BACKGROUND_CHECKS: Checks = {
   async "a background command is pending until its real end"(session, rig) {
     const ends = endsIn(session);
+    await writeFile(session.path("held.sh"), "until [ -e released ]; do sleep 0.1; done\n");
     const continued = [slowly({ run: "touch first" }), slowly({ run: "touch second" }), slowly({ say: "All fixed." })];
-    const { end, events } = await session.run([{ run: "sleep 5", inBackground: true }, { say: "Started." }, ...continued]);
+    const { end, events } = await session.run([{ run: "sh held.sh", inBackground: true }, { say: "Started." }, ...continued]);
     assert.equal(end.background?.[0]?.kind, "command", "No command is pending.");
     assert(
       events.some((event) => event.type === "tool_result" && event.inBackground),
       "The command reads as done.",
     );
+    await rig.restart("SIGKILL");
+    const { items } = (await rig.rest.activity.list()).body;
+    assert(
+      items.some((item) => item.session.id === session.id && item.background),
+      "The restart has lost the pending command.",
+    );
+    await writeFile(session.path("released"), "");
     await realEnd(ends);
     assert.equal(ends.length, 2, "The work has not ended in one further turn.");
     // Only Claude Code gives the result to its model by itself.

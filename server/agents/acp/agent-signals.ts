@@ -13,7 +13,7 @@ export class AgentSignals {
   readonly #tasks: BackgroundTasks;
   /** Titles of the sub-agents that have their own sessions. */
   readonly #titles = new Map<string, string>();
-  /** Those of them that work. */
+  /** IDs of the sub-agents that work. */
   readonly #subagents = new Set<string>();
   #listed: readonly string[] = [];
   /** Undefined until the agent has reported it. */
