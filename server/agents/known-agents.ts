@@ -71,6 +71,10 @@ export interface KnownAgent {
   readonly omitsSubagentTokens?: boolean;
   /** Whether guidance has to wait for the end of a tool call, because the agent would kill its command or stop reporting the output. */
   readonly holdsGuidance?: boolean;
+  /** Fields of the notification with which it reports that a prompt or a piece of guidance goes to its model. */
+  readonly inputNotification?: object;
+  /** Whether it sends `usage_update` only when a step of its model has ended, including the tool calls. */
+  readonly reportsUsageAfterStep?: boolean;
   /** Whether it removes a prompt and its tool calls from its conversation if the prompt is cancelled during a request to the model. */
   readonly forgetsCancelledPrompt?: boolean;
   /** Part of the errors with which it reports that it has lost its session, and cannot continue until it is restarted. */
@@ -208,6 +212,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
         // A suggestion costs a request with the whole context after each turn, and no client shows it.
         options: { promptSuggestions: false },
         emitRawSDKMessages: [
+          { type: "command_lifecycle" },
           { type: "system", subtype: "api_retry" },
           { type: "system", subtype: "background_tasks_changed" },
           { type: "system", subtype: "session_state_changed" },
@@ -229,6 +234,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     clearCommands: ["clear", "reset", "new"],
     rawMessageMethod: "_claude/sdkMessage",
     holdsGuidance: true,
+    inputNotification: { method: "_claude/sdkMessage", params: { message: { type: "command_lifecycle", state: "started" } } },
     fork: { countsCostFromZero: true },
     home: {
       variable: "CLAUDE_CONFIG_DIR",
@@ -288,6 +294,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     },
     titleMethod: "session/set_title",
     omitsSubagentTokens: true,
+    reportsUsageAfterStep: true,
     resumedModelNotice: "but is resuming with",
     discardsCommandContext: true,
     missingMcpTransports: ["sse"],

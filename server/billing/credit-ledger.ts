@@ -4,6 +4,7 @@ import {
   chargeTurn,
   countUnchargedTurn,
   heldWhere,
+  lateUsageStatements,
   releaseSession,
   releaseTurn,
   type SideQuestionIds,
@@ -60,12 +61,16 @@ export class CreditLedger {
     const release = async (turnId: string) => {
       await this.#storage.transact(registryOf(tenantId), releaseTurn(sessionId, turnId, this.#now()));
     };
+    const chargeLate = async ({ turnId, userId }: ChargedTurn, usage: TurnUsage) => {
+      await this.#storage.applyWal({ tenantId });
+      await this.#storage.transact(registryOf(tenantId), lateUsageStatements(usage, { sessionId, turnId, userId }, this.#now()));
+    };
     if (pricing === undefined) {
       const reserve: TurnCredits["reserve"] = async ({ userId }) => {
         if (uncovered !== undefined) await this.checkUncovered({ tenantId, sessionId, userId }, uncovered);
         return null;
       };
-      return { step: 0, reserve, cost: () => ({ total: 0 }), release };
+      return { step: 0, reserve, cost: () => ({ total: 0 }), release, chargeLate };
     }
     const step = toMicros(pricing.reserve);
     return {
@@ -75,6 +80,7 @@ export class CreditLedger {
       cost: (usage: TurnUsage | null) => turnCost(pricing, usage),
       isCharged: async (turnId) => (await this.#state({ turnId, userId: "", tenantId, sessionId, total: 0, least: 0 })).isCharged === 1,
       release,
+      chargeLate,
     };
   }
 

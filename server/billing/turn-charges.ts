@@ -45,6 +45,8 @@ export interface TurnCredits {
   cost(usage: TurnUsage | null): TurnCost;
   /** Returns `ReservedCredits.isCharged` of a turn, also after its credits were released. Absent if the agent has no price. */
   isCharged?(turnId: string): Promise<boolean>;
+  /** Adds usage to a turn that has been charged. @param usage with its cost, if the agent has a price */
+  chargeLate?(turn: ChargedTurn, usage: TurnUsage): Promise<void>;
   /** Releases all credits reserved for a turn that will not run. */
   release(turnId: string): Promise<void>;
 }
@@ -138,6 +140,17 @@ export class TurnCharges {
   async priced(turnId: string, usage: TurnUsage): Promise<TurnUsage> {
     const credits = await this.#options.credits();
     return credits.isCharged === undefined ? usage : withCost(usage, credits.cost(usage), await credits.isCharged(turnId));
+  }
+
+  /** Charges a request to a model to a turn whose end is committed. The price of the turn itself is not charged again. */
+  chargeLate(turn: ChargedTurn, usage: TurnUsage): void {
+    const charged = this.#options.credits().then(async (credits) => {
+      const cost = credits.cost(usage);
+      const total = cost.total - credits.cost(NO_TOKENS).total;
+      const isCharged = await credits.isCharged?.(turn.turnId);
+      await credits.chargeLate?.(turn, isCharged === undefined ? usage : withCost(usage, { ...cost, total }, isCharged));
+    });
+    charged.catch((error: unknown) => this.#options.logger.warn({ error }, "charging a late request failed"));
   }
 
   /** Releases the credits of a turn that will not run. */

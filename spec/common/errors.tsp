@@ -127,7 +127,7 @@ enum ErrorCode {
   /** The turn was stopped because it exceeded its `timeLimitMs`. Only over REST. */
   @httpStatus(504) @rpcCode(-32028) @retryable TURN_TIMED_OUT,
 
-  /** The agent's answer does not match `outputSchema`, even after its corrections. In a run of an automation or for an agent in a room: the agent refused the task, or reached a limit before it finished. A run also fails with it if a push of its agent has failed. */
+  /** The agent's answer does not match `outputSchema`, even after its corrections. A call of a turn or a run also fails with it if the prompt led to nothing. In a run of an automation or for an agent in a room: the agent refused the task, or reached a limit before it finished. A run also fails with it if a push of its agent has failed. */
   @httpStatus(422) @rpcCode(-32029) OUTPUT_INVALID,
 
   /** The agent catalogue does not contain this agent type. */

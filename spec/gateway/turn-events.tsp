@@ -8,6 +8,16 @@ model TurnEvent<Type extends string> {
   turnId: TurnId;
 }
 
+/** Fields common to the events that end a turn. */
+model TurnEndFields {
+  /**
+   * Number of the turn's last `steered` events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
+   * guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
+   * `turn_stopped` with `userId`, clients SHOULD return the text to its author.
+   */
+  untakenGuidance?: Count;
+}
+
 /** The first event of a turn. */
 @event
 @durable
@@ -86,7 +96,15 @@ model TurnComplete {
    */
   stopReason: "end_turn" | "max_tokens" | "max_turn_requests" | "refusal";
 
+  /**
+   * Present if the agent ended the turn with `end_turn`, but the prompt led to no text, tool call, request or changed file, for example
+   * after an empty answer of the model, or because a hook rejected it. Includes the turn's last notice. Clients SHOULD show the turn as
+   * failed. Absent for slash commands, and for turns that the agent started.
+   */
+  emptyReason?: ErrorMessage;
+
   usage: TurnUsage;
+  ...TurnEndFields;
 
   /**
    * Work that is pending in the background. If present, the agent is not done, and another turn follows: the agent starts it when the work
@@ -112,6 +130,8 @@ model TurnStopped {
 
   /** True if the turn was withdrawn from the queue before it could run. */
   withdrawn?: boolean;
+
+  ...TurnEndFields;
 }
 
 /** The turn failed. */
@@ -134,6 +154,8 @@ model TurnError {
    * credits or the budget ran out, or if it has `meteredByProxy`; all other failed turns are free.
    */
   usage?: TurnUsage;
+
+  ...TurnEndFields;
 }
 
 /** A user sent guidance to the agent during the turn. */

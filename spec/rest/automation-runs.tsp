@@ -39,7 +39,7 @@ enum RunCause {
 model RunError {
   /**
    * Code of the turn's error. `UPSTREAM_TIMEOUT` if the run exceeded `timeoutMinutes`, `BUDGET_EXCEEDED` if it exceeded a cost limit,
-   * `OUTPUT_INVALID` if the `stopReason` of its `turn_complete` is not `end_turn`.
+   * `OUTPUT_INVALID` if the `stopReason` of its `turn_complete` is not `end_turn`, or that event has an `emptyReason`.
    */
   code: ErrorCode;
 

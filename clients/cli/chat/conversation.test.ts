@@ -31,6 +31,9 @@ async function converse(snapshot: Partial<StateSnapshot> = {}, { interactive = t
     print: (text: string) => {
       printed += text;
     },
+    restore: (text: string) => {
+      printed += `[field: ${text}]`;
+    },
     ask: (label: string | null) => {
       asked = label;
     },

@@ -7,8 +7,9 @@ import {
   type RewindPreview,
   type SessionItem,
   type StateChange,
+  type Steered,
 } from "#sdk";
-import { advance, EMPTY_VIEW } from "#sdk/view";
+import { advance, EMPTY_VIEW, failureOf, untakenGuidanceOf } from "#sdk/view";
 import { isYes } from "../confirmation.ts";
 import { errorText } from "../failure.ts";
 import { retryLine } from "../format/format-event.ts";
@@ -26,6 +27,8 @@ export interface Screen {
   readonly interactive: boolean;
   print(text: string): void;
   ask(label: string | null): void;
+  /** Adds text to the line that is being typed. */
+  restore(text: string): void;
 }
 
 /**
@@ -44,6 +47,8 @@ export class Conversation {
   readonly #resolve: (succeeded: boolean) => void;
   readonly #lines: string[] = [];
   readonly #typed = new Set<string>();
+  /** Guidance that was typed here since the last stop. */
+  readonly #guidance = new Set<string>();
   /** The open question, whose first steps may have been answered. */
   #asked: Question | null = null;
   /** IDs of the requests that were answered here. The gateway may not have confirmed the answers yet. */
@@ -146,13 +151,25 @@ export class Conversation {
       cwd: this.#session.snapshot.session.cwd,
       isTyped: (clientTurnId) => this.#screen.interactive && clientTurnId !== undefined && this.#typed.has(clientTurnId),
     });
+    const running = this.#renderState.view.activeTurn;
     this.#renderState = state;
     if (this.#isRunning && this.#question === null) this.#screen.ask(null);
     this.#screen.print(text);
+    if (event.type === "turn_stopped" && event.userId !== undefined)
+      this.#returnGuidance(untakenGuidanceOf({ items: running?.items ?? [], end: event }));
     if ("seq" in event) this.#shownSeq = event.seq;
     this.#shown.resolve();
     this.#shown = Promise.withResolvers();
     this.#processLines();
+  }
+
+  /** Returns guidance that the agent has not taken to the input line, if it was typed here. */
+  #returnGuidance(untaken: readonly Steered[]): void {
+    const text = untaken.flatMap(({ content }) => (this.#guidance.has(content) ? [content] : [])).join("\n\n");
+    this.#guidance.clear();
+    if (text === "") return;
+    this.#printLine(this.#style("yellow", `The agent has not read your guidance${this.#screen.interactive ? "." : `: ${harmless(text)}`}`));
+    this.#screen.restore(text);
   }
 
   /** Whether a turn is running, which another client may have started. */
@@ -268,6 +285,7 @@ export class Conversation {
         this.#control(() => this.#session.stop());
         break;
       case "steer":
+        this.#guidance.add(meaning.content);
         this.#control(() => this.#session.steer(meaning.content));
         break;
       case "history":
@@ -324,7 +342,7 @@ export class Conversation {
     }
     const end = await turn.ended;
     while (this.#shownSeq < end.seq) await this.#shown.promise;
-    this.#succeeded = end.type !== "turn_error";
+    this.#succeeded = failureOf(end) === null;
   }
 
   /** Controls the running turn. This must not wait for other work, which may be the turn itself. */

@@ -98,6 +98,14 @@ export class Terminal {
     }
   }
 
+  /** Adds text to the line that is being typed, as if it was pasted. */
+  restore(text: string): void {
+    if (!this.interactive || this.#closed) return;
+    const line = [this.#pastes.add(text), this.#readline.line].filter(Boolean).join(" ");
+    Object.assign(this.#readline, { line, cursor: line.length });
+    this.#show();
+  }
+
   close(): void {
     if (this.#closed) return;
     this.#closed = true;

@@ -134,8 +134,9 @@ function eventLines(
       return `${style("yellow", "↪")} ${harmless(event.content)}${style("dim", `  ${harmless(event.userId)}`)}`;
     case "turn_complete": {
       const reason = event.stopReason === "end_turn" ? "" : `${event.stopReason.replaceAll("_", " ")}, `;
+      const empty = event.emptyReason === undefined ? [] : [style("red", harmless(event.emptyReason))];
       const pending = event.background ? [style("cyan", oneLine(backgroundText(event.background), TITLE_LENGTH))] : [];
-      return [...unfinished(turn, style), style("dim", `— ${reason}${usage(event.usage, context)}`), ...pending].join("\n");
+      return [...unfinished(turn, style), ...empty, style("dim", `— ${reason}${usage(event.usage, context)}`), ...pending].join("\n");
     }
     case "turn_stopped":
       return [...unfinished(turn, style), `${style("yellow", "Stopped.")} ${style("dim", `— ${usage(event.usage, context)}`)}`].join("\n");

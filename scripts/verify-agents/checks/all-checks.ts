@@ -4,6 +4,7 @@ import type { Checks } from "./check.ts";
 import { CONFIGURATION_CHECKS } from "./configuration.ts";
 import { HISTORY_CHECKS } from "./history.ts";
 import { INTERRUPTION_CHECKS } from "./interruptions.ts";
+import { LOST_WORDS_CHECKS } from "./lost-words.ts";
 import { MCP_CHECKS } from "./mcp.ts";
 import { JOURNEY_CHECKS } from "./scenarios.ts";
 import { SETTINGS_CHECKS } from "./settings.ts";
@@ -20,6 +21,7 @@ export const ALL_CHECKS: Checks = {
   ...SLOW_ANSWER_CHECKS,
   ...INTERRUPTION_CHECKS,
   ...BACKGROUND_CHECKS,
+  ...LOST_WORDS_CHECKS,
   ...HISTORY_CHECKS,
   ...ABILITY_CHECKS,
   ...MCP_CHECKS,

@@ -33,6 +33,8 @@ export type Step = (
   | Action
   /** Starts a sub-agent whose model follows these steps. */
   | { readonly subagent: readonly Step[] }
+  /** Rejects the request with this message. */
+  | { readonly fail: string }
   /** An empty text is an answer without content. */
   | { readonly say: string; readonly think?: string }
 ) & {
@@ -119,11 +121,12 @@ export class ScriptedModel {
     const { pace } = this;
     const { events, whole } = api.write({ id: ++this.#answers, model: prompt.model, ...answer }, (text) => piecesOf(text, pace));
     await delay(afterMs, undefined, { ref: false });
+    if (answer.failure !== undefined) return sendError(response, 400, answer.failure);
     if (prompt.isStream) await sendStream(response, events, pace);
     else sendJson(response, 200, whole);
   }
 
-  #nextAnswer({ model, tools, userTexts, wantsJson }: Prompt, body: string): Omit<Answer, "id" | "model"> & { afterMs: number } {
+  #nextAnswer({ model, tools, userTexts, wantsJson }: Prompt, body: string): Omit<Answer, "id" | "model"> & { afterMs: number; failure?: string } {
     if (wantsJson || tools.length === 0) {
       // Gemini CLI waits for the choice of a model before each prompt, and asks a fast model for it.
       const afterMs = wantsJson && model.startsWith("gemini") ? this.pace.stepMs / 4 : this.pace.sideMs;
@@ -138,6 +141,7 @@ export class ScriptedModel {
     );
     const step: Step = this.#scripts[latest]?.(model) ?? { say: "Done." };
     const common = { usage: USAGE, afterMs: step.afterMs ?? this.pace.stepMs };
+    if ("fail" in step) return { ...common, failure: step.fail };
     if ("subagent" in step) return { ...common, call: toolCallFor({ delegate: `Explore ${this.script(step.subagent)}` }, tools) };
     return "say" in step ? { ...common, thought: step.think, text: step.say || undefined } : { ...common, call: toolCallFor(step, tools) };
   }

@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type {
   JoinedSession,
+  PermissionOption,
   PermissionRequested,
   SettingsUpdated,
   Turn,
@@ -28,13 +29,16 @@ export class ScriptedSession {
   readonly workspace: string;
   /** Modes and options of the agent, as last reported. */
   settings: Pick<SettingsUpdated, "modes" | "options" | "account"> = { modes: null, options: [] };
+  /** Chooses the answer to a permission request. Without an option, the request is dismissed. */
+  decide = async ({ options }: PermissionRequested): Promise<PermissionOption | undefined> =>
+    options.find(({ kind }) => kind === "allow_once");
   readonly #model: ScriptedModel;
 
   constructor(joined: JoinedSession, model: ScriptedModel, workspace: string) {
     this.joined = joined;
     this.#model = model;
     this.workspace = workspace;
-    joined.on("permission_requested", (request) => this.#allow(request));
+    joined.on("permission_requested", (request) => void this.#answer(request));
     joined.on("settings.updated", (settings) => {
       this.settings = settings;
     });
@@ -64,10 +68,10 @@ export class ScriptedSession {
     return { ...(await completionOf(await this.begin(steps, options))), requests: this.#model.requests.slice(before) };
   }
 
-  #allow({ requestId, options }: PermissionRequested): void {
-    const once = options.find(({ kind }) => kind === "allow_once");
+  async #answer(request: PermissionRequested): Promise<void> {
+    const once = await this.decide(request);
     // The agent may have withdrawn its request.
-    this.joined.answer(requestId, once === undefined ? { dismissed: true } : { optionId: once.optionId }).catch(() => undefined);
+    this.joined.answer(request.requestId, once === undefined ? { dismissed: true } : { optionId: once.optionId }).catch(() => undefined);
   }
 }
 

@@ -164,6 +164,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
       onNotification: (notification) => {
         failure.notified(notification);
         this.#authentication.notified(notification);
+        if (notification.method !== methods.client.session.update) this.#runner.notified(notification, this.known);
         if (notification.method === this.known?.rawMessageMethod) this.#rawMessage(fieldsAt(notification.params, "message"));
       },
       readsErrorsAsText: () => this.#setup.readsErrorsAsText,
@@ -377,6 +378,10 @@ export class AcpInstance implements AgentInstance, RequestContext {
     return this.#runner.steer(content, delivery);
   }
 
+  get untakenGuidance(): number {
+    return this.#runner.untakenGuidance;
+  }
+
   async setMode(modeId: string): Promise<void> {
     await this.#pending.readUntil(this.#prompts.set(methods.agent.session.setMode, { modeId }));
   }
@@ -469,6 +474,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     if (this.#turn !== null) {
       if (isActive && !isBackgroundOutput) this.#turn.recordActivity();
       this.#turn.mapper.update(update);
+      this.#runner.notified({ method: methods.client.session.update, params: { update } }, this.known);
       if (isRecord(update) && update["sessionUpdate"] === "usage_update") {
         this.#writer?.setCost(this.#usage.cost.state);
         this.#restorer?.contextUsed(update["used"]);

@@ -101,6 +101,16 @@ export class AcpTurn {
     this.#change();
   }
 
+  /** Number of pieces of guidance that were not sent to the agent yet. */
+  get unsentGuidance(): number {
+    return this.#guidance.length;
+  }
+
+  /** Keeps guidance that the agent has discarded for the next prompt, before later guidance. */
+  restoreGuidance(pieces: readonly string[]): void {
+    this.#guidance.unshift(...pieces);
+  }
+
   /** Returns the guidance received since the last call. */
   takeGuidance(): ContentBlock[] {
     return this.#guidance.splice(0).map((text) => ({ type: "text", text }));

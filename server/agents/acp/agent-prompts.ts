@@ -198,7 +198,7 @@ export class PromptFailure {
 }
 
 /** Whether a value has all fields of a pattern, at any depth. */
-function hasFields(value: unknown, pattern: unknown): boolean {
+export function hasFields(value: unknown, pattern: unknown): boolean {
   if (!isRecord(pattern)) return value === pattern;
   return isRecord(value) && Object.entries(pattern).every(([name, field]) => hasFields(value[name], field));
 }

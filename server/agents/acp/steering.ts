@@ -4,6 +4,7 @@ import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import { fieldsOf, isRecord } from "../../core/util/objects.ts";
 import type { AcpTurn } from "./acp-turn.ts";
 import type { AgentPrompts } from "./agent-prompts.ts";
+import { UnreadGuidance } from "./unread-guidance.ts";
 
 /** Time in which an agent must accept guidance, in ms. After that it is interrupted. */
 const ACCEPT_MS = 10_000;
@@ -27,9 +28,12 @@ export function announcesSteering({ _meta: meta }: InitializeResponse): boolean 
   return isRecord(steering) && steering["supported"] === true;
 }
 
-/** Delivers guidance in order. An agent that does not accept injected guidance is interrupted. */
+/** Delivers the guidance of a turn in order. An agent that does not accept injected guidance is interrupted. */
 export class Steering {
+  readonly unread = new UnreadGuidance();
   readonly #prompts: Prompts;
+  /** Number of pieces that neither the agent nor the turn has received. */
+  #undelivered = 0;
   /** The last turn in which the agent has accepted guidance. */
   #accepted: SteeredTurn | null = null;
   #delivered: Promise<void> = Promise.resolve();
@@ -45,6 +49,11 @@ export class Steering {
     return this.#delivered;
   }
 
+  /** Number of pieces that have not reached the model, without those that the turn keeps. */
+  get untaken(): number {
+    return this.#undelivered + this.unread.count;
+  }
+
   /** Whether the agent has accepted guidance during a prompt of a turn. */
   wasAccepted(turn: SteeredTurn): boolean {
     return this.#accepted === turn;
@@ -55,10 +64,13 @@ export class Steering {
       this.#interrupt(turn, content);
       return;
     }
+    this.#undelivered++;
     this.#delivered = this.#delivered.then(async () => {
       if (isHeld) await this.#hold(turn);
       if (isInjected && (await this.#inject(turn, content))) this.#accepted = turn;
-      else if (!turn.isCancelled) this.#interrupt(turn, content);
+      else if (turn.isCancelled) return;
+      else this.#interrupt(turn, content);
+      this.#undelivered--;
     });
   }
 
@@ -78,7 +90,9 @@ export class Steering {
   async #inject(turn: SteeredTurn, content: string): Promise<boolean> {
     if (!this.#prompts.isPrompted || turn.isGuided || turn.isCancelled) return false;
     const response = await waitAtMost(untilAborted(this.#prompts.steer(content), turn.withdrawn), ACCEPT_MS).catch(() => null);
-    return isRecord(response) && ACCEPTED.includes(response["outcome"]);
+    const { outcome } = fieldsOf(response);
+    if (outcome === "injected") this.unread.add(content);
+    return ACCEPTED.includes(outcome);
   }
 
   #interrupt(turn: SteeredTurn, content: string): void {

@@ -1,5 +1,6 @@
 import type { ContentBlock } from "@agentclientprotocol/sdk";
 import { isRecord } from "../../core/util/objects.ts";
+import type { KnownAgent } from "../known-agents.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import type { TurnCommands } from "../terminals/turn-commands.ts";
 import type { AcpTurn } from "./acp-turn.ts";
@@ -13,7 +14,8 @@ import { type GuidanceDelivery, Steering } from "./steering.ts";
 export class TurnRunner {
   readonly #prompts: AgentPrompts;
   readonly #commands: TurnCommands;
-  readonly #steering: Steering;
+  #steering: Steering;
+  #latest: AcpTurn | null = null;
   readonly #onAnswer: () => void;
   readonly #forgetsCancelledPrompt: () => boolean;
   /** The turn that can still send guidance. */
@@ -46,6 +48,8 @@ export class TurnRunner {
   async run(turn: AcpTurn, prompt: (() => Promise<ContentBlock[]>) | null): Promise<TurnOutcome> {
     this.#isOnItsOwn = prompt === null;
     this.#steerable = turn;
+    this.#latest = turn;
+    this.#steering = new Steering(this.#prompts);
     this.#wasInterrupted = false;
     await this.#commands.begin();
     try {
@@ -54,6 +58,8 @@ export class TurnRunner {
       return outcome;
     } finally {
       this.#steerable = null;
+      // A request that has failed had the guidance, which stays in the conversation.
+      if (!turn.isCancelled) this.#steering.unread.confirmStep();
       // An agent may report the end of a command. That report must not start another turn.
       if (turn.isCancelled && (await this.#commands.kill())) await turn.whenSilent({ isAnswered: true, endsWithResponse: false });
     }
@@ -64,6 +70,17 @@ export class TurnRunner {
     if (this.#steerable === null) return false;
     this.#steering.steer(this.#steerable, content, delivery);
     return true;
+  }
+
+  /** See `AgentInstance.untakenGuidance`. */
+  get untakenGuidance(): number {
+    return this.#steering.untaken + (this.#latest?.unsentGuidance ?? 0);
+  }
+
+  /** Follows the notifications of the agent, which show when its model reads guidance. */
+  notified(notification: { method: string; params: unknown }, known: KnownAgent | undefined): void {
+    const turn = this.#steerable;
+    if (turn !== null) this.#steering.unread.notified(notification, known, () => turn.isCancelled || turn.mapper.hasOpenToolCalls);
   }
 
   async #converse(turn: AcpTurn, prompt: (() => Promise<ContentBlock[]>) | null): Promise<TurnOutcome> {
@@ -81,6 +98,7 @@ export class TurnRunner {
         // The agent has abandoned its tool calls together with the cancelled prompt.
         if (turn.isGuided) turn.end("The tool call was cancelled because a user steered the turn.");
         await this.#steering.delivered;
+        this.#settleGuidance(turn, outcome);
       }
       // To answer guidance, an agent may stop waiting for its command and end the prompt. The turn lasts until that command has ended.
       const isWorking = outcome.kind === "complete" && this.#steering.wasAccepted(turn) && turn.mapper.hasOpenToolCalls;
@@ -89,6 +107,15 @@ export class TurnRunner {
       if (!turn.isGuided) return turn.isCancelled ? { kind: "cancelled" } : outcome;
       blocks = this.#wasInterrupted && this.#forgetsCancelledPrompt() ? turn.mapper.work.reminder(request) : [];
     }
+  }
+
+  /** Decides about the guidance that the agent has accepted during a prompt. After a stop or a failure, the session keeps what is unread. */
+  #settleGuidance(turn: AcpTurn, outcome: TurnOutcome): void {
+    if (outcome.kind === "failed" && !turn.isGuided) return;
+    if (turn.isCancelled && this.#wasInterrupted) return;
+    const unread = this.#steering.unread.take();
+    // An agent also cancels its prompt by itself, for example after a rejected request.
+    if (this.#wasInterrupted || outcome.kind === "failed") turn.restoreGuidance(unread);
   }
 
   /** Cancels the agent's work in the turn. */

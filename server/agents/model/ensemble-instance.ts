@@ -109,6 +109,10 @@ export class EnsembleInstance implements AgentInstance {
     return this.#turn?.steer(content) ?? false;
   }
 
+  get untakenGuidance(): number {
+    return this.#turn?.untakenGuidance ?? 0;
+  }
+
   async setMode(modeId: string): Promise<void> {
     await this.#modes.set(modeId);
     this.#reportSettings();

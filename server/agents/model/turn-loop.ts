@@ -76,6 +76,11 @@ export class TurnLoop {
     return !this.#isAnswered;
   }
 
+  /** Number of instructions that wait for the next request. */
+  get untakenGuidance(): number {
+    return this.#guidance.length;
+  }
+
   /**
    * Runs the turn.
    *

@@ -310,7 +310,7 @@ export type ConversationEvent = { readonly seq: number } & (
   | Pick<ToolCall, "type" | "toolCallId" | "toolName" | "input">
   | Pick<ToolResult, "type" | "toolCallId" | "output" | "content">
   | Pick<ToolError, "type" | "toolCallId" | "message">
-  | (Pick<TurnComplete | TurnStopped | TurnError, "type"> & { readonly turnId?: string })
+  | (Pick<TurnComplete | TurnStopped | TurnError, "type" | "untakenGuidance"> & { readonly turnId?: string })
 );
 
 /** A message with the end of the output of some of its tool calls, by `toolCallId`. */
@@ -368,6 +368,8 @@ export interface AgentInstance {
   cancel(): void;
   /** Adds an instruction to the running turn. Returns false if the agent has finished its work, so that it needs a new prompt. */
   steer(content: string): boolean;
+  /** Number of the last instructions that `steer` has accepted in the latest turn, but that have not reached the model. 0 by default. */
+  readonly untakenGuidance?: number;
   /**
    * Switches the agent to another mode. `settingsChanged` is called before the promise resolves. Omitted by agents without
    * modes.

@@ -20,7 +20,15 @@ const QUOTED = String.raw`(?<=(?<quote>["'\x60]))(?:${ROOT}|${HOME}|${DRIVE})(?:
 
 const PATHS = new RegExp(`(?<url>${URL_ELSEWHERE})|${FILE_URL}|${QUOTED}|${ROOT}${REST}|${HOME}${REST}|${DRIVE}${WINDOWS_REST}`, "gu");
 
-/** Replaces absolute file paths. Keeps relative paths and URLs with a host. Takes linear time. */
+/** Routes of model APIs and slash commands of agents. Errors name them in their advice, and they reveal nothing about the machine. */
+const ROUTE = /^(?:\/(?:api|openai|anthropic))?\/v\d+(?:alpha|beta)?\d*(?:\/[a-z_]+){0,3}\/?$|^\/(?:chat\/completions|responses|messages)$/;
+const COMMAND =
+  /^\/(?:login|logout|auth|model|compact|compress|clear|new|rewind|status|usage|extra-usage|upgrade|permissions|mcp|feedback)$/;
+
+/** Replaces absolute file paths. Keeps relative paths, URLs with a host, routes and commands. Takes linear time. */
 export function redactPaths(text: string): string {
-  return text.replace(PATHS, (match, ...rest) => ((rest.at(-1) as { url?: string }).url === undefined ? "[path]" : match));
+  return text.replace(PATHS, (match, ...rest) => {
+    const isKept = (rest.at(-1) as { url?: string }).url !== undefined || ROUTE.test(match) || COMMAND.test(match);
+    return isKept ? match : "[path]";
+  });
 }

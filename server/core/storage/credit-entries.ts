@@ -37,6 +37,8 @@ const ADD_USAGE = `
     uncharged_credits = usage.uncharged_credits + excluded.uncharged_credits`;
 
 const INSERT_LEDGER_ENTRY = "INSERT INTO credit_ledger (kind, amount, session_id, turn_id, user_id, turn_time, created_at)";
+const SPEND = `${INSERT_LEDGER_ENTRY} SELECT 'spending', ?, session_id, turn_id, user_id, turn_time, ? FROM credit_ledger
+  WHERE turn_id = ? AND session_id = ? AND kind = 'reservation'`;
 
 /** Returns the statements that release what is still reserved for a turn. */
 export function releaseTurn(sessionId: string, turnId: string, now: number): Statement[] {
@@ -51,9 +53,7 @@ export function releaseSession(sessionId: string, now: number): Statement[] {
 /** Returns the statement that charges a turn, once. A turn without a reservation is free. */
 export function chargeTurn(sessionId: string, turnId: string, amount: number, now: number): Statement {
   return {
-    sql: `${INSERT_LEDGER_ENTRY} SELECT 'spending', ?, session_id, turn_id, user_id, turn_time, ? FROM credit_ledger
-      WHERE turn_id = ? AND session_id = ? AND kind = 'reservation'
-        AND NOT EXISTS (SELECT 1 FROM credit_ledger WHERE turn_id = ? AND kind = 'spending') LIMIT 1`,
+    sql: `${SPEND} AND NOT EXISTS (SELECT 1 FROM credit_ledger WHERE turn_id = ? AND kind = 'spending') LIMIT 1`,
     params: [-amount, now, turnId, sessionId, turnId],
   };
 }
@@ -113,6 +113,20 @@ export function accountingStatements(event: DurableEvent): Statement[] {
 /** Returns the statements that charge a question to an agent outside of its session's turns, and count its usage, but no turn. */
 export function sideQuestionStatements(usage: TurnUsage, { sessionId, turnId, userId }: SideQuestionIds, time: number): Statement[] {
   return [...charge(usage, turnId, sessionId, time), ...releaseTurn(sessionId, turnId, time), ...usageRows(usage, sessionId, time, userId)];
+}
+
+/** Returns the statements that add usage to a turn that has been charged. */
+export function lateUsageStatements(usage: TurnUsage, { sessionId, turnId, userId }: SideQuestionIds, time: number): Statement[] {
+  const rows = usageRows(usage, sessionId, time, userId);
+  const { credits, unchargedCredits } = usage;
+  const amount = toMicroCredits(credits ?? unchargedCredits);
+  if (amount === 0) return rows;
+  if (credits === undefined) {
+    const sql = "UPDATE uncharged_turns SET amount = amount + ? WHERE session_id = ? AND turn_id = ?";
+    return [{ sql, params: [amount, sessionId, turnId] }, ...rows];
+  }
+  const entry = { type: "credits.spent", subject: `sessions/${sessionId}`, data: { turnId, amount: credits } } as const;
+  return [{ sql: `${SPEND} LIMIT 1`, params: [-amount, time, turnId, sessionId] }, journalEntry(BY_GATEWAY, entry, time), ...rows];
 }
 
 /** The session, the ID of the reservation, and the user who asks. */

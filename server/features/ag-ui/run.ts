@@ -100,6 +100,8 @@ export class Run {
     const isAwaited = "turnId" in event && event.turnId === turnId;
     if (pieces !== null) {
       for (const piece of pieces) if (!this.#isFromClient(piece)) addPiece(this.#pieces, piece);
+    } else if (isAwaited && event.type === "turn_complete" && event.emptyReason !== undefined) {
+      this.#end({ type: "RUN_ERROR", code: "OUTPUT_INVALID", message: event.emptyReason, ...usageOf(event.usage) });
     } else if (isAwaited && event.type === "turn_complete") {
       this.#finish({ type: "success" }, { result: { turnId, stopReason: event.stopReason }, ...usageOf(event.usage) });
     } else if (isAwaited && event.type === "turn_stopped") {

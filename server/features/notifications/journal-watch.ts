@@ -92,7 +92,8 @@ export class JournalWatch {
         return reminders.answered(requestId(), time);
       case "turn.completed":
       case "turn.failed": {
-        const ending = { text: ENDINGS[type as keyof typeof ENDINGS], subject, key: (data as JournalData["turn.failed"]).turnId };
+        const { turnId, isEmpty } = data as Pick<JournalData["turn.completed"], "turnId" | "isEmpty">;
+        const ending = { text: isEmpty ? "The agent gave no answer." : ENDINGS[type as keyof typeof ENDINGS], subject, key: turnId };
         return absent === undefined || isContinued(json) ? [] : notify({ ...absent, kind: "turnEnded", ...ending });
       }
       case "budget.exceeded":

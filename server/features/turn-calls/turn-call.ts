@@ -82,6 +82,7 @@ export class TurnCall {
       this.#reports.push(report);
       if (end.type === "turn_error") throw new GatewayError(finalCode(end.code), end.message);
       if (end.type === "turn_stopped") throw this.#stoppedAt(end.ts);
+      if (end.emptyReason !== undefined) throw new GatewayError("OUTPUT_INVALID", end.emptyReason);
       const result = turnResult(this.#call, "completed", this.#reports);
       if (schema === null) return result;
       const checked = await checker.check(this.#session.log.tenantId, schema, report.lastMessage);

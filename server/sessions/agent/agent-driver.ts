@@ -17,7 +17,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
 import type { AcceptedTurn, StoredAttachment } from "../../core/storage/accepted-turn.ts";
 import type { FileChange, FileVersions } from "../../files/workspace/versions/file-versions.ts";
-import type { Input } from "../state/session-machine.ts";
+import type { EndInput, Input } from "../state/session-machine.ts";
 import type { SessionState } from "../state/session-state.ts";
 import { agentFailure } from "./agent-failure.ts";
 import { DrivenTurn, type OutputLog } from "./driven-turn.ts";
@@ -34,7 +34,7 @@ import { SilenceWatch } from "./silence-watch.ts";
 const CAPTURE_GRACE_MS = 3_000;
 /** After the start timeout, time left for the agent to report why it was not ready, in ms. */
 const START_GRACE_MS = 3_000;
-/** Time for which a completed turn waits for its open requests to a model, in ms. Later ones are charged to another turn. */
+/** Time for which a completed turn waits for its open requests to a model, in ms. Later ones are missing from its `usage`. */
 const COMPLETE_GRACE_MS = 3_000;
 /** The same for a turn that has not completed. Its requests are then cut off. */
 const STOP_GRACE_MS = 500;
@@ -105,9 +105,9 @@ export class AgentDriver {
   #silence: SilenceWatch | undefined;
   #stopTimer: NodeJS.Timeout | undefined;
   #idle: IdleWatch | undefined;
-  /** Guidance that arrived when the agent had finished its turn. It becomes the next prompt, or the start of it. */
-  #lateGuidance: string[] = [];
-  /** Whether the last turn has completed without a stop. Only then does late guidance start a turn. */
+  /** Number of pieces of guidance that the agent has accepted in the running turn. */
+  #acceptedGuidance = 0;
+  /** Whether the last turn has completed without a stop. Only then may a request to a model follow it. */
   #isComplete = false;
   #stoppedTurnId: string | undefined;
   /** See `AcceptedTurn.chargedTo`. */
@@ -168,9 +168,8 @@ export class AgentDriver {
     this.#idle?.stop();
     this.#isComplete = false;
     if (startedBy !== "agent") this.#lastUserId = userId;
-    // Agents expect a command at the start of the prompt.
-    const guidance = text.startsWith("/") ? [] : this.#lateGuidance.splice(0);
-    const isUnprompted = startedBy === "agent" && guidance.length === 0;
+    this.#acceptedGuidance = 0;
+    const isUnprompted = startedBy === "agent";
     const turn = new DrivenTurn({
       turnId,
       log: this.#options.log,
@@ -200,12 +199,15 @@ export class AgentDriver {
     this.#sandboxReports.flush();
     this.#hurry = Promise.withResolvers();
     if (!isUnprompted) this.#hurry.resolve();
+    const payer = { turnId, userId: this.#lastUserId ?? userId };
     this.#meter.begin({
       // A turn that the agent has started also runs if its reservation was rejected, until it is stopped.
       covered: startedBy === "agent" ? 0 : toMicros(this.#options.agent.entry?.pricing?.reserve ?? "0"),
       startedByAgent: startedBy === "agent",
       cover: (need) => turn.waitFor(this.#options.cover(turnId, need)),
       emit: (event) => turn.emitCounted(event),
+      // The end of the turn has to be charged first.
+      chargeLate: (tokens) => void this.#ending.then(() => this.#options.report({ kind: "late_usage", usage: { ...payer, tokens } })),
     });
     const blocked = this.#restorer?.failure ?? null;
     // An agent that works by itself without its settings is shut down.
@@ -213,8 +215,7 @@ export class AgentDriver {
     let outcome: TurnOutcome;
     try {
       if (blocked !== null) throw new AgentError(blocked, { isSafe: true });
-      const prompt = (startedBy === "agent" ? guidance : [...guidance, text]).join("\n\n");
-      const input = withFrontEnd({ text: prompt, attachments: attachments.map((attachment) => this.#local(attachment)) }, frontEnd);
+      const input = withFrontEnd({ text, attachments: attachments.map((attachment) => this.#local(attachment)) }, frontEnd);
       const playing = isUnprompted ? runUnprompted(instance, turn) : instance.prompt(input, turn);
       if (startedBy === "agent" && this.#options.state().queue.length > 0) this.finishSoon();
       const played = await playing;
@@ -251,9 +252,9 @@ export class AgentDriver {
     return true;
   }
 
-  /** Reports `unprompted_activity` if the agent is active without a turn, or if late guidance or requests to a model need one. */
+  /** Reports `unprompted_activity` if the agent is active without a turn, or if requests to a model need one. */
   reportUnpromptedActivity(): void {
-    const isNeeded = this.#isComplete && (this.#lateGuidance.length > 0 || this.#meter.needsTurn);
+    const isNeeded = this.#isComplete && this.#meter.needsTurn;
     if (!this.#instance?.isActive && !isNeeded) return;
     this.#options.report({ kind: "unprompted_activity", turnId: randomUUID(), chargedTo: this.#lastUserId });
   }
@@ -286,10 +287,9 @@ export class AgentDriver {
     }, timeoutMs);
   }
 
+  /** Offers guidance to the agent. The end of the turn reports how much of it was taken, and the session keeps the rest. */
   steer(content: string): void {
-    if (this.#instance === undefined || (this.#turn !== undefined && this.#instance.steer(content))) return;
-    this.#lateGuidance.push(content);
-    this.reportUnpromptedActivity();
+    if (this.#turn !== undefined && this.#instance?.steer(content)) this.#acceptedGuidance++;
   }
 
   answer(requestId: string, answer: RequestAnswer): void {
@@ -460,11 +460,10 @@ export class AgentDriver {
     const failure = this.#secrets.removeFrom(exit && this.#sandboxReports.explain(exit));
     this.#instance = undefined;
     this.#profile = undefined;
-    this.#lateGuidance = [];
     // A turn that has completed stays completed if its agent exits while the file versions are being stored.
     await this.#ending;
     this.#handOverReports();
-    if (this.#turn !== undefined) await this.#endTurn(this.#turn, { kind: "agent_exited", failure });
+    if (this.#turn !== undefined) await this.#endTurn(this.#turn, { kind: "agent_exited", failure }, instance);
     else this.#options.report({ kind: "agent_exited", failure });
     this.#clearTimers();
   }
@@ -484,13 +483,14 @@ export class AgentDriver {
    * Ends the running turn: writes its buffered output, stores its file versions, then reports `how` it ended. Further output is
    * ignored.
    */
-  #endTurn(turn: DrivenTurn, how: Input): Promise<void> {
+  #endTurn(turn: DrivenTurn, how: EndInput, instance: AgentInstance | undefined = this.#instance): Promise<void> {
     if (this.#turn !== turn) return Promise.resolve();
+    const takenGuidance = Math.max(this.#acceptedGuidance - (instance?.untakenGuidance ?? 0), 0);
     this.#clearTimers();
     this.#meter.end(this.#isComplete);
     turn.close();
     this.#turn = undefined;
-    this.#ending = this.#captureFiles(turn.turnId).then(() => this.#options.report(how));
+    this.#ending = this.#captureFiles(turn.turnId).then(() => this.#options.report({ ...how, takenGuidance }));
     return this.#ending;
   }
 

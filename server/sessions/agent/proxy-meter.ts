@@ -4,11 +4,15 @@ import type { AgentEvent } from "../../agents/runtime/agent-runtime.ts";
 import { addReported, MAX_MODELS, type ReportedUsage } from "../../agents/runtime/token-counts.ts";
 import { KeyProxyError } from "../../agents/sandbox/keys/proxy-error.ts";
 import type { AgentRoute, MeteredRequest, RecordUsage, RequestMeter } from "../../agents/sandbox/keys/request-meter.ts";
-import { requestCost, turnCost } from "../../billing/credits.ts";
+import { requestCost, type TurnCost, turnCost } from "../../billing/credits.ts";
 import type { CreditNeed } from "../../billing/turn-charges.ts";
 
 /** Time for the gateway to reserve credits, in ms. After it, a request whose input the reserve covers is sent anyway. */
 const RESERVE_MS = 1_000;
+/** Time after a completed turn in which a request still belongs to it, in ms. Agents ask for the title of their session then. */
+const LATE_MS = 30_000;
+/** Maximum number of such requests. Further ones start a turn, which users can see and stop. */
+const MAX_LATE_REQUESTS = 2;
 /** Name for the tokens of unnamed models, and of those beyond `MAX_MODELS`. */
 const OTHER_MODELS = "other";
 const NO_TOKENS: ReportedUsage = { inputTokens: 0, outputTokens: 0 };
@@ -27,6 +31,8 @@ export interface MeteredTurn {
   /** See `TurnCharges.cover`. */
   cover(need: CreditNeed): Promise<number>;
   emit(event: UsageEvent): void;
+  /** Charges a request that has ended after the turn. Absent if none can follow it. */
+  chargeLate?(usage: TurnUsage): void;
 }
 
 interface Account {
@@ -42,6 +48,16 @@ interface Account {
   isUnfunded: boolean;
 }
 
+/** A completed turn that may be followed by late requests. */
+interface CompletedTurn {
+  readonly turn: MeteredTurn;
+  /** Monotonic time, in ms. */
+  readonly endedAt: number;
+  /** Credits that were reserved for the turn and that it has not used, in millionths. */
+  unused: number;
+  lateRequests: number;
+}
+
 export interface ProxyMeterOptions {
   readonly pricing: () => AgentPricing | undefined;
   /** Asks for a turn, because a request waits. Returns false if none can start. */
@@ -50,12 +66,15 @@ export interface ProxyMeterOptions {
 
 /**
  * Charges the requests of the key proxy to the turns of a session. Reserves credits before each request, and reports the counted tokens in
- * place of the agent's own numbers. Requests between turns are charged to the next one.
+ * place of the agent's own numbers. The first requests after a completed turn are charged to it, and further ones to the next turn.
  */
 export class ProxyMeter implements RequestMeter {
   readonly #options: ProxyMeterOptions;
   readonly #running = new Set<MeteredRequest>();
+  /** The running requests that belong to a completed turn. */
+  readonly #late = new Map<MeteredRequest, MeteredTurn>();
   #account: Account | null = null;
+  #completed: CompletedTurn | null = null;
   /** Tokens since the end of the last turn; null if no request has used any. */
   #counted: ReportedUsage | null = null;
   /** Whether those requests include the agent's own. Its reports are then not charged. */
@@ -72,7 +91,7 @@ export class ProxyMeter implements RequestMeter {
   }
 
   get isIdle(): boolean {
-    return this.#running.size + this.#waiting === 0;
+    return this.#running.size - this.#late.size + this.#waiting === 0;
   }
 
   /** Whether the agent has sent a request of its own through the proxy since the last turn ended. */
@@ -87,6 +106,7 @@ export class ProxyMeter implements RequestMeter {
 
   begin(turn: MeteredTurn): void {
     this.#account = { turn, covered: turn.covered, covering: null, reported: null, emitted: "", isStopped: false, isUnfunded: false };
+    this.#completed = null;
     if (this.#counted !== null) this.#emit();
     this.#change();
   }
@@ -101,6 +121,7 @@ export class ProxyMeter implements RequestMeter {
   open(): void {
     this.#isClosed = false;
     this.#route = "unknown";
+    this.#completed = null;
   }
 
   setRoute(route: AgentRoute): void {
@@ -128,13 +149,18 @@ export class ProxyMeter implements RequestMeter {
     while (!this.isIdle) await this.#changed.promise;
   }
 
-  /** @param keepsRequests whether running requests continue, for the next turn. Otherwise they are cut off, and charged to this one. */
+  /** @param keepsRequests whether running requests continue. Otherwise they are cut off. */
   end(keepsRequests: boolean): void {
     if (!keepsRequests) for (const request of this.#running) request.cutOff();
     if (this.#account === null) return;
+    const { turn, covered } = this.#account;
+    if (keepsRequests && turn.chargeLate !== undefined) {
+      for (const request of this.#running) if (!this.#late.has(request)) this.#late.set(request, turn);
+      this.#completed = { turn, endedAt: performance.now(), unused: covered - this.#heldCredits(), lateRequests: 0 };
+    }
     this.#account = null;
     this.#counted = null;
-    this.#hasAgentRequests = [...this.#running].some(({ isOfAgent }) => isOfAgent);
+    this.#hasAgentRequests = [...this.#running].some((request) => request.isOfAgent && !this.#late.has(request));
     this.#change();
   }
 
@@ -164,6 +190,7 @@ export class ProxyMeter implements RequestMeter {
     for (;;) {
       request.abandoned.throwIfAborted();
       if (this.#isClosed) throw new KeyProxyError(400, NO_TURN);
+      if (this.#admitLate(request)) return this.#start(request);
       const account = this.#account;
       const changed = this.#changed.promise;
       if (account === null ? !this.#options.needTurn() : account.isStopped) {
@@ -187,12 +214,33 @@ export class ProxyMeter implements RequestMeter {
     }
   }
 
-  #needOf(expected: ModelUsage): CreditNeed {
+  /** Assigns a request to the turn that has just completed, if the rest of that turn's reservation covers its input. */
+  #admitLate(request: MeteredRequest): boolean {
+    const completed = this.#completed;
+    if (completed === null || completed.lateRequests >= MAX_LATE_REQUESTS || performance.now() - completed.endedAt > LATE_MS) return false;
+    const costOf = (usage: TurnUsage) => this.#costOf(usage);
+    if (requestCost(costOf, { ...request.expected, outputTokens: 0 }) > Math.max(completed.unused, 0)) return false;
+    completed.unused -= requestCost(costOf, request.expected);
+    completed.lateRequests++;
+    this.#late.set(request, completed.turn);
+    return true;
+  }
+
+  #costOf(usage: TurnUsage): TurnCost {
     const pricing = this.#options.pricing();
+    return pricing === undefined ? { total: 0 } : turnCost(pricing, usage);
+  }
+
+  /** Returns what the running turn has used, and what the running requests may cost, in millionths. */
+  #heldCredits(): number {
+    const costOf = (usage: TurnUsage) => this.#costOf(usage);
+    return [...this.#running].reduce((sum, other) => sum + requestCost(costOf, other.expected), costOf(this.#usage()).total);
+  }
+
+  #needOf(expected: ModelUsage): CreditNeed {
     const isOnly = this.#running.size === 0;
-    if (pricing === undefined) return { total: 0, least: 0, isOnly };
-    const costOf = (usage: TurnUsage) => turnCost(pricing, usage);
-    const held = [...this.#running].reduce((sum, other) => sum + requestCost(costOf, other.expected), costOf(this.#usage()).total);
+    const costOf = (usage: TurnUsage) => this.#costOf(usage);
+    const held = this.#heldCredits();
     return { total: held + requestCost(costOf, expected), least: held + requestCost(costOf, { ...expected, outputTokens: 0 }), isOnly };
   }
 
@@ -210,10 +258,15 @@ export class ProxyMeter implements RequestMeter {
 
   #start(request: MeteredRequest): RecordUsage {
     this.#running.add(request);
-    this.#hasAgentRequests ||= request.isOfAgent;
+    this.#hasAgentRequests ||= request.isOfAgent && !this.#late.has(request);
     return (usage) => {
       if (!this.#running.delete(request)) return;
-      if (usage.length > 0) {
+      // If the agent has resumed its work since, the request was the first of that turn.
+      const former = this.#account?.turn.startedByAgent ? undefined : this.#late.get(request);
+      this.#late.delete(request);
+      if (usage.length > 0 && former !== undefined) former.chargeLate?.(usage.reduce(withModel, NO_TOKENS));
+      else if (usage.length > 0) {
+        this.#hasAgentRequests ||= request.isOfAgent;
         this.#counted = usage.reduce(withModel, this.#counted);
         if (this.#account === null) this.#options.needTurn();
         else this.#emit();

@@ -7,7 +7,7 @@ import { sessionNotFound } from "../errors.ts";
 import type { Query } from "../history/history.ts";
 import { readOpenTurn } from "../history/read-open-turn.ts";
 import { readContinuedEnd } from "../history/work-end.ts";
-import { isTurnWaiting, readRunningTurn } from "../hosting/read-running-turn.ts";
+import { isTurnWaiting, readGuidance, readRunningTurn } from "../hosting/read-running-turn.ts";
 import { readUnloggedUsage } from "../hosting/usage-record.ts";
 import { SessionLog } from "../log/session-log.ts";
 import { SessionRuntime, type SessionRuntimeOptions } from "../runtime/session-runtime.ts";
@@ -92,7 +92,7 @@ export class SessionLoader {
         throw error;
       }
     } else {
-      runtime.recover(open && (await this.#withUnloggedUsage(runtime, open)));
+      runtime.recover(open && (await this.#withUnloggedUsage(runtime, open)), open === null ? undefined : await readGuidance(query));
     }
     await storage.files.sessions.afterRestore(sessionId, async (loss, isLate) => {
       if (isLate) await this.#finishRestore(tenantId, row);

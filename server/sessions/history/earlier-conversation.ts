@@ -145,7 +145,17 @@ async function readConversationEvents(query: Query, afterSeq: number, beforeSeq:
     before = oldest.first;
     room -= rows.reduce((bytes, row) => bytes + row.bytes, 0);
   }
-  return pages.reverse().flat();
+  return withoutUntaken(pages.reverse().flat());
+}
+
+/** Removes guidance that the agent has not taken. It has become a prompt, or has returned to its author. Pure. */
+function withoutUntaken(events: readonly ConversationEvent[]): ConversationEvent[] {
+  let untaken = 0;
+  const isKept = (event: ConversationEvent) => {
+    if ("untakenGuidance" in event) untaken = event.untakenGuidance ?? 0;
+    return event.type !== "steered" || untaken-- <= 0;
+  };
+  return events.toReversed().filter(isKept).reverse();
 }
 
 /** Adds the end of the output of its last tool calls to a message of the agent. */

@@ -8,7 +8,7 @@ const TURN: ContinuedTurn = {
   startedAt: 0,
   text: "",
   usage: null,
-  guidance: ["first", "second"],
+  guidance: { pieces: ["early", "first", "second"].map((content) => ({ content, userId: "ada" })), inPrompt: 1, beforeStep: 1, taken: 1 },
   answers: new Map(),
   work: { toolCalls: [], terminals: [], thought: null },
   requests: [],

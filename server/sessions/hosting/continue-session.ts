@@ -21,7 +21,7 @@ export function continuedState(
   const isEmpty = settings.modes === null && settings.options.length === 0 && settings.account === undefined;
   const known = { ...state, settings: isEmpty ? null : settings, commands, isAgentOutdated: agent?.isOutdated === true };
   if (turn === null) return { ...known, isAgentWanted: state.status === "activating" };
-  const { usage, requests, guidance: _guidance, answers: _answers, ...progress } = turn;
+  const { usage, requests, answers: _answers, ...progress } = turn;
   return {
     ...known,
     active: { ...progress, phase: continuedPhase(state, agent, turn), usage: usage ?? NO_USAGE },
@@ -45,7 +45,8 @@ export function passOn(
   if (turn === null || active === null || active.phase === "starting") return;
   const isPrompted = agent.turnId === turn.turn.turnId;
   if (!isPrompted) void driver.prompt(turn.turn);
-  for (const content of turn.guidance.slice(isPrompted ? agent.steered : 0)) driver.steer(content);
+  const { pieces, inPrompt } = turn.guidance;
+  for (const { content } of pieces.slice(inPrompt + (isPrompted ? agent.steered : 0))) driver.steer(content);
   for (const requestId of agent.asking) {
     const answer = turn.answers.get(requestId);
     if (answer !== undefined) driver.answer(requestId, answer);

@@ -1,4 +1,5 @@
 import type {
+  AgentNotice,
   AgentRetrying,
   ApprovalResolved,
   ModelRetry,
@@ -14,11 +15,13 @@ import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import type { Query } from "../history/history.ts";
+import { ACTIONS, type TurnActions } from "../state/empty-turn.ts";
+import { GUIDANCE_EVENTS, type GuidanceEvent, NO_GUIDANCE, type TurnGuidance, trackGuidance } from "../state/guidance.ts";
 import { retryIn, usageIn } from "../state/open-turn.ts";
 import { SEPARATORS_SQL, TEXT_COLUMNS, type TextEvent, type TurnText, trackText } from "../state/turn-text.ts";
 
 /** The part of a running turn that is not in `OpenTurn`, as its log has it. */
-export interface RunningTurn extends TurnText {
+export interface RunningTurn extends TurnText, TurnActions {
   readonly turn: AcceptedTurn;
   /** Unix milliseconds. */
   readonly startedAt: number;
@@ -26,8 +29,7 @@ export interface RunningTurn extends TurnText {
   readonly retry?: ModelRetry;
   /** Null if the agent has not reported any. */
   readonly usage: TurnUsage | null;
-  /** Guidance of users since the agent has received the prompt. */
-  readonly guidance: readonly string[];
+  readonly guidance: TurnGuidance;
   /** Answers of users, by request. */
   readonly answers: ReadonlyMap<string, RequestAnswer>;
 }
@@ -41,10 +43,17 @@ const PIECES = `
   WHERE seq > ? AND type IN ('text_delta', ${SEPARATORS_SQL}) ORDER BY seq`;
 const LATER = `
   SELECT json FROM events
-  WHERE seq > ? AND type IN ('usage.updated', 'steered', 'session_state', 'question_answered', 'approval_resolved', 'agent.retrying')
+  WHERE seq > ? AND type IN ('usage.updated', 'steered', 'session_state', 'question_answered', 'approval_resolved', 'agent.retrying',
+    'agent.notice')
   ORDER BY seq`;
+const ACTION = "SELECT seq FROM events WHERE seq > ? AND type IN (SELECT value FROM json_each(?)) LIMIT 1";
+/** The `GuidanceEvent`s of the last turn, from its first guidance on. */
+const GUIDANCE = `
+  SELECT type, CASE WHEN type IN ('steered', 'session_state') THEN json ELSE '{}' END AS json FROM events
+  WHERE seq >= (SELECT min(seq) FROM events WHERE seq > (SELECT seq FROM (${START})) AND type = 'steered')
+    AND type IN (SELECT value FROM json_each(?)) ORDER BY seq`;
 
-type Later = UsageUpdated | Steered | SessionState | QuestionAnswered | ApprovalResolved | AgentRetrying;
+type Later = UsageUpdated | Steered | SessionState | QuestionAnswered | ApprovalResolved | AgentRetrying | AgentNotice;
 
 /** Reads the turn that runs at the end of a log. */
 export async function readRunningTurn(query: Query): Promise<RunningTurn> {
@@ -54,9 +63,10 @@ export async function readRunningTurn(query: Query): Promise<RunningTurn> {
   const [accepted] = await query<{ body: string; position: number }>(ACCEPTED, [turnId]);
   const pieces = await query<TextEvent>(PIECES, [start.seq]);
   const later = (await query<{ json: string }>(LATER, [start.seq])).map(({ json }) => parseExact(json) as Later);
-  const running = later.findIndex((event) => event.type === "session_state" && event.status === "running");
-  const prompted = running === -1 ? later.length : running;
-  const guidanceIn = (events: readonly Later[]) => events.flatMap((event) => (event.type === "steered" ? [event.content] : []));
+  const guidance = await readGuidance(query);
+  const isPrompted = later.some((event) => event.type === "session_state" && event.status === "running");
+  const early = isPrompted ? guidance.pieces.slice(0, guidance.inPrompt) : guidance.pieces;
+  const hasActed = (await query(ACTION, [start.seq, JSON.stringify(ACTIONS)])).length > 0;
   const used = later.findLast((event) => event.type === "usage.updated");
   const retrying = later.findLast((event) => event.type === "agent.retrying");
   const [prompt] = startedBy === "agent" ? await query<{ json: string }>(PROMPTED, []) : [];
@@ -67,14 +77,22 @@ export async function readRunningTurn(query: Query): Promise<RunningTurn> {
       : { ...(JSON.parse(accepted.body) as AcceptedTurn), position: accepted.position };
   return {
     // Guidance from before the prompt is part of it.
-    turn: { ...turn, text: [turn.text, ...guidanceIn(later.slice(0, prompted))].join("\n\n") },
+    turn: { ...turn, text: [turn.text, ...early.map(({ content }) => content)].join("\n\n") },
     startedAt: ts,
     ...pieces.reduce<TurnText>(trackText, { text: "" }),
     ...(retrying === undefined ? {} : { retry: retryIn(retrying) }),
     usage: used === undefined ? null : usageIn(used),
-    guidance: guidanceIn(later.slice(prompted)),
+    guidance,
+    hasActed,
+    ...omitUndefined({ lastNotice: later.findLast((event) => event.type === "agent.notice") }),
     answers: new Map(later.flatMap(answerIn)),
   };
+}
+
+/** Reads the guidance of the last turn of a log. */
+export async function readGuidance(query: Query): Promise<TurnGuidance> {
+  const rows = await query<Pick<GuidanceEvent, "type"> & { json: string }>(GUIDANCE, [JSON.stringify(GUIDANCE_EVENTS)]);
+  return rows.map(({ type, json }) => ({ ...(JSON.parse(json) as GuidanceEvent), type })).reduce(trackGuidance, NO_GUIDANCE);
 }
 
 /** Whether the turn at the end of a log waits for a worker or a slot, so that no agent has received it. */

@@ -55,6 +55,12 @@ export class SessionLog extends Log {
     await Promise.all(recorded);
   }
 
+  /** Records a turn that follows from the events that are appended before the next `await`, in their commit. */
+  recordWithEvents(turn: AcceptedTurn): void {
+    // It fails only together with those events.
+    this.record(SECTION.turn, JSON.stringify(turn), true).catch(() => undefined);
+  }
+
   /**
    * Stores the answer to a request together with the events that were appended since the last `await`, so that the gateway does not repeat
    * them if it is killed before it answers.

@@ -13,6 +13,7 @@ import type { AgentSlot } from "./agent-slot.ts";
 import type { SessionLoop } from "./session-loop.ts";
 import type { SessionWorkspace } from "./session-workspace.ts";
 import { hasLeft, hasLostAccess, userOfTurn } from "./turn-access.ts";
+import type { TurnQueue } from "./turn-queue.ts";
 
 export interface EffectRunnerOptions extends Pick<ModuleContext, "storage"> {
   readonly loop: SessionLoop;
@@ -23,6 +24,7 @@ export interface EffectRunnerOptions extends Pick<ModuleContext, "storage"> {
   readonly charges: TurnCharges;
   readonly hosts: TurnHosts;
   readonly workspace: SessionWorkspace;
+  readonly queue: Pick<TurnQueue, "announce">;
   /** The current audience of the session. */
   readonly access: SessionAccess;
   readonly onTitle: (title: string) => void;
@@ -35,6 +37,8 @@ export class EffectRunner {
   #effects: Promise<void> = Promise.resolve();
   /** Ends the waiting for `SessionWorkspace.beforeTurn`. */
   #waiting: AbortController | undefined;
+  /** Guidance for a turn whose prompt is not sent yet; null if there is no such turn. */
+  #earlyGuidance: string[] | null = null;
 
   constructor(options: EffectRunnerOptions) {
     this.#options = options;
@@ -75,11 +79,13 @@ export class EffectRunner {
     const { active } = loop.state;
     if (active?.turn.turnId !== turn.turnId) return;
     if (active.phase === "stopping") {
-      loop.dispatch({ kind: "finished", turnId: turn.turnId, outcome: { kind: "cancelled" } });
+      loop.dispatch({ kind: "finished", turnId: turn.turnId, outcome: { kind: "cancelled" }, takenGuidance: null });
       driver().reportUnpromptedActivity();
     } else {
       charges.prompted(turn.turnId, turn.startedBy === "agent");
       void driver().prompt(turn);
+      for (const content of this.#earlyGuidance ?? []) driver().steer(content);
+      this.#earlyGuidance = null;
     }
   }
 
@@ -107,13 +113,13 @@ export class EffectRunner {
       if (loop.state.active?.turn.turnId === turnId) loop.dispatch({ kind: "stop", userId: SYSTEM_USER });
     } else {
       const { code, message } = rejection;
-      loop.dispatch({ kind: "finished", turnId, outcome: { kind: "failed", code, message } });
+      loop.dispatch({ kind: "finished", turnId, outcome: { kind: "failed", code, message }, takenGuidance: null });
       driver().reportUnpromptedActivity();
     }
   }
 
   #execute(effect: Effect): void {
-    const { loop, driver, slot, charges, access, onTitle } = this.#options;
+    const { loop, driver, slot, charges, queue, access, onTitle } = this.#options;
     switch (effect.kind) {
       case "activate":
         // The start may have been abandoned while its event was being committed.
@@ -122,7 +128,14 @@ export class EffectRunner {
       case "name":
         onTitle(effect.title);
         break;
+      case "record":
+        queue.announce(effect.turn.turnId, null);
+        break;
+      case "charge":
+        charges.chargeLate(effect.usage, effect.usage.tokens);
+        break;
       case "prompt":
+        this.#earlyGuidance = [];
         if (charges.has(effect.turn.turnId) && !hasLostAccess(effect.turn, access)) this.#prompt(effect.turn);
         else void this.#promptIfAdmitted(effect.turn);
         break;
@@ -130,7 +143,8 @@ export class EffectRunner {
         driver().finishSoon();
         break;
       case "steer":
-        driver().steer(effect.content);
+        if (this.#earlyGuidance === null) driver().steer(effect.content);
+        else this.#earlyGuidance.push(effect.content);
         break;
       case "answer":
         driver().answer(effect.requestId, effect.answer);

@@ -63,6 +63,7 @@ export class SessionLoop {
     const { log, projection, lastSettings, charges, files, telemetry, onActivity, onEffects } = this.#options;
     const before = this.#state;
     this.#state = state;
+    for (const effect of effects) if (effect.kind === "record") log.recordWithEvents(effect.turn);
     for (const event of events.map((emitted) => charges.charged(emitted))) {
       const appended = log.append(event);
       projection.apply(event, appended);

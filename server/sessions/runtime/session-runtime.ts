@@ -28,6 +28,7 @@ import { type SessionRecord, toSession } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
 import { setSessionFields } from "../session-store.ts";
 import { isDown } from "../state/agent-steps.ts";
+import type { TurnGuidance } from "../state/guidance.ts";
 import type { OpenTurn, ReadTurn } from "../state/open-turn.ts";
 import { turnSnapshot } from "../state/open-turn.ts";
 import { resume } from "../state/session-machine.ts";
@@ -177,7 +178,21 @@ export class SessionRuntime {
     const slot = new AgentSlot({ services, session: this, tenantId, record, loop, driver });
     this.slot = slot;
     const onTitle = (title: string) => hooks.onTitle(title, this, log.tenantId);
-    this.#effects = new EffectRunner({ storage, loop, log, driver, slot, charges, hosts, workspace, access: record, onTitle, logger });
+    const { queue } = this;
+    this.#effects = new EffectRunner({
+      storage,
+      loop,
+      log,
+      driver,
+      slot,
+      charges,
+      hosts,
+      workspace,
+      queue,
+      access: record,
+      onTitle,
+      logger,
+    });
   }
 
   /** Creates the driver of the agent that the record names. */
@@ -322,8 +337,8 @@ export class SessionRuntime {
   }
 
   /** Ends the turn that a restart of the gateway interrupted. */
-  recover(interrupted: OpenTurn | null): void {
-    const step = recover(this.#loop.state, interrupted);
+  recover(interrupted: OpenTurn | null, guidance?: TurnGuidance): void {
+    const step = recover(this.#loop.state, interrupted, guidance);
     this.#loop.apply(step);
     if (step.events.length === 0) return;
     const end = () => {

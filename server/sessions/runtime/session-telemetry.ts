@@ -24,7 +24,7 @@ export class SessionTelemetry {
         this.turnStarted(event.turnId);
         break;
       case "turn_complete":
-        this.#turnEnded("ok", event.usage);
+        this.#turnEnded(event.emptyReason === undefined ? "ok" : "OUTPUT_INVALID", event.usage);
         break;
       case "turn_stopped":
         this.#turnEnded("stopped", event.usage);

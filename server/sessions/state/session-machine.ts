@@ -18,6 +18,7 @@ import {
   updateSettings,
 } from "./agent-steps.ts";
 import { abandonBackground } from "./background-steps.ts";
+import { confirmGuidance } from "./guidance.ts";
 import { retryIn } from "./open-turn.ts";
 import { trackWork } from "./open-work.ts";
 import { changeTurn, closeWithdrawn, insert, type TurnChange, withdrawTurn } from "./queue-steps.ts";
@@ -26,6 +27,7 @@ import {
   type ClosingReason,
   type Effect,
   isActive,
+  type LateUsage,
   type OpenRequest,
   type SessionState,
   type Step,
@@ -40,6 +42,15 @@ import {
  *
  * Invariants for any sequence of inputs: every turn that starts ends exactly once, and the status changes only as the spec allows.
  */
+
+/** Part of the inputs that end a turn. */
+interface TakenGuidance {
+  /** Number of pieces of guidance since the prompt that the agent has taken. Null if it never got the prompt; absent if unknown. */
+  readonly takenGuidance?: number | null;
+}
+
+/** An input with which the driver ends a turn. */
+export type EndInput = Extract<Input, { kind: "finished" | "failed" | "stop_timed_out" | "agent_exited" }>;
 
 /** Input of the state machine. */
 export type Input =
@@ -78,12 +89,13 @@ export type Input =
   | { readonly kind: "stop"; readonly userId: string }
   /** The gateway stops the turn, for example because its credits have run out. */
   | ({ readonly kind: "revoke"; readonly turnId: string } & TurnFailure)
-  | { readonly kind: "stop_timed_out"; readonly turnId: string }
-  | { readonly kind: "finished"; readonly turnId: string; readonly outcome: TurnOutcome }
+  | ({ readonly kind: "stop_timed_out"; readonly turnId: string } & TakenGuidance)
+  | ({ readonly kind: "finished"; readonly turnId: string; readonly outcome: TurnOutcome } & TakenGuidance)
+  | { readonly kind: "late_usage"; readonly usage: LateUsage }
   /** The agent timed out or exceeded a limit. `turnId` is null if this happened outside of a turn. */
-  | ({ readonly kind: "failed"; readonly turnId: string | null } & TurnFailure)
+  | ({ readonly kind: "failed"; readonly turnId: string | null } & TurnFailure & TakenGuidance)
   /** The process of the agent has exited. `failure` is null after a regular exit. */
-  | { readonly kind: "agent_exited"; readonly failure: TurnFailure | null }
+  | ({ readonly kind: "agent_exited"; readonly failure: TurnFailure | null } & TakenGuidance)
   | { readonly kind: "idle" }
   /** The launch settings of the agent have changed. */
   | { readonly kind: "outdated" }
@@ -115,6 +127,7 @@ function lostWork({ closing }: SessionState): TurnOutcome {
 }
 
 function apply(builder: StepBuilder, input: Input, now: number): void {
+  takeGuidanceCount(builder, input);
   const { state } = builder;
   switch (input.kind) {
     case "accepted":
@@ -197,6 +210,9 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       break;
     case "agent_exited":
       agentExited(builder, input.failure);
+      break;
+    case "late_usage":
+      builder.effect({ kind: "charge", usage: input.usage });
       break;
     case "idle":
       if (state.status !== "ready" || state.active !== null || (state.queue.length > 0 && !state.isDraining && !state.isYielding)) break;
@@ -285,6 +301,13 @@ function steer(builder: StepBuilder, content: string, userId: string): void {
   // An agent that is still starting receives the text as part of the prompt.
   if (active.phase === "starting") builder.setActive({ turn: { ...active.turn, text: `${active.turn.text}\n\n${content}` } });
   else builder.effect({ kind: "steer", content });
+}
+
+function takeGuidanceCount(builder: StepBuilder, input: Input): void {
+  // An agent host of version 0.3 reports no number, and delivers late guidance by itself.
+  const count = "takenGuidance" in input ? input.takenGuidance : input.kind === "finished" ? Number.POSITIVE_INFINITY : undefined;
+  if (count === undefined || ("turnId" in input && !isActive(builder.state, input.turnId ?? ""))) return;
+  confirmGuidance(builder, count);
 }
 
 function stop(builder: StepBuilder, userId: string): void {

@@ -1,5 +1,6 @@
 import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.ts";
 import { abandonBackground } from "./background-steps.ts";
+import { queueGuidance, type TurnGuidance, untakenField } from "./guidance.ts";
 import { limitTurnText } from "./limit-event.ts";
 import type { OpenTurn, ReadTurn } from "./open-turn.ts";
 import { endingEvents } from "./open-work.ts";
@@ -12,12 +13,13 @@ import { type SessionState, type Step, StepBuilder, SYSTEM_USER, turnError } fro
  * Ends the turn that a restart of the gateway interrupted. Only here the status changes in a way that `SESSION_STATUS_MOVES` does not
  * list.
  */
-export function recover(state: SessionState, interrupted: OpenTurn | null): Step {
+export function recover(state: SessionState, interrupted: OpenTurn | null, guidance?: TurnGuidance): Step {
   const builder = new StepBuilder(state);
   if (interrupted !== null) {
     endOpenWork(builder, interrupted, "The gateway was restarted before the tool finished.");
     const failure = { code: "GATEWAY_RESTARTED", message: "The gateway was restarted while the turn ran." } as const;
-    builder.emit(turnError(interrupted.turnId, failure, interrupted.usage));
+    builder.emit({ ...turnError(interrupted.turnId, failure, interrupted.usage), ...untakenField(guidance) });
+    queueGuidance(builder, interrupted.turnId, guidance);
   }
   const message = "The gateway was restarted before the background work had ended.";
   abandonBackground(builder, { kind: "failed", code: "GATEWAY_RESTARTED", message });

@@ -17,6 +17,9 @@ import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
+import { ACTIONS, emptyReasonOf, type TurnActions } from "./empty-turn.ts";
+import { NO_GUIDANCE, queueGuidance, type TurnGuidance, trackGuidance, untakenField } from "./guidance.ts";
 import { limitTurnText } from "./limit-event.ts";
 import { endingEvents, NO_WORK, type OpenWork } from "./open-work.ts";
 import { type TurnText, trackText } from "./turn-text.ts";
@@ -34,7 +37,7 @@ export type TurnEventBody = Extract<DurableEventBody, { turnId: string } | { typ
 export type ClosingReason = "archived" | "deleted" | "rewound" | "shutdown" | "suspended";
 
 /** The running turn. */
-export interface ActiveTurn extends TurnText {
+export interface ActiveTurn extends TurnText, TurnActions {
   readonly turn: AcceptedTurn;
   /** `starting` until the agent has received the turn, `stopping` after a request to stop it. */
   readonly phase: "starting" | "prompted" | "stopping";
@@ -46,6 +49,8 @@ export interface ActiveTurn extends TurnText {
   readonly startedAt: number;
   /** Latest wait for the model, which may be over. */
   readonly retry?: ModelRetry;
+  /** Absent if there is none. */
+  readonly guidance?: TurnGuidance;
   readonly work: OpenWork;
   readonly usage: TurnUsage;
 }
@@ -54,6 +59,14 @@ export interface ActiveTurn extends TurnText {
 interface WithdrawnTurn extends AcceptedTurn {
   /** User who withdrew it. Absent if the gateway was restarted since. */
   readonly withdrawnBy?: string;
+}
+
+/** Tokens of a request to a model that has ended after its turn. */
+export interface LateUsage {
+  readonly turnId: string;
+  /** Member against whose limits the turn counts. */
+  readonly userId: string;
+  readonly tokens: TurnUsage;
 }
 
 /** In-memory state of a session. */
@@ -112,6 +125,9 @@ export type Effect =
   | { readonly kind: "abandon" }
   /** Offer the title of the agent as the name of the session. */
   | { readonly kind: "name"; readonly title: string }
+  /** Store and announce a turn that the step has queued. It is committed together with the events of the step. */
+  | { readonly kind: "record"; readonly turn: AcceptedTurn }
+  | { readonly kind: "charge"; readonly usage: LateUsage }
   /** Free what is kept for a turn that has ended. A turn that was withdrawn from the queue also has reserved credits. */
   | { readonly kind: "settle"; readonly turn: AcceptedTurn; readonly isWithdrawn: boolean };
 
@@ -183,12 +199,17 @@ export class StepBuilder {
     if (this.state.active !== null) this.set({ active: { ...this.state.active, ...change } });
   }
 
-  /** Adds an event, and updates the text of the running turn. */
+  /** Adds an event, and updates the text, actions and guidance of the running turn. */
   emit(event: DurableEventBody): void {
     this.events.push(event);
     const { active } = this.state;
-    const written = active && trackText(active, event);
-    if (written !== null && written !== active) this.setActive(written);
+    if (active === null) return;
+    const written = trackText(active, event);
+    if (written !== active) this.setActive(written);
+    if (event.type === "agent.notice") this.setActive({ lastNotice: event });
+    else if (!active.hasActed && ACTIONS.includes(event.type)) this.setActive({ hasActed: true });
+    if (active.guidance === undefined && event.type !== "steered") return;
+    this.setActive({ guidance: trackGuidance(active.guidance ?? NO_GUIDANCE, event) });
   }
 
   effect(effect: Effect): void {
@@ -237,19 +258,25 @@ export class StepBuilder {
   end(outcome: TurnOutcome): void {
     const { active } = this.state;
     if (active === null) return;
-    const { turn, usage, stoppedBy } = active;
+    const { turn, usage, stoppedBy, guidance } = active;
+    const untaken = untakenField(guidance);
     const { turnId } = turn;
     const ending = this.#ending(active, outcome);
     for (const event of endingEvents(turnId, active.work, UNFINISHED[ending.kind])) this.emit(event);
     if (ending.kind === "cancelled") {
       const stopped = { type: "turn_stopped", turnId, partialText: limitTurnText(active.text), usage } as const;
-      this.emit({ ...stopped, ...(stoppedBy === undefined ? {} : { userId: stoppedBy }) });
-    } else if (ending.kind === "failed") this.emit(turnError(turnId, ending, usage));
+      this.emit({ ...stopped, ...untaken, ...(stoppedBy === undefined ? {} : { userId: stoppedBy }) });
+    } else if (ending.kind === "failed") this.emit({ ...turnError(turnId, ending, usage), ...untaken });
     else {
+      const { stopReason } = ending;
+      const empty = omitUndefined({ emptyReason: stopReason === "end_turn" ? emptyReasonOf(active) : undefined });
       const pending = this.state.background.length > 0 && { background: [...this.state.background] };
-      this.emit({ type: "turn_complete", turnId, finalText: limitTurnText(active.text), stopReason: ending.stopReason, usage, ...pending });
+      const marks = { ...empty, ...untaken, ...pending };
+      this.emit({ type: "turn_complete", turnId, finalText: limitTurnText(active.text), stopReason, usage, ...marks });
       if (pending) this.set({ awaited: turnId });
     }
+    const isCalledOff = ending.kind === "cancelled" && (active.phase !== "prompted" || this.state.closing !== null);
+    if (!isCalledOff && stoppedBy === undefined) queueGuidance(this, turnId, guidance);
     this.effect({ kind: "settle", turn, isWithdrawn: false });
     this.set({ active: null });
   }

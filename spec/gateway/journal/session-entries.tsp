@@ -159,6 +159,9 @@ model SessionEntries {
     /** Reason why the agent ended the turn, as in the event `turn_complete`. */
     stopReason: "end_turn" | "max_tokens" | "max_turn_requests" | "refusal";
 
+    /** True if the prompt led to nothing: its `turn_complete` has an `emptyReason`. */
+    isEmpty?: boolean;
+
     usage: TurnUsage;
 
     /** True if work is pending in the background. The agent is not done then, and the end of another turn follows. */

@@ -8,7 +8,7 @@ import {
   type TurnEnd,
   type TurnOptions,
 } from "#sdk";
-import { advance, changeOf, EMPTY_VIEW, paragraphBreak, type RequestItem, type SessionView, separatesText, textOf } from "#sdk/view";
+import { advance, changeOf, EMPTY_VIEW, failureOf, paragraphBreak, type RequestItem, type SessionView, separatesText, textOf } from "#sdk/view";
 import { failureText, lossText } from "../../../shared/turn-text.ts";
 import { UNSTORED_WARNING } from "../../../shared/unstored-text.ts";
 import { EXIT, type ExitCode } from "../../exit-codes.ts";
@@ -91,12 +91,13 @@ export class ScriptedTurn {
       else if (event.type !== "turn_started") this.report(formatEvent(event, before, this.#style, this.#session.snapshot.session.cwd));
     }
     const end = last ?? (await turn.ended);
+    const failure = failureOf(end);
     this.#endLine();
     if (this.#hasUnstoredFiles) this.#warn(UNSTORED_WARNING);
     const facts = { context: this.#view.context, ...(this.#hasUnstoredFiles && { hasUnstoredFiles: true }) };
     if (this.#options.isJson) printJson({ ...turnResult(this.#session.id, this.#view, end), ...facts });
-    else if (end.type === "turn_error" && !process.stderr.isTTY) {
-      process.stderr.write(`${harmless(failureText(end.message, this.#view.turns.at(-1)))} (${end.code})\n`);
+    else if (failure !== null && !process.stderr.isTTY) {
+      process.stderr.write(`${harmless(failureText(failure.message, this.#view.turns.at(-1)))} (${failure.code})\n`);
     }
     this.#exit?.();
     return exitCodeOf(end);
@@ -203,7 +204,7 @@ export class ScriptedTurn {
 }
 
 function exitCodeOf(end: TurnEnd): ExitCode {
-  if (end.type === "turn_error") return EXIT.failed;
+  if (failureOf(end) !== null) return EXIT.failed;
   return end.type === "turn_complete" && end.stopReason === "end_turn" ? EXIT.done : EXIT.unfinished;
 }
 
@@ -216,6 +217,7 @@ function endBy(signal: NodeJS.Signals): void {
 /** Returns what `run --json` prints. Pure. */
 function turnResult(sessionId: string, view: SessionView, end: TurnEnd) {
   const { turns } = view;
+  const error = failureOf(end);
   const items = turns.flatMap((turn) => turn.items);
   const files = [
     ...Map.groupBy(
@@ -226,9 +228,9 @@ function turnResult(sessionId: string, view: SessionView, end: TurnEnd) {
   return {
     sessionId,
     turnId: turns[0]?.id ?? end.turnId,
-    outcome: TURN_OUTCOMES[end.type],
+    outcome: TURN_OUTCOMES[error === null ? end.type : "turn_error"],
     ...(end.type === "turn_complete" ? { stopReason: end.stopReason } : {}),
-    ...(end.type === "turn_error" ? { error: { code: end.code, message: end.message, retryable: end.retryable } } : {}),
+    ...(error === null ? {} : { error }),
     text: turns.map(textOf).filter(Boolean).join("\n\n"),
     files: files.flatMap((file) => {
       const change = changeOf(file);

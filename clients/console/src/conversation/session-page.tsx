@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type ContextSize, GatewayError, type TurnStarted } from "#sdk";
-import type { SessionView, TurnView } from "#sdk/view";
+import { failureOf, type SessionView, type TurnView } from "#sdk/view";
 import { sessionChoice } from "../../../shared/sandbox-notes.ts";
 import { UNSTORED_WARNING } from "../../../shared/unstored-text.ts";
 import { comparedTurn } from "../comparisons/compared-turn.ts";
@@ -334,7 +334,7 @@ function useTurnAnnouncements(view: SessionView | null): void {
     if (last.end !== undefined && running.current === last.id) {
       const took = duration(last.end.ts - (last.startedAt ?? last.start?.ts ?? last.end.ts));
       const { type } = last.end;
-      announce(type === "turn_error" ? "The turn failed" : type === "turn_stopped" ? "Stopped" : `Done in ${took}`);
+      announce(failureOf(last.end) !== null ? "The turn failed" : type === "turn_stopped" ? "Stopped" : `Done in ${took}`);
     }
     running.current = last.end === undefined ? last.id : null;
   }, [view?.activeTurn === null, view?.turns.length]);

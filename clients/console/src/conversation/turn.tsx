@@ -5,7 +5,7 @@ import "../styles/turn.css";
 import type { ComponentChildren, JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import type { ModelRetry, QuestionAnswered, QuestionRequested, TurnStarted } from "#sdk";
-import { type NoteEvent, type TurnView, textOf } from "#sdk/view";
+import { failureOf, type NoteEvent, type TurnView, textOf } from "#sdk/view";
 import { failureText } from "../../../shared/turn-text.ts";
 import { relativeTitle } from "../../../shared/workspace-paths.ts";
 import { CopyButton } from "../content/code-block.tsx";
@@ -173,13 +173,15 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
   if (end === undefined) return null;
   const took = startedAt === undefined ? null : duration(end.ts - startedAt);
   const written = textOf({ items });
-  if (end.type === "turn_error") {
+  const failure = failureOf(end);
+  if (failure !== null || end.type === "turn_error") {
+    const { code, message = "" } = failure ?? {};
     return (
       <div class="failure" role="note">
         <Icon name="alert" size={18} />
         <p>
-          {end.code === "GATEWAY_RESTARTED" ? "The gateway was restarted while the turn ran." : visibleText(failureText(end.message, turn))}{" "}
-          {end.code === "AGENT_UNAVAILABLE" && onRepeat !== undefined && NEEDS_KEY.test(end.message) && (
+          {code === "GATEWAY_RESTARTED" ? "The gateway was restarted while the turn ran." : visibleText(failureText(message, turn))}{" "}
+          {code === "AGENT_UNAVAILABLE" && onRepeat !== undefined && NEEDS_KEY.test(message) && (
             <Link to={{ page: "myKeys" }}>Use your own key or sign-in</Link>
           )}
         </p>
@@ -198,7 +200,13 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
         ? "Continues after background work"
         : ENDINGS[end.stopReason];
   const tokens = inputTokens + outputTokens;
-  const facts = [reason, took, tokens > 0 && counted(tokens, "token"), usageCost(end.usage)];
+  const facts = [
+    reason,
+    end.type === "turn_stopped" && end.untakenGuidance && "guidance not delivered",
+    took,
+    tokens > 0 && counted(tokens, "token"),
+    usageCost(end.usage),
+  ];
   return (
     <footer class="turn-end">
       <span

@@ -1,12 +1,13 @@
 import { computed, signal } from "@preact/signals";
 import { type Attachment, GatewayError, SessionEndedError } from "#sdk";
-import type { ViewEvent } from "#sdk/view";
+import { type SessionView, untakenGuidanceOf, type ViewEvent } from "#sdk/view";
 import { SessionWindow, type WindowObserver, type WindowState } from "#sdk/window/session-window";
+import { draftOf, joined } from "../page/drafts.ts";
 import { counted } from "../page/format.ts";
 import { oncePerFrame } from "../page/frames.ts";
 import { showProblem } from "../page/problems.ts";
 import { recoveries } from "../page/reloading.ts";
-import { client, closedBy } from "./client.ts";
+import { client, closedBy, identity } from "./client.ts";
 import { runTurn } from "./run-turn.ts";
 import { put, sessions } from "./sessions.ts";
 
@@ -62,7 +63,19 @@ export class OpenSession implements WindowObserver {
         showProblem(filesLeftNote(event.filesLeft, event.pathsLeft ?? []));
       }
     }
+    if (this.#state.peek() !== null && !isReplaced) this.#returnGuidance(state.view, events);
     this.#state.value = state;
+  }
+
+  /** Returns the person's guidance to the text field if a turn was stopped before the agent had taken it. */
+  #returnGuidance(view: SessionView | null, events: readonly ViewEvent[]): void {
+    for (const event of events) {
+      if (event.type !== "turn_stopped" || event.userId === undefined || event.seq <= (this.view.peek()?.lastSeq ?? event.seq)) continue;
+      const items = view?.turns.find(({ id }) => id === event.turnId)?.items ?? [];
+      const own = untakenGuidanceOf({ items, end: event }).filter(({ userId }) => userId === identity.peek()?.userId);
+      const draft = draftOf(this.id);
+      draft.value = joined(own.map(({ content }) => content).join("\n\n"), draft.peek());
+    }
   }
 
   failed(error: Error): void {

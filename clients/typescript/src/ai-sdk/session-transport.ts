@@ -263,5 +263,6 @@ function streamTurn(chat: SessionChat, turnId: string, onClose: (ended?: TurnVie
 function endChunks(end: TurnEnding): UIMessageChunk[] {
   const metadata: UIMessageChunk = { type: "message-metadata", messageMetadata: { end } };
   if (end.type === "turn_error") return [metadata, { type: "error", errorText: end.message }];
+  if (end.type === "turn_complete" && end.emptyReason !== undefined) return [metadata, { type: "error", errorText: end.emptyReason }];
   return [metadata, { type: "finish", finishReason: end.type === "turn_complete" ? FINISH_REASONS[end.stopReason] : "other" }];
 }

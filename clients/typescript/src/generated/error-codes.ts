@@ -98,7 +98,7 @@ export const ERROR_CODES: Readonly<Record<ErrorCode, ErrorCodeFacts>> = {
   TURN_STOPPED: { status: 409, retryable: false },
   /** The turn was stopped because it exceeded its `timeLimitMs`. Only over REST. */
   TURN_TIMED_OUT: { status: 504, retryable: true },
-  /** The agent's answer does not match `outputSchema`, even after its corrections. In a run of an automation or for an agent in a room: the agent refused the task, or reached a limit before it finished. A run also fails with it if a push of its agent has failed. */
+  /** The agent's answer does not match `outputSchema`, even after its corrections. A call of a turn or a run also fails with it if the prompt led to nothing. In a run of an automation or for an agent in a room: the agent refused the task, or reached a limit before it finished. A run also fails with it if a push of its agent has failed. */
   OUTPUT_INVALID: { status: 422, retryable: false },
   /** The agent catalogue does not contain this agent type. */
   AGENT_NOT_FOUND: { status: 404, retryable: false },

@@ -4,5 +4,5 @@ export { describeTestChanges, describeTestRun, describeVerdict, type ResultText 
 export { changesOf, describeEntry, type EntryText, type ValueChange } from "./entry-text.ts";
 export { isContinued } from "./merge-items.ts";
 export * from "./review-text.ts";
-export { distinctOptions, type ProcessView, processOf, separatesText, textOf } from "./selectors.ts";
+export { distinctOptions, failureOf, type ProcessView, processOf, separatesText, textOf, untakenGuidanceOf } from "./selectors.ts";
 export * from "./session-view.ts";

@@ -1,7 +1,7 @@
 import { paragraphBreak } from "../generated/paragraph-break.ts";
-import type { AgentSettings, ProcessExited, ProcessStarted, SessionOption } from "../generated/types.ts";
+import type { AgentSettings, ProcessExited, ProcessStarted, SessionOption, Steered, TurnError } from "../generated/types.ts";
 import { omitUndefined } from "./omit-undefined.ts";
-import type { TerminalView, TurnItem, TurnView, WorkspaceEvent } from "./session-view.ts";
+import type { TerminalView, TurnEnding, TurnItem, TurnView, WorkspaceEvent } from "./session-view.ts";
 import { joinOutput } from "./terminal-output.ts";
 
 /** Returns what the agent has written in a turn. Unlike in `finalText`, an empty line separates the texts around a tool call or request. */
@@ -16,6 +16,19 @@ export function textOf({ items }: Pick<TurnView, "items">): string {
     isApart = false;
   }
   return parts.join("");
+}
+
+/** Returns the reason why a turn has failed; null if it has not. A prompt that led to nothing has failed with `OUTPUT_INVALID`. */
+export function failureOf(end: TurnEnding): Pick<TurnError, "code" | "message" | "retryable"> | null {
+  if (end.type === "turn_error") return { code: end.code, message: end.message, retryable: end.retryable };
+  if (end.type === "turn_stopped" || end.emptyReason === undefined) return null;
+  return { code: "OUTPUT_INVALID", message: end.emptyReason, retryable: false };
+}
+
+/** Returns the guidance of an ended turn that the agent has not taken. */
+export function untakenGuidanceOf({ items, end }: Pick<TurnView, "items" | "end">): Steered[] {
+  if (!end?.untakenGuidance) return [];
+  return items.flatMap((item) => (item.type === "note" && item.event.type === "steered" ? [item.event] : [])).slice(-end.untakenGuidance);
 }
 
 /** Whether the text after an item starts a new paragraph. A sub-agent may make a call while the agent is in the middle of a sentence. */

@@ -115,8 +115,9 @@ function toEventEntry(event: DurableEvent): EventEntry | null {
       return { type: "turn.started", data, ...(startedBy === "agent" ? {} : { userId }) };
     }
     case "turn_complete": {
-      const { turnId, stopReason, usage, background } = event;
-      return { type: "turn.completed", data: { turnId, stopReason, usage, ...(background && { continues: true }) } };
+      const { turnId, stopReason, emptyReason, usage, background } = event;
+      const marks = { ...(emptyReason !== undefined && { isEmpty: true }), ...(background && { continues: true }) };
+      return { type: "turn.completed", data: { turnId, stopReason, usage, ...marks } };
     }
     case "turn_stopped":
       if (event.withdrawn === true) return null;

@@ -94,8 +94,9 @@ export class ThreadPosts {
         this.#resolve(event.requestId, event.userId, event.approved ? "Allowed" : "Rejected", event.optionId);
         return;
       case "turn_complete": {
-        const { turnId, stopReason, background } = event;
-        this.#end(turnId, STOP_NOTES[stopReason] ?? null, stopReason !== "end_turn" ? "failed" : background ? "working" : "done");
+        const { turnId, stopReason, emptyReason, background } = event;
+        if (emptyReason !== undefined) this.#end(turnId, emptyReason, "failed");
+        else this.#end(turnId, STOP_NOTES[stopReason] ?? null, stopReason !== "end_turn" ? "failed" : background ? "working" : "done");
         return;
       }
       case "turn_stopped":

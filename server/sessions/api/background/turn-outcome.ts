@@ -32,6 +32,7 @@ export function turnOutcome(end: TurnEnd): Pick<AgentTurnResult, "outcome" | "co
   const cost = end.usage?.credits ?? end.usage?.unchargedCredits ?? null;
   if (end.type === "turn_stopped") return { outcome: "stopped", cost, error: null };
   if (end.type === "turn_error") return { outcome: "failed", cost, error: { code: end.code, message: end.message } };
+  if (end.emptyReason !== undefined) return { outcome: "failed", cost, error: { code: "OUTPUT_INVALID", message: end.emptyReason } };
   if (end.stopReason === "end_turn") return { outcome: "completed", cost, error: null };
   return { outcome: "failed", cost, error: { code: "OUTPUT_INVALID", message: UNFINISHED[end.stopReason] } };
 }

@@ -8,6 +8,7 @@ import type {
   FilesUnstored,
   McpServerFailed,
   SandboxLimitExceeded,
+  TurnComplete,
 } from "../../../../generated/gateway/types.ts";
 
 /** Events that people should know of, but for which the protocol has no update. */
@@ -19,7 +20,8 @@ export type NoticeEvent =
   | FilesSkipped
   | FilesUnstored
   | McpServerFailed
-  | SandboxLimitExceeded;
+  | SandboxLimitExceeded
+  | TurnComplete;
 
 /** Returns the text that explains an event to the user of an editor; null if there is nothing to explain. */
 export function noticeText(event: NoticeEvent): string | null {
@@ -38,6 +40,8 @@ export function noticeText(event: NoticeEvent): string | null {
       return `The MCP server ${event.name} is not available. ${event.reason}`;
     case "sandbox.limit_exceeded":
       return event.message;
+    case "turn_complete":
+      return event.emptyReason ?? null;
     case "files_skipped":
       return `Changed files without a stored version: ${event.count} (${event.reason}).`;
     case "files_unstored":

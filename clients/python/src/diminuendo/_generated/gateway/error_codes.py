@@ -43,7 +43,7 @@
 - `TURN_NOT_QUEUED`: The turn is not queued. It may have started, ended or been withdrawn already.
 - `TURN_STOPPED`: The turn was stopped or withdrawn before it had a result. Only over REST.
 - `TURN_TIMED_OUT`: The turn was stopped because it exceeded its `timeLimitMs`. Only over REST.
-- `OUTPUT_INVALID`: The agent's answer does not match `outputSchema`, even after its corrections. In a run of an automation or for an agent in a room: the agent refused the task, or reached a limit before it finished. A run also fails with it if a push of its agent has failed.
+- `OUTPUT_INVALID`: The agent's answer does not match `outputSchema`, even after its corrections. A call of a turn or a run also fails with it if the prompt led to nothing. In a run of an automation or for an agent in a room: the agent refused the task, or reached a limit before it finished. A run also fails with it if a push of its agent has failed.
 - `AGENT_NOT_FOUND`: The agent catalogue does not contain this agent type.
 - `AGENT_UNAVAILABLE`: The agent could not be started.
 - `AGENT_FAILED`: The agent crashed, violated its protocol or produced too much output.

@@ -415,7 +415,8 @@ class GatewayMethods(ABC):
         content: Prompt,
     ) -> Ack:
         """Sends guidance to the agent during the running turn. An agent that cannot take guidance while it works is interrupted
-        and continues with the guidance. Fails with `NO_ACTIVE_TURN` if no turn is running.
+        and continues with the guidance. If the turn ends before the agent has taken it, see `untakenGuidance` of the turn's last event.
+        Fails with `NO_ACTIVE_TURN` if no turn is running.
 
         Requires `session:steer`. The reply is `ack`.
 

@@ -15,6 +15,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param retryable True if the same turn may succeed when it is run again.
  * @param usage Usage until the failure. Absent if the agent reported none. It has {@code credits} or {@code unchargedCredits} only if the turn ended because the
  * credits or the budget ran out, or if it has {@code meteredByProxy}; all other failed turns are free. Optional.
+ * @param untakenGuidance Number of the turn's last {@code steered} events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
+ * guidance as the next prompt, in the name of its author. It does not after {@code turn_stopped}: clients SHOULD then return the text to its
+ * author. Optional.
  */
 public record TurnError(
     String sessionId,
@@ -24,7 +27,8 @@ public record TurnError(
     String code,
     String message,
     boolean retryable,
-    TurnUsage usage) implements DurableEvent, SessionStreamEvent {
+    TurnUsage usage,
+    Long untakenGuidance) implements DurableEvent, SessionStreamEvent {
   /** Always {@code turn_error}. */
   @JsonProperty("type") public String type() { return "turn_error"; }
 }

@@ -14,6 +14,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param usage Usage of a turn as reported by the agent.
  * @param userId User who stopped or withdrew the turn. Absent if nobody did, or if that is not known. Optional.
  * @param withdrawn True if the turn was withdrawn from the queue before it could run. Optional.
+ * @param untakenGuidance Number of the turn's last {@code steered} events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
+ * guidance as the next prompt, in the name of its author. It does not after {@code turn_stopped}: clients SHOULD then return the text to its
+ * author. Optional.
  */
 public record TurnStopped(
     String sessionId,
@@ -23,7 +26,8 @@ public record TurnStopped(
     String partialText,
     TurnUsage usage,
     String userId,
-    Boolean withdrawn) implements DurableEvent, SessionStreamEvent {
+    Boolean withdrawn,
+    Long untakenGuidance) implements DurableEvent, SessionStreamEvent {
   /** Always {@code turn_stopped}. */
   @JsonProperty("type") public String type() { return "turn_stopped"; }
 }
