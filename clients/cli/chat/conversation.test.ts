@@ -209,3 +209,17 @@ test("joining a turn that waits for its model shows the wait", async () => {
   const { printed } = await converse({ activeTurn: { turnId: TURN_ID, startedAt: 1, text: "Once", retry } });
   expect(printed()).toMatch(/Once\nThe model is overloaded\. Retrying in \d.*\.\n/);
 });
+
+test("a stop returns the guidance that was typed here, if the agent has not taken it", async () => {
+  const { connection, conversation, printed, asked, wait } = await converse();
+  connection.send(started(1, "theirs"));
+  await wait(() => asked() === null);
+  for (const content of ["taken", "mine"]) {
+    conversation.line(`/steer ${content}`);
+    connection.ack(await connection.next("steer"), { turnId: TURN_ID });
+  }
+  const steered = ["taken", "mine", "theirs"].map((content, index) => ({ ...delta(index + 2), type: "steered", content, userId: "u" }));
+  connection.send(...steered, { ...delta(5), type: "turn_stopped", partialText: "", usage, userId: "u", untakenGuidance: 2 });
+  await wait(() => printed().includes("[field"));
+  expect(printed()).toContain("[field: mine]");
+});

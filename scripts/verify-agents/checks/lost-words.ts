@@ -18,13 +18,10 @@ const ASKS: Step = { run: "touch asked", leavesSandbox: true };
 
 /** Checks that no turn without a result counts as done, and that no guidance is lost. */
 export const LOST_WORDS_CHECKS: Checks = {
-  async "words: an empty answer is no success"(session) {
+  async "an empty answer, or a hook of Claude Code that rejects the prompt, is no success"(session, rig) {
     // Agents repeat a request whose answer is empty.
     const end = await (await session.begin(Array.from({ length: 12 }, () => ({ say: "" })))).ended;
     assert(end.type === "turn_error" || (end.type === "turn_complete" && end.emptyReason !== undefined), JSON.stringify(end));
-  },
-
-  async "words: a hook that rejects the prompt explains the empty turn"(_session, rig) {
     if (rig.agent !== "claude") return;
     const path = join(rig.home, ".claude/settings.json");
     const before = await readFile(path, "utf8").catch(() => null);
@@ -39,7 +36,7 @@ export const LOST_WORDS_CHECKS: Checks = {
     }
   },
 
-  async "words: a late title starts no turn"(session, { model }) {
+  async "a late title starts no turn"(session, { model }) {
     const { pace } = model;
     let turns = 0;
     session.joined.on("turn_started", () => turns++);
@@ -53,31 +50,31 @@ export const LOST_WORDS_CHECKS: Checks = {
     assert.equal(turns, 1);
   },
 
-  async "words: a provider's error keeps its advice"(session) {
-    const end = await (await session.begin(Array.from({ length: 4 }, () => ({ fail: "Use /v1/responses instead." })))).ended;
+  async "a provider's error keeps its advice"(session) {
+    const end = await (await session.begin(Array.from({ length: 30 }, () => ({ fail: "Use /v1/responses instead." })))).ended;
     assert.match(end.type === "turn_error" ? end.message : JSON.stringify(end), /Use \/v1\/responses instead/);
   },
 
-  async "words: guidance at a request that is rejected arrives once"(session, rig) {
+  async "guidance at a request that is rejected arrives once"(session, rig) {
     await rejectRequests(session, rig, () => steer(session));
     await assertReadOnce(session, rig, await session.begin([ASKS]));
   },
 
-  async "words: guidance before a request that is rejected arrives once"(session, rig) {
+  async "guidance before a request that is rejected arrives once"(session, rig) {
     await rejectRequests(session, rig);
     await assertReadOnce(session, rig, await steerDuring(session, rig, [{ ...ASKS, afterMs: STEP_MS }]));
   },
 
-  async "words: guidance that the model has read is not repeated after a rejection"(session, rig) {
+  async "guidance that the model has read is not repeated after a rejection"(session, rig) {
     await rejectRequests(session, rig);
     await assertReadOnce(session, rig, await steerDuring(session, rig, [{ say: "Looking.", afterMs: STEP_MS }, ASKS]));
   },
 
-  async "words: guidance in a step that fails arrives once"(session, rig) {
+  async "guidance in a step that fails arrives once"(session, rig) {
     await assertReadOnce(session, rig, await steerDuring(session, rig, [{ fail: "The request is invalid.", afterMs: STEP_MS }]));
   },
 
-  async "words: a stop returns the guidance that the model has not read"(session, rig) {
+  async "a stop returns the guidance that the model has not read"(session, rig) {
     const slow: Step = { say: "Slow.", afterMs: 10 * STEP_MS };
     const before = rig.model.requests.length;
     const turn = await steerDuring(session, rig, [slow, slow, slow]);
@@ -107,7 +104,7 @@ async function steerDuring(session: ScriptedSession, { model }: Rig, steps: read
 
 /** Makes the user choose the last option that rejects a request once, which for Codex ends the prompt. */
 async function rejectRequests(session: ScriptedSession, rig: Rig, before?: () => Promise<void>): Promise<void> {
-  if (rig.askingMode !== undefined) await session.joined.setMode(rig.askingMode);
+  if (rig.askingMode !== undefined) await rig.client.setMode({ sessionId: session.id, modeId: rig.askingMode });
   session.decide = async ({ options }) => {
     await before?.();
     await sleep(STEP_MS / 3);

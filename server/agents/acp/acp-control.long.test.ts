@@ -170,3 +170,21 @@ test("what an agent does not want to know any more is answered as cancelled, and
   expect(output.of("permission")).toHaveLength(1);
   expect(JSON.parse(output.saidText)).toEqual({ outcome: { outcome: "cancelled" } });
 });
+
+test.each([
+  ["a rejection makes it the next prompt", false, END, "ab", 0],
+  ["a stop leaves it untaken", true, CANCELLED, "", 2],
+])("if the model has not read injected guidance, %s", async (_, isStopped, ending, said, untaken) => {
+  const { instance } = await startTestAgent(["--steering"]);
+  const output = new RecordingOutput();
+  output.requestPermission = async () => {
+    instance.steer("say a");
+    instance.steer("b");
+    // The agent handles requests in order.
+    for (const modeId of ["first", "second", "third"]) await instance.setMode?.(modeId);
+    if (isStopped) instance.cancel();
+    return { dismissed: false, optionId: "no" };
+  };
+  expect(await instance.prompt({ text: "insist", attachments: [] }, output)).toEqual(ending);
+  expect([output.saidText.replace("\n", ""), instance.untakenGuidance]).toEqual([said, untaken]);
+});

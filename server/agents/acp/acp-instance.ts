@@ -488,6 +488,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
   /** Waits for a turn if none is running, because users can only be asked during a turn. */
   async #needTurn(): Promise<void> {
     this.#turn?.recordActivity();
+    this.#runner.asked();
     if (this.#turn !== null || this.#isShuttingDown || this.sessionId === null) return;
     const turn = this.#pending.turnForRequest();
     this.#requestTurn();

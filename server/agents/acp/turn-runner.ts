@@ -83,6 +83,11 @@ export class TurnRunner {
     if (turn !== null) this.#steering.unread.notified(notification, known, () => turn.isCancelled || turn.mapper.hasOpenToolCalls);
   }
 
+  /** Called when the agent asks a user, which shows that its model has begun a step. */
+  asked(): void {
+    this.#steering.unread.confirmStep();
+  }
+
   async #converse(turn: AcpTurn, prompt: (() => Promise<ContentBlock[]>) | null): Promise<TurnOutcome> {
     let blocks = prompt === null ? null : await prompt();
     let outcome: TurnOutcome = { kind: "complete", stopReason: "end_turn" };

@@ -2,7 +2,7 @@ import { fieldsOf } from "../../core/util/objects.ts";
 import type { KnownAgent } from "../known-agents.ts";
 import { hasFields } from "./agent-prompts.ts";
 
-const MODEL_OUTPUT: readonly unknown[] = ["agent_message_chunk", "agent_thought_chunk", "tool_call"];
+const MODEL_OUTPUT: readonly unknown[] = ["agent_message_chunk", "agent_thought_chunk"];
 const ENDED: readonly unknown[] = ["completed", "failed"];
 
 /**
@@ -11,7 +11,9 @@ const ENDED: readonly unknown[] = ["completed", "failed"];
  */
 export class UnreadGuidance {
   readonly #pieces: string[] = [];
-  /** Number of pieces after which a step of the model has ended. The next output of the model confirms them. */
+  /** Number of pieces after which all tool calls have ended. The next text of the model confirms them. */
+  #beforeToolEnd = 0;
+  /** Number of pieces after which a step of the model has ended. The next tool call confirms them, too. */
   #beforeStep = 0;
   /** Whether the agent has sent an `inputNotification` for the prompt. It then sends one for each piece. */
   #isReported = false;
@@ -32,20 +34,28 @@ export class UnreadGuidance {
     }
     if (this.#isReported || this.#pieces.length === 0) return;
     const { sessionUpdate: kind, status } = fieldsOf(fieldsOf(notification.params)["update"]);
-    if (MODEL_OUTPUT.includes(kind)) this.confirmStep();
-    const endsStep = kind === "usage_update" ? known?.reportsUsageAfterStep : ENDED.includes(status) && !hasOpenToolCalls();
-    if (endsStep) this.#beforeStep = this.#pieces.length;
+    if (MODEL_OUTPUT.includes(kind)) this.#confirm(Math.max(this.#beforeStep, this.#beforeToolEnd));
+    else if (kind === "tool_call") this.confirmStep();
+    const endsTools = ENDED.includes(status) && !hasOpenToolCalls();
+    if (endsTools) this.#beforeToolEnd = this.#pieces.length;
+    if (known?.reportsUsageAfterStep ? kind === "usage_update" : endsTools) this.#beforeStep = this.#pieces.length;
   }
 
   /** Records that the agent has begun the step after the last one that has ended. */
   confirmStep(): void {
-    this.#pieces.splice(0, this.#beforeStep);
+    this.#confirm(this.#beforeStep);
+  }
+
+  #confirm(count: number): void {
+    this.#pieces.splice(0, count);
     this.#beforeStep = 0;
+    this.#beforeToolEnd = Math.max(this.#beforeToolEnd - count, 0);
   }
 
   /** Removes and returns all pieces, for the next prompt. */
   take(): string[] {
     this.#beforeStep = 0;
+    this.#beforeToolEnd = 0;
     this.#isReported = false;
     return this.#pieces.splice(0);
   }

@@ -20,6 +20,8 @@ export interface ScriptedTurn {
   output: TurnOutput;
   /** Completes the turn. */
   complete(): void;
+  /** Completes the turn, with a short answer if the test has written none. A turn without any output counts as failed. */
+  succeed(): void;
   /** Ends the turn in another way. */
   end(outcome: TurnOutcome): void;
   /** Resolves when the turn is cancelled. */
@@ -188,6 +190,12 @@ class ScriptedInstance implements AgentInstance {
     return new Promise((resolve) => {
       const cancelled = Promise.withResolvers<void>();
       const steered = Promise.withResolvers<string>();
+      const write = output.text.bind(output);
+      let hasText = false;
+      output.text = (text, detail) => {
+        hasText ||= text !== "";
+        write(text, detail);
+      };
       this.#steer = steered.resolve;
       this.#cancel = cancelled.resolve;
       this.#onTurn(({ ignoresCancel }) => {
@@ -196,6 +204,10 @@ class ScriptedInstance implements AgentInstance {
           input,
           output,
           complete: () => resolve({ kind: "complete", stopReason: "end_turn" }),
+          succeed: () => {
+            if (!hasText) write("Done.");
+            resolve({ kind: "complete", stopReason: "end_turn" });
+          },
           end: resolve,
           cancelled: cancelled.promise,
           steered: steered.promise,

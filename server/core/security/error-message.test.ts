@@ -10,6 +10,7 @@ const sample = useSample();
 
 /** Texts with the expected result. The context of a path matters, so that the table has it in many places. */
 const PATHS: [string, string][] = [
+  ["/v1/keys/a.pem /login/key /srv/v1/x", "[path] [path] [path]"],
   ["/data is full", "[path] is full"],
   ["cannot read /etc", "cannot read [path]"],
   ["no room in /data, /tmp and /var.", "no room in [path], [path] and [path]."],
@@ -78,6 +79,7 @@ test.each(SECRETS)("removes the secret: %j", (text, safe) => {
 });
 
 const STAYS = [
+  "Use /v1/responses, not `/v1/chat/completions` or /openai/v1beta/models. Please run /login or /model.",
   "and/or, 1/2, 24/7, TCP/IP, I/O, km/h, w/o, s/foo/bar/, 2024/01/02, a / b, où/et",
   "text/html, */*, @scope/pkg, origin/main, <br/>",
   "src/index.ts:10:5 ./a/b ../a/b a/../b ~ ~5/10",

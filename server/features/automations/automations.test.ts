@@ -11,7 +11,7 @@ test("a run is a turn of its owner in a session of its own, and ends with it", a
   const turn = await agents.next();
   expect(turn.input.text).toBe(`Go at ${plannedAt}`);
   const running = await acme.until("running", runId);
-  turn.complete();
+  turn.succeed();
   const ended = await acme.until("succeeded", runId);
   expect(ended).toMatchObject({ automationId: id, cause: "user", startedAt: running.startedAt, endedAt: expect.any(String) });
   const session = await acme.call("GET", `/api/v1/sessions/${ended.sessionId}`);
@@ -26,26 +26,26 @@ test("runs that overlap are skipped, queued or allowed", async () => {
   const first = await acme.run(skipping.id);
   const turn = await agents.next();
   expect((await acme.run(skipping.id)).status).toBe("skipped");
-  turn.complete();
+  turn.succeed();
   await acme.until("succeeded", first.id);
   const again = await acme.run(skipping.id);
   expect(again.status).toBe("queued");
-  (await agents.next()).complete();
+  (await agents.next()).succeed();
   await acme.until("succeeded", again.id);
 
   const queueing = await acme.create({ overlap: "queue" });
   const [one, two] = [await acme.run(queueing.id), await acme.run(queueing.id)];
   const before = await agents.next();
   expect((await acme.call("GET", `${RUNS}/${two.id}`)).body).toMatchObject({ status: "queued" });
-  before.complete();
+  before.succeed();
   await acme.until("succeeded", one.id);
-  (await agents.next()).complete();
+  (await agents.next()).succeed();
   await acme.until("succeeded", two.id);
 
   const allowing = await acme.create({ overlap: "allow" });
   const runs = [await acme.run(allowing.id), await acme.run(allowing.id)];
   const turns = [await agents.next(), await agents.next()];
-  for (const both of turns) both.complete();
+  for (const both of turns) both.succeed();
   for (const { id } of runs.toReversed()) await acme.until("succeeded", id);
 });
 
@@ -56,7 +56,7 @@ test("all runs continue one session if the automation has its own, until it is a
   const sessions: unknown[] = [];
   for (let round = 0; round < 4; round++) {
     const { id: runId } = await acme.run(id);
-    (await agents.next()).complete();
+    (await agents.next()).succeed();
     const { sessionId } = await acme.until("succeeded", runId);
     sessions.push(sessionId);
     if (round === 1) await acme.call("POST", `/api/v1/sessions/${sessionId}/archive`);

@@ -163,7 +163,7 @@ test("the policy of a running turn approves nothing more once the creator has lo
   await tenant.ok("ada", `GET sessions/${sessionId}/events`);
   await tenant.ok("ada", `POST sessions/${sessionId}/answers`, { requestId, dismissed: true });
   expect(await second).toMatchObject({ dismissed: true });
-  turn.complete();
+  turn.succeed();
 });
 
 test("the event of a run has the address of its actor only if the creator may read the audit", async () => {
@@ -179,7 +179,7 @@ test("the event of a run has the address of its actor only if the creator may re
   const nextPrompt = async () => {
     await tenant.ok("eve", "POST sessions", { agentType: "echo" });
     const turn = await agents.next();
-    turn.complete();
+    turn.succeed();
     return turn.input.text.trim();
   };
   expect(await nextPrompt()).toBe("user:eve 127.0.0.1");

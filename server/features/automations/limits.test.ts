@@ -20,7 +20,7 @@ test.each([true, false])(
     const turn = await agents.next();
     turn.output.emit({ type: "usage.updated", inputTokens: 0, outputTokens: 2000 });
     turn.output.text("Done.");
-    turn.complete();
+    turn.succeed();
     expect(await acme.until("succeeded", within.id)).toMatchObject({ cost: "2" });
     const beyond = await acme.run(id);
     const expensive = await agents.next();
@@ -89,7 +89,7 @@ test("the turn of a run that was cancelled when the gateway was killed does not 
   const first = await AutomatedGateway.start({ isPrivate: true });
   const { id } = await first.create({ session: "own" });
   const { id: runId } = await first.run(id);
-  (await first.agents.next()).complete();
+  (await first.agents.next()).succeed();
   const { sessionId = "" } = await first.until("succeeded", runId);
   await first.watcher.request({ type: "run_turn", sessionId, text: "A long turn of a user" }, "ack");
   const turn = await first.agents.next();
@@ -98,7 +98,7 @@ test("the turn of a run that was cancelled when the gateway was killed does not 
   await expect.poll(turnOf).toBeDefined();
   const turnId = await turnOf();
   const closing = first.gateway.close();
-  turn.complete();
+  turn.succeed();
   await closing;
   const registry = new Database(new Layout(first.gateway.dataDir).registry("acme"));
   registry.exec("UPDATE automation_runs SET status = 'cancelled', ended_at = 1 WHERE ended_at IS NULL");

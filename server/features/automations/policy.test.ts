@@ -41,7 +41,7 @@ test.each([
   const turn = await acme.agents.next();
   expect(await permission(turn)).toBe(optionId);
   expect(await turn.output.ask({ question: "Why?" })).toMatchObject({ dismissed: true });
-  turn.complete();
+  turn.succeed();
   await acme.until("succeeded");
 });
 
@@ -56,7 +56,7 @@ test("with ask, the creator is notified and answers", async () => {
   const [{ requestId } = { requestId: "" }] = (await acme.watcher.join(sessionId)).pendingRequests;
   await acme.call("POST", `/api/v1/sessions/${sessionId}/answers`, { requestId, optionId: "allow_always" });
   expect(await asked).toBe("allow_always");
-  turn.complete();
+  turn.succeed();
 });
 
 test("a changed policy applies to queued runs, and other limits begin another session", async () => {
@@ -64,7 +64,7 @@ test("a changed policy applies to queued runs, and other limits begin another se
   const { id } = await acme.create({ session: "own", overlap: "queue", policy: { permissions: "allow" } });
   const finish = async (turn: ScriptedTurn) => {
     const optionId = await permission(turn);
-    turn.complete();
+    turn.succeed();
     const { sessionId } = await acme.until("succeeded");
     return { optionId, sessionId, restrictions: (await acme.call<Session>("GET", `/api/v1/sessions/${sessionId}`)).body.restrictions };
   };
@@ -98,7 +98,7 @@ test("each step and each run begins in its mode, whatever the session had before
     const turn = await acme.agents.next();
     const found = mode;
     if (leftIn !== undefined && acme.agents.context !== undefined) await acme.agents.onSet(acme.agents.context, "mode", leftIn);
-    turn.complete();
+    turn.succeed();
     return found;
   };
   const steps = [

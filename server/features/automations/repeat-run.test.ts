@@ -22,7 +22,7 @@ test("only its creator repeats a failed run, once, with its input and the repair
   expect(answers.map(({ status }) => status).sort()).toEqual([202, 409]);
   const turn = await acme.agents.next();
   expect(turn.input.text).toBe(`Again: ${prompt}`);
-  turn.complete();
+  turn.succeed();
   const repeated = await acme.until("succeeded");
   expect((await retry(acme, repeated.id)).body).toMatchObject({ code: "INVALID_STATE" });
   expect(await send(webhookUrl)).toBe(202);
@@ -59,7 +59,7 @@ test("a workflow continues at the step that failed, and repeats what follows a c
   const first = await acme.run(id);
   const plan = await acme.agents.next();
   plan.output.text("Rename it.");
-  plan.complete();
+  plan.succeed();
   await acme.until("waiting", first.id);
   await acme.call("POST", `${RUNS}/${first.id}/steps/decide/decide`, { approved: true, comment: "Yes." });
   await acme.fail();
@@ -71,7 +71,7 @@ test("a workflow continues at the step that failed, and repeats what follows a c
   const { body: third } = await retry(acme, second.id);
   const again = await acme.agents.next();
   expect(again.input.text).toBe("Plan better");
-  again.complete();
+  again.succeed();
   await acme.until("waiting", third.id);
 });
 

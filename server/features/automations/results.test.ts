@@ -11,7 +11,7 @@ function thinkAloud(turn: ScriptedTurn, answer: string): void {
   turn.output.emit({ type: "tool_call", toolCallId: "a", toolName: "read", input: {} });
   turn.output.emit({ type: "tool_result", toolCallId: "a", output: "ok" });
   turn.output.text(answer);
-  turn.complete();
+  turn.succeed();
 }
 
 test.each([
@@ -45,7 +45,7 @@ test("a failed push fails its run, but not the next one in the same session", as
   const error = { code: "OUTPUT_INVALID", message: "A push of the agent has failed. Rejected." };
   expect(await acme.until("failed")).toMatchObject({ answer: "Pushed.", error });
   await acme.run(id);
-  (await acme.agents.next()).complete();
+  (await acme.agents.next()).succeed();
   expect(await acme.until("succeeded")).toMatchObject({ sessionId });
 });
 
@@ -61,8 +61,22 @@ test("the answer and the report are the last message, and a shortened answer is 
 test("an agent that finishes without a word is not taken for one without findings", async () => {
   const acme = await AutomatedGateway.start();
   await acme.run((await acme.create({ report: "findings" })).id);
-  (await acme.agents.next()).complete();
+  const turn = await acme.agents.next();
+  turn.output.emit({ type: "tool_call", toolCallId: "a", toolName: "read", input: {} });
+  turn.complete();
   expect(await acme.watcher.next("inbox_item")).toMatchObject({ kind: "report", text: "The agent finished without writing an answer." });
+});
+
+test("a run whose prompt leads to nothing fails with the agent's last notice", async () => {
+  const acme = await AutomatedGateway.start();
+  await acme.run((await acme.create()).id);
+  const turn = await acme.agents.next();
+  turn.output.emit({ type: "agent.notice", severity: "warning", title: "Blocked by a hook" });
+  turn.complete();
+  expect((await acme.until("failed")).error).toMatchObject({
+    code: "OUTPUT_INVALID",
+    message: expect.stringContaining("Blocked by a hook"),
+  });
 });
 
 test("a step passes on its last message, a person sees all of it, and a step that is cut off fails the workflow", async () => {

@@ -41,6 +41,13 @@ test("one request creates a session, and returns the last message, the usage and
   expect(await run(gateway, { sessionId, text: "/plan" })).toMatchObject({ sessionId, changedFiles: [], rejectedPermissions: [] });
 });
 
+test("a call whose prompt leads to nothing fails", async () => {
+  const { agents, gateway } = await scripted();
+  const result = run(gateway, GO);
+  (await agents.next()).complete();
+  expect(await result).toMatchObject({ httpStatus: 422, code: "OUTPUT_INVALID" });
+});
+
 test.each([
   ["reject", OPTIONS, "reject_once"],
   ["allow", OPTIONS, "allow_once"],

@@ -131,7 +131,9 @@ test("for any sequence of inputs, the status changes as the spec allows, and tur
       expect(state.requests.size).toBe(0);
       expect(LIVE_SESSION_STATUS.has(state.status)).toBe(false);
       const own = events.filter((event) => event.type === "turn_started" && event.startedBy === "agent").length;
-      expect(seen.size - own + state.queue.length + state.withdrawn.length).toBe(number);
+      expect(seen.size - own + state.queue.length + state.withdrawn.length).toBe(
+        number + effects.filter(({ kind }) => kind === "record").length,
+      );
     }),
     { numRuns: 2000 },
   );

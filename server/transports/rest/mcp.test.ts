@@ -46,7 +46,7 @@ test.each(["legacy", { pin: "2026-07-28" }] as const)("a client of the version %
   await call("answer_request", { sessionId, requestId: (await find("permission_requested")).requestId, optionId: "yes" });
   expect(await answer).toMatchObject({ optionId: "yes" });
   turn.output.text("Pushed.");
-  turn.complete();
+  turn.succeed();
   await expect.poll(() => find("turn_complete")).toMatchObject({ turnId });
   expect(await call("list_messages", { sessionId, limit: 1 })).toMatchObject({ items: [{ text: "Pushed." }] });
   expect(errors).toEqual([]);
@@ -132,7 +132,7 @@ test("long answers, files and lists arrive in parts, and reading on runs nothing
     const running = call("run_turn", given);
     const turn = await agents.next();
     turn.output.text(count + text);
-    turn.complete();
+    turn.succeed();
     const result = await running;
     expect(result.text + (await restOf("run_turn", given, result))).toBe(count + text);
   }

@@ -37,6 +37,7 @@ test("a turn is stopped once nobody reads its output", async () => {
 test.each([
   [{ type: "turn_complete", stopReason: "end_turn" }, 0],
   [{ type: "turn_complete", stopReason: "max_tokens" }, 5],
+  [{ type: "turn_complete", stopReason: "end_turn", emptyReason: "No answer." }, 1],
   [{ type: "turn_stopped" }, 5],
 ])("a script learns from the exit code whether the agent has finished: %j", async (end, code) => {
   const { command, connection, turn } = await accepted();

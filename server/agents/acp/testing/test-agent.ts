@@ -223,6 +223,12 @@ const DEEDS: Readonly<Record<string, (scene: Scene) => Promise<PromptResponse>>>
     await scene.say(JSON.stringify(outcome));
     return outcome.outcome === "cancelled" && scene.cancelled.aborted ? CANCELLED : END;
   },
+  /** Requests permission. Like Codex, it cancels the prompt after a rejection, and discards the guidance that it has accepted. */
+  async insist({ client, sessionId }) {
+    const options = [{ optionId: "no", name: "No", kind: "reject_once" as const }];
+    await client.request(methods.client.session.requestPermission, { sessionId, toolCall: { toolCallId: "asked-1" }, options });
+    return CANCELLED;
+  },
   /** Requests permission and cancels the request. */
   async withdraw(scene) {
     const abort = new AbortController();
@@ -535,6 +541,7 @@ if (has("--deaf")) {
       ...(kept === undefined ? {} : { sessionCapabilities: { fork: {}, delete: {} } }),
       promptCapabilities: { image: has("--image"), audio: has("--audio"), embeddedContext: has("--embedded") },
     },
+    ...(has("--steering") ? { _meta: { steering: { supported: true } } } : {}),
     authMethods: [
       { id: "key", name: "An API key" },
       { id: "browser", name: "A terminal", type: "terminal" as const, args: [] },
@@ -608,6 +615,11 @@ if (has("--deaf")) {
       );
       return { configOptions: setup.configOptions };
     })
+    .onRequest(
+      "_session/steering",
+      (params) => params,
+      async () => ({ outcome: "injected" }),
+    )
     .onNotification(methods.agent.session.cancel, ({ params }) => cancels.get(params.sessionId)?.abort())
     .onRequest(methods.agent.session.prompt, ({ params, client }) => play(client, params));
   app.connect(ndJsonStream(Writable.toWeb(process.stdout), Readable.toWeb(process.stdin) as ReadableStream<Uint8Array>));

@@ -40,6 +40,15 @@ test("a check, a failed turn and a request between turns are charged, and parall
   expect(await rest("/billing/balance")).toMatchObject({ available: "-1", reserved: "0" });
 });
 
+test("a request just after a turn is charged to it, without its price and without another turn", async () => {
+  const { rest, client, sessionId, workspace } = await startMetered({ ...PRICING, turn: "0.1" }, "100");
+  const first = await client.runTurn(sessionId, `(until test -e later; do sleep 0.02; done; ${ASK}) >/dev/null 2>&1 & ${ASK}`);
+  await writeFile(join(workspace, "later"), "");
+  await eventually(async () => expect(await rest("/billing/balance")).toMatchObject({ available: "97.9", reserved: "0" }));
+  expect(new Set(JSON.stringify(await rest("/billing/ledger")).match(/(?<="turnId":")[^"]+/g))).toEqual(new Set([first.turnId]));
+  expect(JSON.stringify(await rest(`/sessions/${sessionId}/events`)).match(/"turn_started"/g)).toHaveLength(1);
+});
+
 test("a request that is open when its session is deleted is charged", async () => {
   const { rest, client, sessionId, workspace } = await startMetered(PRICING, "100");
   await client.request({ type: "run_turn", sessionId, text: `${ASK_ENDLESSLY} > answer` }, "ack");

@@ -30,7 +30,7 @@ async function start() {
       const turn = await agents.next();
       await work?.(agents.context?.workspace ?? "");
       turn.output.text(text);
-      turn.complete();
+      turn.succeed();
       return turn.input.text;
     },
     /** Lets the jobs of results that wait or were given up run now. */

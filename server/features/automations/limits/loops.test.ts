@@ -26,7 +26,7 @@ test.each([
   for (const fails of [true, false]) {
     await acme.run(id);
     if (fails) await acme.fail();
-    else (await acme.agents.next()).complete();
+    else (await acme.agents.next()).succeed();
     await acme.watcher.next("inbox_item");
   }
   await acme.journalRead();
@@ -39,7 +39,7 @@ test("its report and its events start no run when they come back, but a person w
   await acme.run(id);
   const turn = await acme.agents.next();
   turn.output.text(`Ask @ada & <!channel>, see https://example.com/a?b&c :warning: ${"**Many** words. ".repeat(200)}`);
-  turn.complete();
+  turn.succeed();
   await acme.watcher.next("inbox_item");
   const [entry] = (await acme.call<InboxPage>("GET", "/api/v1/inbox")).body.items;
   const sent = (url: string) => webhookBodyOf(url, { entry } as unknown as Message, "https://gateway.example") as { text: string };

@@ -21,9 +21,9 @@ test("a pause holds queued runs across a restart and a repair, but not one that 
   for (const body of ["1", "2", "3"]) await fetch(webhookUrl, { method: "POST", body });
   const turn = await first.agents.next();
   await first.call("POST", `${AUTOMATIONS}/${id}/pause`);
-  turn.complete();
+  turn.succeed();
   await first.run(id);
-  (await first.agents.next()).complete();
+  (await first.agents.next()).succeed();
   await expect.poll(statesOf(first, id)).toEqual(["succeeded", "pause", "pause", "succeeded"]);
   await first.gateway.close();
   const acme = await AutomatedGateway.start({ dataDir: first.gateway.dataDir });
@@ -45,7 +45,7 @@ test("runs that fail together pause the automation with one summary, and resumin
   for (const status of ["failed", "failed", "succeeded", "failed", "failed"] as const) {
     const run = await acme.run(id);
     if (status === "failed") await acme.fail("Later.");
-    else (await acme.agents.next()).complete();
+    else (await acme.agents.next()).succeed();
     await acme.until(status, run.id);
   }
   expect((await read()).state).toBe("active");
@@ -60,11 +60,11 @@ test("runs beyond the daily number wait until it is raised, or until the next da
   const { id } = await first.create({ overlap: "allow", maxRunsPerDay: 2 });
   await Promise.all(Array.from({ length: 5 }, () => first.run(id)));
   const states = async () => (await statesOf(first, id)()).sort();
-  for (let run = 0; run < 2; run++) (await first.agents.next()).complete();
+  for (let run = 0; run < 2; run++) (await first.agents.next()).succeed();
   await expect.poll(states).toEqual(["dailyLimit", "dailyLimit", "dailyLimit", "succeeded", "succeeded"]);
   await expect.poll(() => inboxOf(first)).toMatchObject([{ text: expect.stringContaining("daily limit of 2 runs") }]);
   await first.call("PATCH", `${AUTOMATIONS}/${id}`, { maxRunsPerDay: 3 });
-  (await first.agents.next()).complete();
+  (await first.agents.next()).succeed();
   await expect.poll(states).toEqual(["dailyLimit", "dailyLimit", "succeeded", "succeeded", "succeeded"]);
   await first.gateway.close();
   const acme = await AutomatedGateway.start({ dataDir: first.gateway.dataDir, now: () => now() + DAY_MS / 2 });
@@ -81,7 +81,7 @@ test("the daily cost needs a price, stops the run that exceeds it, and holds the
   const usage = { type: "usage.updated", inputTokens: 0, outputTokens: 2000 } as const;
   const turn = await acme.agents.next();
   turn.output.emit(usage);
-  turn.complete();
+  turn.succeed();
   (await acme.agents.next()).output.emit(usage);
   await expect.poll(statesOf(acme, id)).toEqual(["succeeded", "failed", "dailyLimit"]);
 });
@@ -99,7 +99,7 @@ test.each([
   const first = await acme.run(id);
   const turn = await acme.agents.next();
   turn.output.emit({ type: "usage.updated", inputTokens: 0, outputTokens: 2000 });
-  if (status === "waiting") turn.complete();
+  if (status === "waiting") turn.succeed();
   const jobs = async () => (await acme.call<{ items: object[] }>("GET", "/api/v1/jobs?type=automation.run")).body.items;
   if (status === "waiting") await expect.poll(jobs).toMatchObject([{ state: "queued" }]);
   await acme.call("POST", `${RUNS}/${first.id}/cancel`);
@@ -118,7 +118,7 @@ test("a workflow may spend the rest of the day after its decision", async () => 
   const spend = async (outputTokens: number) => {
     const turn = await acme.agents.next();
     turn.output.emit({ type: "usage.updated", inputTokens: 0, outputTokens });
-    turn.complete();
+    turn.succeed();
   };
   const run = await acme.run(id);
   await spend(2000);
@@ -141,7 +141,7 @@ test("clients hear when something begins and ceases to hold a run", async () => 
     return (await statesOf(acme, id)())[1];
   };
   expect(await heard()).toBe("queued");
-  turn.complete();
+  turn.succeed();
   expect(await heard()).toBe("dailyLimit");
   await acme.call("POST", `${AUTOMATIONS}/${id}/pause`);
   expect(await heard()).toBe("pause");
@@ -156,7 +156,7 @@ test("the agent ends with a run whose turn could not begin", async () => {
   await acme.run(id);
   const turn = await acme.agents.next();
   if (acme.agents.context !== undefined) await acme.agents.onSet(acme.agents.context, "mode", "auto");
-  turn.complete();
+  turn.succeed();
   const { sessionId } = await acme.until("succeeded");
   await expect.poll(statusOf(acme, sessionId)).toBe("inactive");
   // The agent was updated, and has lost the mode.
@@ -180,7 +180,7 @@ test.each([
   const acme = await AutomatedGateway.start();
   const { id } = await acme.create(fields);
   await acme.run(id);
-  (await acme.agents.next()).complete();
+  (await acme.agents.next()).succeed();
   const run = await acme.until("succeeded");
   await expect.poll(statusOf(acme, run.sessionId ?? run.steps?.[0]?.sessionId)).toBe("inactive");
   await acme.run(id);
@@ -199,7 +199,7 @@ test("the agent stays for a person who has joined the session, or has queued a t
     const { sessionId = "" } = (await acme.runs(id)).at(-1) ?? {};
     if (joins) await acme.watcher.request({ type: "join_session", sessionId }, "state_snapshot");
     else await acme.call("POST", `/api/v1/sessions/${sessionId}/turns`, { text: "Mine", whenBusy: "queue" });
-    turn.complete();
+    turn.succeed();
     await acme.until("succeeded", run.id);
     await expect.poll(statusOf(acme, sessionId)).toBe(joins ? "ready" : "running");
   }

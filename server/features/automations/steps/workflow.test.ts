@@ -8,7 +8,7 @@ const approval = (name: string, more: object = {}): AutomationStep => ({ type: "
 
 function say(turn: ScriptedTurn, text: string): void {
   turn.output.text(text);
-  turn.complete();
+  turn.succeed();
 }
 
 async function begin(steps: readonly AutomationStep[], more: object = {}, options = {}) {
@@ -92,7 +92,7 @@ test("a failed step fails the run once the others have ended", async () => {
   const first = await agents.next();
   const second = await agents.next();
   agents.crash();
-  first.complete();
+  first.succeed();
   const ended = await automated.until("failed", runId);
   expect(statuses(ended).sort().at(-1)).toBe("c skipped");
   expect(ended.error).toMatchObject({ code: "AGENT_FAILED", message: `Step ${second.input.text}: The agent crashed.` });

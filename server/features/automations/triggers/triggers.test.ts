@@ -14,7 +14,7 @@ test("an interval starts runs at its times, until the automation is paused", asy
   const automation = await acme.create({ overlap: "queue", triggers: [every(1)] });
   const anchor = Date.parse(automation.createdAt);
   for (const round of [1, 2]) {
-    (await agents.next()).complete();
+    (await agents.next()).succeed();
     const run = await acme.until("succeeded");
     expect([run.cause, Date.parse(run.plannedAt)]).toEqual(["interval", anchor + round * 1000]);
   }
@@ -36,7 +36,7 @@ test.each([
   const ahead = 24.5 * 3_600_000;
   const acme = await AutomatedGateway.start({ dataDir: first.gateway.dataDir, now: () => Date.now() + ahead });
   const { agents } = acme;
-  for (let run = 0; run < made; run++) (await agents.next()).complete();
+  for (let run = 0; run < made; run++) (await agents.next()).succeed();
   const statuses = async () => (await runsOf(acme, id)).map(({ status }) => status).sort();
   await expect.poll(statuses).toEqual([...Array(missed).fill("missed"), ...Array(made).fill("succeeded")]);
   const planned = (await runsOf(acme, id)).map(({ plannedAt }) => plannedAt);
@@ -50,11 +50,11 @@ test("an event starts a run with its data, and a chain of automations does not r
   const both = [await acme.create(fields), await acme.create(fields)];
   const sessionId = await watcher.createSession("scripted");
   const { turnId = "" } = await watcher.request({ type: "run_turn", sessionId, text: "hello" }, "ack");
-  (await agents.next()).complete();
+  (await agents.next()).succeed();
   const first = await agents.next();
   expect(first.input.text).toBe(`turn.completed ${turnId}`);
-  first.complete();
-  for (let run = 1; run < 4; run++) (await agents.next()).complete();
+  first.succeed();
+  for (let run = 1; run < 4; run++) (await agents.next()).succeed();
   for (let run = 0; run < 4; run++) await acme.until("succeeded");
   await acme.journalRead();
   // Each has run for the person's turn, and for the other one's first run.
@@ -93,7 +93,7 @@ test("a signed request starts one run, however often it is delivered", async () 
   expect([(await send("a secret")).status, (await send("a secret")).status]).toEqual([202, 202]);
   const turn = await agents.next();
   expect(turn.input.text).toBe("issues: Login {{time}} fails");
-  turn.complete();
+  turn.succeed();
   await acme.until("succeeded");
   expect((await send("a secret")).status).toBe(202);
   expect(await runsOf(acme, id)).toHaveLength(1);

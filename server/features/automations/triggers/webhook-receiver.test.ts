@@ -130,7 +130,7 @@ test("a full queue rejects a delivery, and accepts its repetition once a run has
   expect((await deliver(0)).status).toBe(202);
   expect(await newest()).toEqual(last);
 
-  (await acme.agents.next()).complete();
+  (await acme.agents.next()).succeed();
   await acme.until("succeeded");
   expect((await deliver(OPEN_RUNS)).status).toBe(202);
   expect(await newest()).toMatchObject({ status: "queued", id: expect.not.stringMatching(last?.id ?? "") });

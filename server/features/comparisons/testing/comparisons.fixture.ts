@@ -41,7 +41,7 @@ const tested = onceIfKept(async (tenant) => {
   });
   const { path, sessionId, turns } = await running(tenant, { source: { repositoryId } });
   await writeFile(join(tenant.gateway.workspaceOf(sessionId), "a.txt"), "Changed\n");
-  for (const turn of turns) turn.complete();
+  for (const turn of turns) turn.succeed();
   await whenReady(tenant, path);
   return { path, sessionId };
 });

@@ -114,3 +114,7 @@ test("the same events lead to the same posts, however they are divided", () => {
     }),
   );
 });
+
+test("a prompt that led to nothing has failed", () => {
+  expect(postsOf(log(STARTED, { ...COMPLETE, emptyReason: "No answer." })).progress).toBe("failed");
+});

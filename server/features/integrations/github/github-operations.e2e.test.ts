@@ -138,7 +138,7 @@ test("a pull request is made of the commits in a workspace, without running anyt
     "session_created",
   );
   await client.request({ type: "run_turn", sessionId: session.id, text: "go" }, "ack");
-  (await agents.next()).complete();
+  (await agents.next()).succeed();
   const workspace = agents.context?.workspace ?? "";
   const git = (...args: string[]) => run("git", [...IDENTITY, ...args], { cwd: workspace });
   const path = `/sessions/${session.id}`;

@@ -81,7 +81,7 @@ test("an agent works in a clone, fetches and pushes 20 MB, reaches no other repo
   }
 
   turn.output.text("done");
-  turn.complete();
+  turn.succeed();
   await client.turnEnd(turnId);
   const changed = client.heard.flatMap((event) => (event.type === "file_changed" ? [event.path] : []));
   expect(changed).toEqual(["README.md"]);
@@ -91,7 +91,7 @@ test("an agent works in a clone, fetches and pushes 20 MB, reaches no other repo
 
   const fork = (await (await gateway.request("POST", `/api/v1/sessions/${session.id}/fork`, { body: {} })).json()) as Session;
   await client.request({ type: "run_turn", sessionId: fork.id, text: "go" }, "ack");
-  (await agents.next()).complete();
+  (await agents.next()).succeed();
   expect(agents.context?.workspace).toContain(fork.id);
   expect((await run("git", ["status", "--porcelain"], { cwd: agents.context?.workspace })).stdout).toBe(" M README.md\n");
 
@@ -119,7 +119,7 @@ test("a missing repository or branch is rejected at once, and a clone that fails
   expect(repository?.message).not.toContain("/git/");
   await run("mv", [github.pathOf("acme", "hidden"), github.pathOf("acme", "website")]);
   await client.request({ type: "run_turn", sessionId: id, text: "go" }, "ack");
-  (await agents.next()).complete();
+  (await agents.next()).succeed();
   expect(await fileNames(agents.context?.workspace ?? "")).toEqual([".git", "README.md"]);
 });
 

@@ -26,7 +26,7 @@ test("an answer is edited while it grows, at a rate that Slack permits", async (
   for (let index = 0; index < 200; index++) turn.output.text(`word${index} `);
   await slack.changes.until(() => shownText(answer).includes("word0"));
   for (let index = 200; index < 400; index++) turn.output.text(`word${index} `);
-  turn.complete();
+  turn.succeed();
   await slack.changes.until(() => shownText(answer).includes("word399"));
   expect(answer.edits).toBeLessThan(5);
   expect(slack.answersIn(mention)).toHaveLength(1);

@@ -29,7 +29,7 @@ test("the agent gets an alert with its file, also in a long thread, and later al
   const turn = await agents.next();
   expect(turn.input.text).toMatch(/db-2 is full.*characters omitted.*remark 39/s);
   expect(turn.input.attachments).toMatchObject([{ name: "df.txt" }]);
-  turn.complete();
+  turn.succeed();
   await slack.say("UADA", "C1", "<@UEVE> can you delete the cache?", first.ts);
   await slack.say("UEVE", "C1", "after lunch", first.ts);
   await slack.say("UADA", "C1", "only the cache", first.ts);
@@ -162,11 +162,11 @@ test("a rate limit holds up only its method, and for new messages only its chann
 test("a mention waits for a short limit on reading its thread; after a long one the agent is told, and gets the alerts later", async () => {
   const { agents, slack } = await start();
   const first = await slack.say("UADA", "C1", "<@UBOT> watch");
-  (await agents.next()).complete();
+  (await agents.next()).succeed();
   const prompt = async (text: string) => {
     await slack.say("UADA", "C1", `<@UBOT> ${text}`, first.ts);
     const turn = await agents.next();
-    turn.complete();
+    turn.succeed();
     return turn.input.text;
   };
   alert(slack, "db-2 is full", first.ts);

@@ -26,7 +26,7 @@ test("git clones and pushes in a sandbox, where links below .git/objects do not 
   const created = await post("/sessions", { agentType: "scripted", repository: { owner: "acme", name: "website" } });
   const { id } = (await created.json()) as Session;
   await post(`/sessions/${id}/turns`, { text: "go" });
-  (await agents.next()).complete();
+  (await agents.next()).succeed();
   const workspace = agents.context?.workspace ?? "";
   expect(await readdir(workspace)).toEqual([".git", "README.md"]);
 

@@ -24,7 +24,7 @@ test("an agent and a pull request push to branches that their session has create
   const open = async () => {
     const { id } = await post<Session>("/sessions", { agentType: "scripted", repository: { owner: "acme", name: "website" } });
     await post(`/sessions/${id}/turns`, { text: "go" });
-    (await agents.next()).complete();
+    (await agents.next()).succeed();
     const options = {
       cwd: agents.context?.workspace,
       env: { ...minimalEnvironment(process.env), ...agents.context?.launchSettings.environment },

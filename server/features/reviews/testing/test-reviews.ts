@@ -52,7 +52,7 @@ export function answerWith(turn: ScriptedTurn, findings: readonly object[]): voi
   turn.output.text(
     JSON.stringify({ findings: findings.map((fields) => ({ path: "a.txt", severity: "low", claim: "Wrong.", ...fields })) }),
   );
-  turn.complete();
+  turn.succeed();
 }
 
 export function labelsOf({ findings }: Review): string[] {

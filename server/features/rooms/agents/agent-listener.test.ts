@@ -25,7 +25,7 @@ async function start(dataDir: string, skipped = 0) {
       const turn = await agents.next();
       offset += LIMITS.roomAgentInterval;
       names.push(...(turn.input.text.match(/^\{.*/gm) ?? []).map((line) => (JSON.parse(line) as RoomEvent).event));
-      turn.complete();
+      turn.succeed();
     }
     const states = async () => (await gateway.call(OWNER, "GET", "/chat/participants")).body["agents"];
     await expect.poll(states).toMatchObject([{ working: false }]);

@@ -28,7 +28,7 @@ async function start(room: Partial<NewRoom> | null = {}, options: TestGatewayOpt
       const turn = await agents.next();
       skipped += LIMITS.roomAgentInterval;
       turn.output.text(text);
-      turn.complete();
+      turn.succeed();
       return turn.input.text;
     },
   };
@@ -63,7 +63,7 @@ test("of a flood during a turn, the agent gets the newest events and the number 
   const flood = Array.from({ length: 300 }, (_, index) => index);
   await Promise.all(flood.map(ask));
   await expect.poll(state).toMatchObject({ working: true, waitingEvents: LIMITS.roomAgentEvents });
-  busy.complete();
+  busy.succeed();
   const prompts = [await answer("Slowly, please.")];
   // The end of the flood may still have been on its way into the backlog.
   if (dataIn(prompts.join())?.at(-1) !== flood.at(-1)) prompts.push(await answer("Thank you."));
@@ -112,7 +112,7 @@ test("an agent that is removed is stopped, and one that is added answers nothing
   await ask("Second");
   // The job of the earlier agent must not be taken for that of this event.
   await expect.poll(async () => (await state())?.waitingEvents || agents.started - 1).toBe(1);
-  turn.complete();
+  turn.succeed();
   expect(dataIn(await answer("Two"))).toEqual(["Second"]);
   expect(await fromAgent()).toMatchObject({ seq: 4 });
 });

@@ -118,7 +118,7 @@ test("a session clones, fetches, pushes and gets a pull request, and neither key
   await git("fetch", "origin");
   app.install("acme", ["website"]);
   await git("fetch", "origin");
-  turn.complete();
+  turn.succeed();
   await client.turnEnd(turnId);
   expect(await call("POST", `/sessions/${sessionId}/pull-request`, { title: "One" })).toMatchObject({ number: 1 });
   for (const secret of [privateKey.split("\n")[5] ?? "", ...app.tokens.keys()]) {
