@@ -73,6 +73,8 @@ export interface KnownAgent {
   readonly holdsGuidance?: boolean;
   /** Fields of the notification with which it reports that a prompt or a piece of guidance goes to its model. */
   readonly inputNotification?: object;
+  /** Oldest version that is known to restart a running request to its model for guidance, instead of waiting for the end of the step. */
+  readonly readsGuidanceAtOnceSince?: string;
   /** Whether it sends `usage_update` only when a step of its model has ended, including the tool calls. */
   readonly reportsUsageAfterStep?: boolean;
   /** Whether it removes a prompt and its tool calls from its conversation if the prompt is cancelled during a request to the model. */
@@ -295,6 +297,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     titleMethod: "session/set_title",
     omitsSubagentTokens: true,
     reportsUsageAfterStep: true,
+    readsGuidanceAtOnceSince: "2.14.1",
     resumedModelNotice: "but is resuming with",
     discardsCommandContext: true,
     missingMcpTransports: ["sse"],

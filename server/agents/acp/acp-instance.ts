@@ -375,7 +375,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
 
   steer(content: string): boolean {
     const delivery = { isHeld: this.known?.holdsGuidance === true, isInjected: this.#session?.canSteer === true };
-    return this.#runner.steer(content, delivery);
+    const isReadAtOnce = () => this.#setup.readsGuidanceAtOnce && this.#turn?.mapper.hasOpenToolCalls === false;
+    return this.#runner.steer(content, { ...delivery, isReadAtOnce });
   }
 
   get untakenGuidance(): number {

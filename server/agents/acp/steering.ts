@@ -20,6 +20,8 @@ export interface GuidanceDelivery {
   readonly isHeld: boolean;
   /** Whether it is sent by `_session/steering`. Otherwise the prompt is cancelled, and the guidance becomes the next one. */
   readonly isInjected: boolean;
+  /** Returns whether guidance that is injected now starts a new step of the model. */
+  readonly isReadAtOnce?: () => boolean;
 }
 
 /** Whether an agent announces the extension `_session/steering`. */
@@ -59,7 +61,7 @@ export class Steering {
     return this.#accepted === turn;
   }
 
-  steer(turn: SteeredTurn, content: string, { isHeld, isInjected }: GuidanceDelivery): void {
+  steer(turn: SteeredTurn, content: string, { isHeld, isInjected, isReadAtOnce }: GuidanceDelivery): void {
     if (!isHeld && !isInjected) {
       this.#interrupt(turn, content);
       return;
@@ -67,7 +69,7 @@ export class Steering {
     this.#undelivered++;
     this.#delivered = this.#delivered.then(async () => {
       if (isHeld) await this.#hold(turn);
-      if (isInjected && (await this.#inject(turn, content))) this.#accepted = turn;
+      if (isInjected && (await this.#inject(turn, content, isReadAtOnce))) this.#accepted = turn;
       else if (turn.isCancelled) return;
       else this.#interrupt(turn, content);
       this.#undelivered--;
@@ -87,11 +89,11 @@ export class Steering {
   }
 
   /** Returns whether the agent has accepted the guidance. */
-  async #inject(turn: SteeredTurn, content: string): Promise<boolean> {
+  async #inject(turn: SteeredTurn, content: string, isReadAtOnce?: () => boolean): Promise<boolean> {
     if (!this.#prompts.isPrompted || turn.isGuided || turn.isCancelled) return false;
     const response = await waitAtMost(untilAborted(this.#prompts.steer(content), turn.withdrawn), ACCEPT_MS).catch(() => null);
     const { outcome } = fieldsOf(response);
-    if (outcome === "injected") this.unread.add(content);
+    if (outcome === "injected") this.unread.add(content, isReadAtOnce?.());
     return ACCEPTED.includes(outcome);
   }
 

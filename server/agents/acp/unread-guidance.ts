@@ -22,8 +22,10 @@ export class UnreadGuidance {
     return this.#pieces.length;
   }
 
-  add(content: string): void {
+  /** @param endsStep whether the agent ends the running step of its model for this piece */
+  add(content: string, endsStep = false): void {
     this.#pieces.push(content);
+    if (endsStep) this.#beforeStep = this.#pieces.length;
   }
 
   /** Handles a notification of the agent. */

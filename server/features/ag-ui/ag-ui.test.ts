@@ -71,7 +71,7 @@ test.each(["a reload", "a lost connection"])("after %s in the middle of a messag
   const resumed = next.agent.runAgent();
   await expect.poll(next.shown).toContain("assistant: one two ");
   turn.output.text("three");
-  turn.succeed();
+  turn.complete();
   await resumed;
   expect(next.shown()).toEqual(["user: Count", "reasoning: Easy.", "assistant: one two three"]);
 });
@@ -92,7 +92,7 @@ test("an interrupt survives a reload, a wrong answer changes nothing, and an app
   expect(await post({ resume: [entry, { ...entry, interruptId: "other" }] })).toMatchObject({ code: "QUESTION_NOT_FOUND" });
   const resumed = page.resolve({ approved: true });
   expect(await answer).toMatchObject({ optionId: "yes" });
-  turn.succeed();
+  turn.complete();
   await resumed;
   expect(page.agent.pendingInterrupts).toEqual([]);
   expect(await post({ resume: [entry] })).toMatchObject({ code: "QUESTION_NOT_FOUND" });
@@ -112,10 +112,10 @@ test("a question takes its fields as the payload, and a new message may come wit
   page.agent.addMessage({ id: "x".repeat(100), role: "user", content: [{ type: "text", text: "Two" }] });
   const resumed = page.resolve({ name: "Ada" });
   expect(await answer).toMatchObject({ answers: { name: "Ada" } });
-  turn.succeed();
+  turn.complete();
   const second = await agents.next();
   second.output.text(second.input.text);
-  second.succeed();
+  second.complete();
   await resumed;
   expect(page.shown()).toEqual(["user: One", "user: Two", "assistant: Two"]);
 });
@@ -129,7 +129,7 @@ test("a busy session rejects a message unless it may interrupt, and the stopped 
   const interrupting = second.say("Two", { forwardedProps: { whenBusy: "interrupt" } });
   await running;
   expect(first.events.at(-1)).toMatchObject({ type: "RUN_FINISHED", outcome: { type: "cancelled" } });
-  (await agents.next()).succeed();
+  (await agents.next()).complete();
   await interrupting;
   expect(second.shown()).toEqual(["user: One", "user: Two"]);
 });
@@ -212,7 +212,7 @@ test("the page of another member follows a call, and is not asked to run it", as
   ada.addResult("of Ada");
   const resumed = ada.run();
   expect(await answer).toMatchObject({ answers: { result: "of Ada" } });
-  turn.succeed();
+  turn.complete();
   await Promise.all([resumed, following]);
   expect(bob.events.at(-1)).toMatchObject({ result: { stopReason: "end_turn" } });
 });
@@ -226,7 +226,7 @@ test("a late result of a front-end tool starts a turn only for the member whose 
   turn.output.emit({ type: "tool_call", toolCallId: "c", toolName: "openOrder", input: {} });
   void turn.output.ask({ question: "Result?", toolCallId: "c" });
   await running;
-  turn.succeed();
+  turn.complete();
   await client.next("turn_complete");
   bob.agent.setMessages(ada.agent.messages);
   bob.addResult("of Bob");
@@ -236,6 +236,6 @@ test("a late result of a front-end tool starts a turn only for the member whose 
   const resumed = ada.run();
   const next = await started;
   expect(next.input.text).toContain("returned the result of your last tool call");
-  next.succeed();
+  next.complete();
   await resumed;
 });

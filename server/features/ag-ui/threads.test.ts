@@ -20,7 +20,7 @@ async function setUp(agentType: string) {
   /** Completes the next turn of the scripted agent, and returns its input. */
   const complete = async (running: Promise<unknown>) => {
     const turn = await agents.next();
-    turn.succeed();
+    turn.complete();
     await running;
     return turn.input;
   };
@@ -127,7 +127,7 @@ test("an edit needs a confirmation to undo the prompt of another member, or a fi
   const turn = await agents.next();
   const file = join(gateway.workspaceOf(page.sessionId ?? ""), "work.txt");
   await writeFile(file, "work");
-  turn.succeed();
+  turn.complete();
   expect(await running).toEqual(["user: Uno"]);
   await expect(page.edit(0, "Eins")).rejects.toThrow("changes of files");
   expect(existsSync(file)).toBe(true);

@@ -49,6 +49,12 @@ export class AgentSetup {
     return newest !== undefined && this.#version !== undefined && this.#version.localeCompare(newest, "en", { numeric: true }) <= 0;
   }
 
+  /** See `KnownAgent.readsGuidanceAtOnceSince`. */
+  get readsGuidanceAtOnce(): boolean {
+    const oldest = this.#known?.readsGuidanceAtOnceSince;
+    return oldest !== undefined && this.#version !== undefined && this.#version.localeCompare(oldest, "en", { numeric: true }) >= 0;
+  }
+
   /** Returns the request that sets an option, without the ID of the session. */
   optionRequest(configId: string, value: string | boolean): { method: string; params: object } {
     if (configId === this.#modelOption?.optionId) return { method: SET_MODEL_METHOD, params: { modelId: value } };

@@ -14,16 +14,17 @@ const test = testWith("bwrap");
 const ASK_ENDLESSLY = `${ASK.replace('"m"', '"endless"')} -N`;
 
 test("a check, a failed turn and a request between turns are charged, and parallel requests end with the credits", async () => {
-  const { provider, rest, client, sessionId, workspace } = await startMetered({ ...PRICING, reserve: "0.5" }, "6");
+  const { provider, rest, client, sessionId, workspace } = await startMetered({ ...PRICING, reserve: "0.5" }, "8");
   expect(JSON.stringify(await rest("/agents")).match(/"meteredByProxy":\w+/g)).toEqual(['"meteredByProxy":true']);
   expect(await rest("/agents/coder/check", {})).toMatchObject({ ready: true });
-  expect(await rest("/billing/balance")).toMatchObject({ available: "5", reserved: "0" });
+  expect(await rest("/billing/balance")).toMatchObject({ available: "7", reserved: "0" });
 
   expect(await client.runTurn(sessionId, `${ASK}; kill $PPID`)).toMatchObject({ code: "AGENT_FAILED", usage: { credits: "1" } });
 
+  // The first two late requests are charged to this turn.
   const first = await client.runTurn(
     sessionId,
-    `(until test -e later; do sleep 0.02; done; ${ASK}; ${ASK} > second) >/dev/null 2>&1 & ${ASK}`,
+    `(until test -e later; do sleep 0.02; done; ${ASK}; ${ASK}; ${ASK}; ${ASK} > second) >/dev/null 2>&1 & ${ASK}`,
   );
   expect(first).toMatchObject({ usage: { credits: "1" } });
   await writeFile(join(workspace, "later"), "");
@@ -36,7 +37,7 @@ test("a check, a failed turn and a request between turns are charged, and parall
 
   const end = await client.runTurn(sessionId, `for i in 1 2 3 4 5 6; do ${ASK} >> answers & done; wait`);
   expect(end).toMatchObject({ type: "turn_error", code: "INSUFFICIENT_CREDITS", usage: { credits: "2" } });
-  expect(provider.requests).toHaveLength(7);
+  expect(provider.requests).toHaveLength(9);
   expect(await rest("/billing/balance")).toMatchObject({ available: "-1", reserved: "0" });
 });
 

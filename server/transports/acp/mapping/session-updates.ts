@@ -178,6 +178,7 @@ function updateMeta(event: DurableEvent, isLast: boolean): Record<string, unknow
     ].includes(event.type)
   )
     meta.notice = event.type;
+  if (event.type === "turn_complete" && event.emptyReason !== undefined) meta.notice = "agent.notice";
   if ("parentToolCallId" in event && event.parentToolCallId !== undefined) {
     meta.parentToolCallId = toolCallIdOf(event.turnId, event.parentToolCallId);
   }
