@@ -49,7 +49,7 @@ const LATER = `
 const ACTION = "SELECT seq FROM events WHERE seq > ? AND type IN (SELECT value FROM json_each(?)) LIMIT 1";
 /** The `GuidanceEvent`s of the last turn, from its first guidance on. */
 const GUIDANCE = `
-  SELECT type, CASE WHEN type IN ('steered', 'session_state') THEN json ELSE '{}' END AS json FROM events
+  SELECT CASE WHEN type IN ('steered', 'session_state') THEN json ELSE json_object('type', type) END AS json FROM events
   WHERE seq >= (SELECT min(seq) FROM events WHERE seq > (SELECT seq FROM (${START})) AND type = 'steered')
     AND type IN (SELECT value FROM json_each(?)) ORDER BY seq`;
 
@@ -91,8 +91,8 @@ export async function readRunningTurn(query: Query): Promise<RunningTurn> {
 
 /** Reads the guidance of the last turn of a log. */
 export async function readGuidance(query: Query): Promise<TurnGuidance> {
-  const rows = await query<Pick<GuidanceEvent, "type"> & { json: string }>(GUIDANCE, [JSON.stringify(GUIDANCE_EVENTS)]);
-  return rows.map(({ type, json }) => ({ ...(JSON.parse(json) as GuidanceEvent), type })).reduce(trackGuidance, NO_GUIDANCE);
+  const rows = await query<{ json: string }>(GUIDANCE, [JSON.stringify(GUIDANCE_EVENTS)]);
+  return rows.map(({ json }) => JSON.parse(json) as GuidanceEvent).reduce(trackGuidance, NO_GUIDANCE);
 }
 
 /** Whether the turn at the end of a log waits for a worker or a slot, so that no agent has received it. */

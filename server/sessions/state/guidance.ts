@@ -27,13 +27,16 @@ export interface TurnGuidance {
 }
 
 /** The fields of an event that concern guidance. */
-export type GuidanceEvent = Pick<DurableEvent, "type"> & Partial<Piece> & { readonly previous?: string };
+export type GuidanceEvent =
+  | Pick<Steered, "type" | keyof Piece>
+  | { readonly type: Exclude<DurableEvent["type"], "steered">; readonly previous?: unknown };
 
 export const NO_GUIDANCE: TurnGuidance = { pieces: [], inPrompt: 0, beforeStep: 0, taken: 0 };
 
 /** Returns the guidance after an event; the same object if the event does not change it. Pure. */
-export function trackGuidance(before: TurnGuidance, { type, content = "", userId = "", previous }: GuidanceEvent): TurnGuidance {
-  if (type === "steered") return { ...before, pieces: [...before.pieces, { content, userId }] };
+export function trackGuidance(before: TurnGuidance, event: GuidanceEvent): TurnGuidance {
+  if (event.type === "steered") return { ...before, pieces: [...before.pieces, { content: event.content, userId: event.userId }] };
+  const { type, previous } = event;
   const all = before.pieces.length;
   if (before.taken === all) return before;
   if (type === "session_state" && previous === "ready") return { ...before, inPrompt: all, beforeStep: all, taken: all };

@@ -69,7 +69,7 @@ export class SessionUpdates {
     const updates = this.#updatesOf(event);
     this.#paragraphs.separate(event, updates);
     const last = updates.length - 1;
-    for (const [index, update] of updates.entries()) update._meta = updateMeta(event, index === last);
+    for (const [index, update] of updates.entries()) update._meta = updateMeta(event, update, index === last);
     return updates;
   }
 
@@ -159,7 +159,7 @@ export class SessionUpdates {
   }
 }
 
-function updateMeta(event: DurableEvent, isLast: boolean): Record<string, unknown> {
+function updateMeta(event: DurableEvent, update: SessionUpdate, isLast: boolean): Record<string, unknown> {
   const meta: AcpUpdateMeta = {};
   if (isLast) meta.seq = event.seq;
   if ("turnId" in event && event.turnId !== undefined) meta.turnId = event.turnId;
@@ -178,7 +178,7 @@ function updateMeta(event: DurableEvent, isLast: boolean): Record<string, unknow
     ].includes(event.type)
   )
     meta.notice = event.type;
-  if (event.type === "turn_complete" && event.emptyReason !== undefined) meta.notice = "agent.notice";
+  if (event.type === "turn_complete" && update.sessionUpdate === "agent_thought_chunk") meta.notice = "agent.notice";
   if ("parentToolCallId" in event && event.parentToolCallId !== undefined) {
     meta.parentToolCallId = toolCallIdOf(event.turnId, event.parentToolCallId);
   }
