@@ -129,7 +129,7 @@ export class SessionUpdates {
       case "turn_stopped":
       case "turn_error":
         this.#ownTurns.delete(event.turnId);
-        return [...this.#toolCalls.endTurn(), ...(event.type === "turn_complete" ? this.#notice(event, messageId) : [])];
+        return [...(event.type === "turn_complete" ? this.#notice(event, messageId) : []), ...this.#toolCalls.endTurn()];
       default:
         return [];
     }
