@@ -60,7 +60,6 @@ export class SessionProjection {
         break;
       case "turn_complete":
       case "turn_stopped":
-        if ("emptyReason" in event) this.#failure = { turnId: event.turnId, code: "OUTPUT_INVALID", message: event.emptyReason };
         record.inputTokens += event.usage.inputTokens;
         record.outputTokens += event.usage.outputTokens;
         record.cost = addCost(record.cost, event.usage.cost);

@@ -91,6 +91,8 @@ export function isUpdate({ type, status }: { readonly type: string; readonly sta
 /** Returns the failure of a session's latest turn after an event: null if there is none, undefined if the event does not change it. */
 export function failureAfter(event: DurableEventBody): FailedTurn | null | undefined {
   if (event.type === "turn_error") return { turnId: event.turnId, code: event.code, message: event.message };
+  if (event.type === "turn_complete" && event.emptyReason !== undefined)
+    return { turnId: event.turnId, code: "OUTPUT_INVALID", message: event.emptyReason };
   return event.type === "session_rewound" || (event.type === "turn_started" && !event.withdrawn) ? null : undefined;
 }
 
