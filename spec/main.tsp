@@ -56,6 +56,7 @@ import "./rest/ag-ui.tsp";
 import "./rest/mcp.tsp";
 import "./rest/session-sharing.tsp";
 import "./rest/session-queue.tsp";
+import "./rest/usage-limits.tsp";
 import "./rest/session-settings.tsp";
 import "./rest/session-files.tsp";
 import "./rest/session-rewinds.tsp";

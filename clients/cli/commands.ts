@@ -7,6 +7,7 @@ const FILES = await Promise.all([
   import("./commands/sessions/run.ts"),
   import("./commands/access/login.ts"),
   import("./commands/sessions/search.ts"),
+  import("./commands/agents/usage-limits.ts"),
   import("./commands/agents/agents.ts"),
   import("./commands/agents/mcp.ts"),
   import("./commands/agents/permission-rules.ts"),

@@ -41,6 +41,7 @@ type Services struct {
 	Invitations            *InvitationsService
 	Jobs                   *JobsService
 	Journal                *JournalService
+	LimitChoices           *LimitChoicesService
 	MCP                    *MCPService
 	MCPConnections         *MCPConnectionsService
 	MCPServers             *MCPServersService
@@ -77,6 +78,7 @@ type Services struct {
 	SessionHostGrants      *SessionHostGrantsService
 	SessionInvitations     *SessionInvitationsService
 	SessionMCPServers      *SessionMCPServersService
+	SessionPauses          *SessionPausesService
 	SessionPreviews        *SessionPreviewsService
 	SessionProcesses       *SessionProcessesService
 	SessionPullRequests    *SessionPullRequestsService
@@ -128,6 +130,7 @@ func (c *Client) addServices() {
 	c.Invitations = &InvitationsService{c}
 	c.Jobs = &JobsService{c}
 	c.Journal = &JournalService{c}
+	c.LimitChoices = &LimitChoicesService{c}
 	c.MCP = &MCPService{c}
 	c.MCPConnections = &MCPConnectionsService{c}
 	c.MCPServers = &MCPServersService{c}
@@ -164,6 +167,7 @@ func (c *Client) addServices() {
 	c.SessionHostGrants = &SessionHostGrantsService{c}
 	c.SessionInvitations = &SessionInvitationsService{c}
 	c.SessionMCPServers = &SessionMCPServersService{c}
+	c.SessionPauses = &SessionPausesService{c}
 	c.SessionPreviews = &SessionPreviewsService{c}
 	c.SessionProcesses = &SessionProcessesService{c}
 	c.SessionPullRequests = &SessionPullRequestsService{c}
@@ -576,6 +580,36 @@ func (s *SessionQueueService) Update(ctx context.Context, sessionID string, turn
 // `DELETE /api/v1/sessions/{sessionId}/queue/{turnId}`. Requires `session:write`.
 func (s *SessionQueueService) Withdraw(ctx context.Context, sessionID string, turnID string, options ...CallOption) error {
 	return perform(ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}/queue/{turnId}", path: []any{sessionID, turnID}, statuses: []int{204}, options: options})
+}
+
+// SessionPausesService has the endpoints of Client.SessionPauses.
+type SessionPausesService struct{ client *Client }
+
+// Resume continues a paused session now: first the interrupted work, then the queued turns. Fails with `INVALID_STATE` if the session is not
+// paused. Another agent requires `session:create`, and fails as in a new conversation.
+//
+// `POST /api/v1/sessions/{sessionId}/pause/resume`. Requires `session:write`.
+func (s *SessionPausesService) Resume(ctx context.Context, sessionID string, body PauseEnd, options ...CallOption) error {
+	return perform(ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/pause/resume", path: []any{sessionID}, body: body, statuses: []int{204}, options: options})
+}
+
+// Stop ends a pause without continuing: withdraws the interrupted work and all queued turns. Fails with `INVALID_STATE` if the session is not
+// paused.
+//
+// `POST /api/v1/sessions/{sessionId}/pause/stop`. Requires `session:write`.
+func (s *SessionPausesService) Stop(ctx context.Context, sessionID string, options ...CallOption) error {
+	return perform(ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/pause/stop", path: []any{sessionID}, statuses: []int{204}, options: options})
+}
+
+// LimitChoicesService has the endpoints of Client.LimitChoices.
+type LimitChoicesService struct{ client *Client }
+
+// Write sets the caller's standing choice for a usage limit of an agent. It applies to their turns, except in the sessions of automations,
+// rooms, chats, comparisons and reviewers, which always wait.
+//
+// `PUT /api/v1/agents/{agentType}/limit-choice`. Requires `session:write` and `session:create`.
+func (s *LimitChoicesService) Write(ctx context.Context, agentType string, body LimitChoice, options ...CallOption) (*LimitChoice, error) {
+	return fetch[*LimitChoice](ctx, s.client, &call{route: "PUT /api/v1/agents/{agentType}/limit-choice", path: []any{agentType}, body: body, statuses: []int{200}, options: options})
 }
 
 // SessionSettingsService has the endpoints of Client.SessionSettings.

@@ -17,6 +17,8 @@ export declare const AgUiRun_body: Validator;
 export declare const AgUiConnect_body: Validator;
 export declare const McpSend_body: Validator;
 export declare const SessionQueueUpdate_body: Validator;
+export declare const SessionPausesResume_body: Validator;
+export declare const LimitChoicesWrite_body: Validator;
 export declare const SessionSettingsUpdate_body: Validator;
 export declare const SessionConversationsStart_body: Validator;
 export declare const SessionPreviewsCreate_body: Validator;

@@ -522,6 +522,14 @@ export const MCP_TOOLS: readonly McpTool[] = [
             ],
             "default": "reject"
           },
+          "whenLimited": {
+            "description": "Behaviour at a usage limit of the agent.\n- `wait` (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.\n- `fail`: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.",
+            "type": "string",
+            "enum": [
+              "wait",
+              "fail"
+            ]
+          },
           "attachments": {
             "description": "Files sent with the text.",
             "type": "array",

@@ -136,6 +136,7 @@ import type {
   KeyRotation,
   LedgerEntryKind,
   LedgerPage,
+  LimitChoice,
   McpAuthorization,
   McpAuthorizationResponse,
   McpConnection,
@@ -201,6 +202,7 @@ import type {
   OwnerInvitation,
   PathMatches,
   PathQuery,
+  PauseEnd,
   PermissionRulePage,
   PlannedRuns,
   Preferences,
@@ -748,6 +750,26 @@ export interface SessionQueueWithdrawInput {
 }
 
 export type SessionQueueWithdrawResult = { status: 204 };
+
+export interface SessionPausesResumeInput {
+  sessionId: SessionId;
+  body: PauseEnd;
+}
+
+export type SessionPausesResumeResult = { status: 204 };
+
+export interface SessionPausesStopInput {
+  sessionId: SessionId;
+}
+
+export type SessionPausesStopResult = { status: 204 };
+
+export interface LimitChoicesWriteInput {
+  agentType: AgentType;
+  body: LimitChoice;
+}
+
+export type LimitChoicesWriteResult = { status: 200; body: LimitChoice };
 
 export interface SessionSettingsReadInput {
   sessionId: SessionId;
@@ -3919,6 +3941,28 @@ export interface SessionQueueOperations<Call> {
   readonly withdraw: (input: SessionQueueWithdrawInput, call: Call) => Promise<SessionQueueWithdrawResult>;
 }
 
+export interface SessionPausesOperations<Call> {
+  /**
+   * Continues a paused session now: first the interrupted work, then the queued turns. Fails with `INVALID_STATE` if the session is not
+   * paused. Another agent requires `session:create`, and fails as in a new conversation.
+   */
+  readonly resume: (input: SessionPausesResumeInput, call: Call) => Promise<SessionPausesResumeResult>;
+
+  /**
+   * Ends a pause without continuing: withdraws the interrupted work and all queued turns. Fails with `INVALID_STATE` if the session is not
+   * paused.
+   */
+  readonly stop: (input: SessionPausesStopInput, call: Call) => Promise<SessionPausesStopResult>;
+}
+
+export interface LimitChoicesOperations<Call> {
+  /**
+   * Sets the caller's standing choice for a usage limit of an agent. It applies to their turns, except in the sessions of automations,
+   * rooms, chats, comparisons and reviewers, which always wait.
+   */
+  readonly write: (input: LimitChoicesWriteInput, call: Call) => Promise<LimitChoicesWriteResult>;
+}
+
 export interface SessionSettingsOperations<Call> {
   /** Returns the modes, options and commands of a session's agent, as it last reported them. Does not start the agent. */
   readonly read: (input: SessionSettingsReadInput, call: Call) => Promise<SessionSettingsReadResult>;
@@ -5354,6 +5398,8 @@ export interface Operations<Call> {
   readonly sessionInvitations: SessionInvitationsOperations<Call>;
   readonly privateSessions: PrivateSessionsOperations<Call>;
   readonly sessionQueue: SessionQueueOperations<Call>;
+  readonly sessionPauses: SessionPausesOperations<Call>;
+  readonly limitChoices: LimitChoicesOperations<Call>;
   readonly sessionSettings: SessionSettingsOperations<Call>;
   readonly sessionFiles: SessionFilesOperations<Call>;
   readonly sessionFolders: SessionFoldersOperations<Call>;

@@ -36,6 +36,11 @@ export class Log {
     return this.#committedSeq;
   }
 
+  /** See `close`. */
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
   /** Current time for the timestamp of an event, in Unix milliseconds. */
   now(): number {
     return this.#events.now();

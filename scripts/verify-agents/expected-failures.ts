@@ -29,6 +29,12 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     failure: /No sign-in state/,
     cause: "The agent sends no notification of its sign-in state.",
   },
+  ...["a usage limit pauses the work until its reset", "exhausted credits hold the queue"].map((check) => ({
+    check,
+    agents: ["gemini", "opencode"] as const,
+    failure: /reports no usage limits/,
+    cause: "The agent sends no `quota/status_update`.",
+  })),
   {
     check: "shows a link for signing in",
     agents: ["opencode"],

@@ -42,6 +42,7 @@ export interface AgentsOperationsOptions extends Required<Pick<AgentEnvironment,
   readonly sandboxes: () => Promise<ReadonlyMap<string, AgentSandbox>>;
   /** Returns null if the member has no key or sign-in for an agent. */
   readonly personalKeys: (caller: Membership, agentType: string) => Promise<PersonalKeys | null>;
+  readonly limitFields: (caller: Membership, agentType: string) => Promise<Pick<Agent, "limits" | "limitChoice">>;
   /** Whether an agent uses a sign-in of the operator in place of its key. */
   readonly prefersSignIn: (agentType: string, entry: AgentConfig) => Promise<boolean>;
   /** Whether the tenant has stored a credential, or the member has something that replaces it for an agent, unless `isShared`. */
@@ -101,7 +102,8 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
     const own = catalogue.tenantAgent(agent.agentType);
     const described = own === undefined ? await this.#withMetering(agent, caller) : this.#withDefinition(agent, own, caller);
     const settings = await this.#options.offered.known(agent.agentType, caller, catalogue);
-    return this.#withProblem({ ...described, ...(settings && { settings }) }, caller, catalogue);
+    const limits = await this.#options.limitFields(caller, agent.agentType);
+    return this.#withProblem({ ...described, ...limits, ...(settings && { settings }) }, caller, catalogue);
   }
 
   #withDefinition(agent: Agent, { entry, definition }: TenantAgent, caller: Membership): Agent {

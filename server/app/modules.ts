@@ -97,6 +97,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     onHandOver: (sessionId) => repositories.repositories.end(sessionId),
     repositoryLabels: async (tenantId, id) => (await repositories.registry.store.read(tenantId, id))?.workerLabels ?? [],
     onTitle: (title, session, tenantId) => void sessions.sessions.takeTitle(title, session, tenantId),
+    switchAgent: (...request) => void sessions.pauses.switchAgent(...request),
     mcpToken: (...request) => sessions.mcpConnections.token(...request),
     readConfig: (...request) => readForAgent(settings.configStore, ...request),
     describeReviews: (call) => reviews.service.describe(call),

@@ -104,7 +104,7 @@ export class ClusterDrain implements DrainedFiles {
     const { id } = session.record;
     const canPassTurn = () => session.slot.hasWaitingTurn && (session.isHeld || mover.receiversOf(session).length > 0);
     if (!canPassTurn()) await session.whenNoTurnRuns();
-    if (session.isBusy) {
+    if (session.isBusy || session.state.pause !== null) {
       const receivers = mover.receiversOf(session);
       const worker = cluster.placement.pick(cluster.placement.residentOf(id).demand, undefined, receivers);
       return mover.move(session, worker ?? receivers.find(({ role }) => role !== "worker") ?? receivers[0]);

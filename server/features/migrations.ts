@@ -13,6 +13,7 @@ import { MCP_SERVER_TABLES } from "../sessions/mcp/mcp-servers-migration.ts";
 import { NAME_INDEX_TABLES } from "../sessions/name-index-migration.ts";
 import { OUTCOME_COLUMNS } from "../sessions/outcome-migration.ts";
 import { RESTRICTIONS_COLUMN } from "../sessions/restrictions-migration.ts";
+import { USAGE_LIMIT_TABLE } from "../sessions/usage-limits-migration.ts";
 import { AGENT_TABLES } from "./agents/agents-migration.ts";
 import { AUTOMATION_TABLES } from "./automations/automations-migration.ts";
 import { GITHUB_POST_COLUMN } from "./automations/github/github-posts-migration.ts";
@@ -71,6 +72,7 @@ export const MIGRATIONS = orderMigrations([
   UNCHARGED_TURN_TABLES,
   UNVERIFIED_EMAIL_COLUMN,
   UPLOAD_TABLES,
+  USAGE_LIMIT_TABLE,
   VISIBILITY_TABLES,
   VISITOR_USE_COLUMN,
   WEBHOOK_TABLES,

@@ -12,6 +12,7 @@ import type { Uploads } from "../files/uploads/uploads.ts";
 import { LaunchSettings, type LaunchSettingsSource } from "./agent/launch-settings.ts";
 import { AgentLimit } from "./agent/limit/agent-limit.ts";
 import { isScratchSession } from "./agent/scratch-sessions.ts";
+import { UsageLimits } from "./agent/usage-limits.ts";
 import { Approvers } from "./approvers.ts";
 import { ActivityFeed } from "./directory/activity-feed.ts";
 import { agentOutdater, type OutdateAgents } from "./directory/outdate-agents.ts";
@@ -46,6 +47,7 @@ export interface SessionParts {
   credits: CreditLedger;
   approvers: Approvers;
   agentLimit: AgentLimit;
+  usageLimits: UsageLimits;
   placement: Placement;
   demandOf: DemandReader;
   directory: SessionDirectory;
@@ -118,11 +120,13 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
   const checkpoints = new Checkpoints({ storage, sandboxes, logger });
   const approvers = new Approvers(hooks);
   const agentLimit = new AgentLimit({ ...context, hosts });
+  const usageLimits = new UsageLimits(context);
   const shared = { catalogues, sandboxPolicy, broadcaster, eventLog, credits, approvers, placement, agentLimit, launchSettings, hosts };
   const directory = new SessionDirectory({
     ...context,
     ...shared,
     hooks,
+    usageLimits,
     uploads,
     checkpoints,
     workspaces,
@@ -136,6 +140,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
   const activity = new ActivityFeed({ broadcaster, directory, list, hooks });
   return {
     ...shared,
+    usageLimits,
     podium,
     demandOf,
     directory,
@@ -145,7 +150,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
     records,
     activity,
     mcpStore,
-    outdateAgents: agentOutdater(directory, mcpStore, gateways, logger),
+    outdateAgents: agentOutdater(directory, mcpStore, usageLimits, gateways, logger),
     git: {
       sandboxes,
       checkpoints,

@@ -7,6 +7,7 @@ import type { HydratedSession } from "../core/storage/projections/session-databa
 import type { Uploads } from "../files/uploads/uploads.ts";
 import type { LaunchSettings } from "./agent/launch-settings.ts";
 import type { AgentLimit } from "./agent/limit/agent-limit.ts";
+import type { UsageLimits } from "./agent/usage-limits.ts";
 import type { Approvers } from "./approvers.ts";
 import type { Checkpoints } from "./git/checkpoints.ts";
 import type { ReducedWorkspaces } from "./git/reduced-workspaces.ts";
@@ -24,6 +25,7 @@ export interface SessionServices extends Pick<ModuleContext, "storage" | "gate" 
   readonly launchSettings: LaunchSettings;
   readonly hosts: AgentHosts;
   readonly agentLimit: AgentLimit;
+  readonly usageLimits: UsageLimits;
   readonly placement: Placement;
   readonly checkpoints: Pick<Checkpoints, "besideStart" | "beforeTurn" | "afterTurn" | "stop">;
   readonly workspaces: Pick<ReducedWorkspaces, "restore">;

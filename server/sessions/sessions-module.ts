@@ -11,6 +11,7 @@ import { askWorker, onWorker } from "../core/request/on-worker.ts";
 import { FilesService, SessionFilesOperations } from "../files/workspace/files-service.ts";
 import { AgentChecks } from "./agent/agent-checks.ts";
 import { OfferedSettings } from "./agent/settings/offered-settings.ts";
+import { deleteLimitsOf } from "./agent/usage-limits.ts";
 import { ActivityOperations, ActivityService } from "./api/activity-service.ts";
 import { type BackgroundSessions, type BackgroundSessionsOptions, backgroundSessions } from "./api/background/background-sessions.ts";
 import { SideQuestions } from "./api/background/side-questions.ts";
@@ -18,6 +19,7 @@ import { WorkspaceReducer } from "./api/background/workspace-reducer.ts";
 import { ConversationsOperations, ConversationsService } from "./api/conversations-service.ts";
 import { EventStreams } from "./api/event-streams.ts";
 import { SessionForker, type SessionForkerOptions } from "./api/forking/session-forker.ts";
+import { LimitChoicesOperations, limitFields, Pauses } from "./api/pauses.ts";
 import { PreparedSessions } from "./api/prepared-sessions.ts";
 import { SessionFoldersOperations } from "./api/session-folders-operations.ts";
 import { SessionRemover, type SessionRemoverOptions } from "./api/session-remover.ts";
@@ -67,6 +69,7 @@ export interface Sessions extends SessionParts {
   readonly rewinds: RewindService;
   readonly reducer: WorkspaceReducer;
   readonly conversations: ConversationsService;
+  readonly pauses: Pauses;
   readonly mcpConnections: McpConnections;
 }
 
@@ -204,6 +207,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
   const restoring = new RestoreService({ storage, files, rewinds, logger });
   const questions = new SideQuestions({ ...parts, storage, logger, now });
   const conversations = new ConversationsService({ ...parts, storage, copies, mcpServers, questions, defaultsOf: settings.defaultsOf });
+  const pauses = new Pauses({ conversations, members: people.members, logger });
   const { approvers, git } = parts;
   const forker = new SessionForker({
     configuration,
@@ -250,8 +254,9 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     reducer,
     rewinds,
     conversations,
+    pauses,
     mcpConnections,
-    background: backgroundSessions({ owners, turns, broadcaster, members: people.members, reducer, logger }),
+    background: backgroundSessions({ storage, now, owners, turns, broadcaster, members: people.members, reducer, logger }),
     operations: {
       sessions: new SessionsOperations({ sessions, turns, restoring, history, storage, streams, forker }),
       preparedSession: new PreparedSessionOperations(sessions, prepared),
@@ -259,6 +264,8 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
       sessionInvitations: new SessionInvitationsOperations(sharing),
       privateSessions: new PrivateSessionsOperations(sharing),
       sessionQueue: new SessionQueueOperations(turns),
+      sessionPauses: pauses,
+      limitChoices: new LimitChoicesOperations(parts),
       sessionSettings: new SessionSettingsOperations(storage, approvers),
       sessionMcpServers: new SessionMcpServersOperations(mcpServers),
       agentMcpServers: new AgentMcpServersOperations(mcpServers, catalogues),
@@ -277,6 +284,8 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
         sandboxPolicy: parts.sandboxPolicy,
         sandboxes: clusterStates(gateways, parts.sandboxPolicy),
         personalKeys: summaryFor,
+        limitFields: async (caller, agentType) =>
+          limitFields(parts.usageLimits, caller, agentType, (await summaryFor(caller, agentType)) !== null),
         prefersSignIn: async (agentType, { workerLabels: labels = [] }) =>
           (await prefersSignIn(agentType, { labels, key: agentType })) ?? false,
         hasProgram: async ({ command, workerLabels: labels = [] }) => (await hasProgram(command, { labels, key: command })) ?? true,
@@ -305,6 +314,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     stop: () => Promise.all([signIns.close(), prepared.discardAll(), questions.stop(), reducer.stop(), parts.agentLimit.close()]),
     stopTenant: (tenantId) => prepared.discardAll(tenantId),
     close: () => Promise.all([parts.git.sandboxes.releaseAll(), mcpConnections.close(), refresh.close()]),
+    onMemberRemoval: async (_tenantId, userId) => [deleteLimitsOf(userId)],
     encryptedColumns: [MCP_SECRETS],
     auditNames: [{ prefix: "sessions/", table: "sessions", id: "id", name: "CASE visibility WHEN 'tenant' THEN name ELSE '' END" }],
   } satisfies Module & Sessions;

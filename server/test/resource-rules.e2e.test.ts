@@ -43,6 +43,7 @@ const UNRECORDED: Readonly<Record<string, readonly string[]>> = {
   "Is an event in the log of a session, from which the journal gets its entries later.": [
     ...["runTurn", "stop", "steer", "answer", "rewind", "restoreFile"].map((name) => `Sessions.${name}`),
     ...["SessionQueue.update", "SessionQueue.withdraw", "SessionSettings.update", "SessionFiles.save"],
+    ...["SessionPauses.resume", "SessionPauses.stop"],
     ...["SessionDiscards.create", "SessionDiscards.undo", "SessionBranch.update", "SessionConversations.start"],
     ...["SessionPullRequests.push", "SessionPullRequests.sendFeedback", "SessionCommits.create", "SessionCommits.deliver"],
   ],
@@ -54,6 +55,7 @@ const UNRECORDED: Readonly<Record<string, readonly string[]>> = {
     "Credentials.rotate",
     "Invitations.accept",
   ],
+  "A switch of the agent that follows from it is recorded as a new conversation.": ["LimitChoices.write"],
   "Is an event in the log of a room.": ["Rooms.trigger"],
   "An upload is recorded as a file when it is complete.": ["Uploads.create", "Uploads.append", "Uploads.delete"],
 };

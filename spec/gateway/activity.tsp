@@ -21,6 +21,10 @@ model BackgroundWork {
   startedAt: UnixMillis;
 }
 
+/** Name of a limit of a subscription, as its agent reports it. */
+@maxLength(100)
+scalar LimitName extends string;
+
 /** The reason why a session holds its queue. */
 model SessionPause {
   /** `usageLimit`: a subscription's limit is reached. `signIn`: the agent's sign-in has failed. `credits`: the provider's credits are used up. */
@@ -28,6 +32,18 @@ model SessionPause {
 
   /** Time at which the session continues by itself. Absent if it waits for a person. */
   resumesAt?: Instant;
+
+  /** Name of the limit that is reached, for example `5-hour limit`. Absent if the agent does not report it. */
+  limit?: LimitName;
+
+  /** Time at which the limit resets. Absent if the agent does not report it. */
+  resetsAt?: Instant;
+
+  /**
+   * Turn that will continue the interrupted work, before the queued turns. It is not listed among them, but `withdraw_turn` accepts it.
+   * Absent if no work will be continued.
+   */
+  turnId?: TurnId;
 }
 
 /** A turn that failed. */

@@ -507,6 +507,34 @@ model Agent {
 
   /** Modes and options of a new session. Present only if the agent has reported them to this gateway in the last ten minutes. */
   settings?: AgentSettings;
+
+  /** Limits of the subscription that the agent uses for the caller, as last reported in a session of the tenant. Absent if none is known. */
+  limits?: UsageLimit[];
+
+  /** The caller's standing choice for a usage limit of this agent. Absent if their sessions wait, which is the default. */
+  limitChoice?: LimitChoice;
+}
+
+/** Use of one limit of a subscription. */
+model UsageLimit {
+  name: LimitName;
+
+  /** Absent if the agent does not report it. */
+  @minValue(0)
+  @maxValue(100)
+  usedPercent?: safeint;
+
+  /** Absent if the agent does not report it. */
+  resetsAt?: Instant;
+}
+
+/** A member's standing choice for the case that a usage limit of an agent pauses one of their turns. */
+model LimitChoice {
+  /** `wait`: continue when the limit resets. `ask`: continue only on request. `switch`: let another agent take over. */
+  action: "wait" | "ask" | "switch";
+
+  /** The agent that takes over. Required with `switch`, and not permitted otherwise. */
+  to?: AgentType;
 }
 
 /** An argument, or the value of a variable or key, of an agent that a tenant adds. */

@@ -262,6 +262,13 @@ model RunTurn {
   /** Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such. */
   writtenBy?: "gateway";
 
+  /**
+   * Behaviour at a usage limit of the agent.
+   * - `wait` (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.
+   * - `fail`: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.
+   */
+  whenLimited?: "wait" | "fail";
+
   /** Files to send with the prompt. */
   @maxItems(20)
   attachments?: Attachment[];

@@ -114,6 +114,9 @@ model Ack {
   /** Position in the turn queue, starting at 1. The running turn is not counted. */
   @minValue(1)
   position?: safeint;
+
+  /** The pause for which the queued turn waits. Absent if there is none. */
+  pause?: SessionPause;
 }
 
 /** A message was rejected without effect, or an error occurred on the connection. */

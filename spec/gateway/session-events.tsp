@@ -229,6 +229,9 @@ model ConversationStarted {
   /** Agent type of the session before this event. Absent if it is the same. */
   previousAgentType?: AgentType;
 
+  /** Present if the agent takes over a paused session: the reason of the pause. */
+  takesOver?: "usageLimit" | "signIn" | "credits";
+
   /** Summary that the agent receives. Absent if there is none. */
   summary?: ConversationSummary;
 

@@ -50,6 +50,12 @@ model TurnStarted {
   /** Present if the prompt comes from an AG-UI front end. */
   frontEnd?: FrontEndPrompt;
 
+  /** The turn whose work this one continues after a pause. The gateway has then written or repeated the prompt. */
+  continues?: TurnId;
+
+  /** Start of the pause for which the turn has waited, in Unix milliseconds. Absent if there was none. */
+  pausedSince?: UnixMillis;
+
   /** True if the turn was withdrawn from the queue. `turn_stopped` follows at once, and clients SHOULD show neither. */
   withdrawn?: boolean;
 }
@@ -154,6 +160,9 @@ model TurnError {
    * credits or the budget ran out, or if it has `meteredByProxy`; all other failed turns are free.
    */
   usage?: TurnUsage;
+
+  /** Present if a usage limit has ended the turn, or if the session holds its queue because of the failure. */
+  pause?: SessionPause;
 
   ...TurnEndFields;
 }

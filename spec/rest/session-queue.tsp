@@ -8,6 +8,9 @@ namespace Diminuendo;
 model TurnQueue {
   /** At most `queuedTurns` turns, in the order in which they will run. */
   items: QueuedTurn[];
+
+  /** Absent unless the session is paused. */
+  pause?: SessionPause;
 }
 
 /** Request body for changing a queued turn. Omitted fields stay unchanged. */

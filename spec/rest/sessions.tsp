@@ -105,6 +105,13 @@ model NewTurn {
    */
   whenBusy?: "reject" | "queue" | "interrupt" = "reject";
 
+  /**
+   * Behaviour at a usage limit of the agent.
+   * - `wait` (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.
+   * - `fail`: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.
+   */
+  whenLimited?: "wait" | "fail";
+
   /** Files sent with the text. */
   @maxItems(20)
   attachments?: Attachment[];

@@ -10,6 +10,7 @@ import {
   type Steered,
 } from "#sdk";
 import { advance, EMPTY_VIEW, failureOf, untakenGuidanceOf } from "#sdk/view";
+import { pauseText } from "../../shared/pause-text.ts";
 import { isYes } from "../confirmation.ts";
 import { errorText } from "../failure.ts";
 import { retryLine } from "../format/format-event.ts";
@@ -334,7 +335,10 @@ export class Conversation {
   async #runTurn(text: string): Promise<void> {
     const clientTurnId = crypto.randomUUID();
     this.#typed.add(clientTurnId);
-    const turn = await this.#session.runTurn(text, { clientTurnId, whenBusy: "queue" });
+    // A script must not hang for hours.
+    const whenLimited = this.#screen.interactive ? "wait" : "fail";
+    const turn = await this.#session.runTurn(text, { clientTurnId, whenBusy: "queue", whenLimited });
+    if (turn.ack.pause) this.#printLine(this.#style("yellow", harmless(pauseText(turn.ack.pause))));
     if (turn.ack.queued) this.#printLine(this.#style("dim", `Queued at position ${turn.ack.position ?? "?"}.`));
     if (this.#screen.interactive) {
       if (!turn.ack.queued) await turn[Symbol.asyncIterator]().next();

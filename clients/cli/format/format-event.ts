@@ -18,6 +18,7 @@ import { updateText } from "../../shared/branch-text.ts";
 import { summaryOf } from "../../shared/call-summary.ts";
 import { usageCost } from "../../shared/cost-text.ts";
 import { type DiffLine, diffLines } from "../../shared/line-diff.ts";
+import { pauseText } from "../../shared/pause-text.ts";
 import { readableTitle, subjectOf } from "../../shared/request-subject.ts";
 import { backgroundText, failureText, lossText, RETRY_REASONS, withoutFence } from "../../shared/turn-text.ts";
 import { UNSTORED_WARNING } from "../../shared/unstored-text.ts";
@@ -102,7 +103,9 @@ function eventLines(
     case "files_skipped":
       return style("yellow", `  ${event.count} changed files have no new version (${oneLine(event.reason, TITLE_LENGTH)})`);
     case "conversation.started": {
-      const title = style("yellow", `New conversation with ${harmless(event.agentType)}, started by ${harmless(event.userId)}.`);
+      const [agent, user] = [harmless(event.agentType), harmless(event.userId)];
+      const text = event.takesOver ? `${agent} takes over the paused work, as chosen by` : `New conversation with ${agent}, started by`;
+      const title = style("yellow", `${text} ${user}.`);
       return event.summary === undefined ? title : `${title}\n${style("dim", harmless(event.summary))}`;
     }
     case "session_rewound":
@@ -143,7 +146,8 @@ function eventLines(
     case "turn_error": {
       const advice = event.retryable ? " Running it again may succeed." : "";
       const reason = harmless(failureText(event.message, turn));
-      return [...unfinished(turn, style), style("red", `The turn failed: ${reason} (${event.code})${advice}`)].join("\n");
+      const pause = event.pause === undefined ? [] : [style("yellow", harmless(pauseText(event.pause)))];
+      return [...unfinished(turn, style), style("red", `The turn failed: ${reason} (${event.code})${advice}`), ...pause].join("\n");
     }
     case "session_state":
       return event.status === "error"

@@ -26,6 +26,12 @@ export const REST_MUTANTS: readonly Mutant[] = [
   onHttp({ name: "integers-rounded", rule: "REST-INTEGERS-1", about: "Rounds 64-bit integers." }, () => ({
     request: (request) => replacedInBody(request, /(?<="messageId":\d{17})\d\d/, "00"),
   })),
+  onHttp({ name: "resumes-without-pause", rule: "REST-PAUSE-1", about: "Resumes a session that is not paused." }, () => ({
+    answer: (request, answer) => (request.path.endsWith("/pause/resume") ? { status: 204, headers: {}, body: null } : answer),
+  })),
+  onHttp({ name: "limit-choice-lost", rule: "REST-PAUSE-2", about: "Forgets the choice for a usage limit." }, () => ({
+    request: (request) => replacedInBody(request, /(?<="action":")ask/, "wait"),
+  })),
   onHttp({ name: "unknown-path-is-empty", rule: "REST-ERROR-2", about: "An unknown path returns an empty body." }, () => ({
     answer: (_request, answer) => (answer.status === 404 ? { ...answer, headers: {}, body: null } : answer),
   })),

@@ -12,6 +12,7 @@ import { SIGN_IN_CHECKS } from "./sign-in.ts";
 import { SLOW_ANSWER_CHECKS } from "./slow-answers.ts";
 import { TRUST_CHECKS } from "./trust.ts";
 import { REPORT_CHECKS, TURN_CHECKS } from "./turns.ts";
+import { USAGE_LIMIT_CHECKS } from "./usage-limits.ts";
 
 /** The checks of a complete run. */
 export const ALL_CHECKS: Checks = {
@@ -28,5 +29,6 @@ export const ALL_CHECKS: Checks = {
   ...CONFIGURATION_CHECKS,
   ...TRUST_CHECKS,
   ...SIGN_IN_CHECKS,
+  ...USAGE_LIMIT_CHECKS,
   ...JOURNEY_CHECKS,
 };

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type ModelApi, requireResults, SIGNATURE, type StreamEvent, type Usage } from "./model-api.ts";
+import { bearerToken, type ModelApi, requireResults, SIGNATURE, type StreamEvent, type Usage } from "./model-api.ts";
 
 const Block = z
   .object({
@@ -30,7 +30,8 @@ const Request = z.object({
 /** Anthropic's Messages API, which Claude Code uses. */
 export const anthropicMessages: ModelApi = {
   path: /^\/v1\/messages$/,
-  keyOf: (headers) => headers["x-api-key"],
+  // A subscription has a token in place of a key.
+  keyOf: (headers) => headers["x-api-key"] ?? bearerToken(headers),
 
   read(body) {
     const { model, tools, messages, stream } = Request.parse(body);

@@ -10,6 +10,7 @@ import { type Answer, API_KEY, type Prompt, USAGE, type Usage } from "./model-ap
 import { openAiChat } from "./openai-chat.ts";
 import { openAiResponses } from "./openai-responses.ts";
 import { INSTANT, type Pace, piecesOf, sendStream } from "./pace.ts";
+import { Subscription } from "./subscription.ts";
 import { type Action, toolCallFor } from "./tool-calls.ts";
 
 const APIS = [anthropicMessages, openAiResponses, openAiChat, geminiContent];
@@ -61,6 +62,8 @@ export class ScriptedModel {
   isCodeEntered = false;
   pace: Pace = INSTANT;
   readonly requests: ModelRequest[] = [];
+  /** The accounts at the providers, for example `subscriptions.anthropic.reachLimit(20)`. Gemini has none. */
+  readonly subscriptions = { anthropic: new Subscription(), openai: new Subscription() };
   readonly #scripts: ((model: string) => Step | undefined)[] = [];
   readonly #server = createServer((request, response) => {
     this.#serve(request, response).catch((error: Error) => {
@@ -117,6 +120,12 @@ export class ScriptedModel {
     if (api === undefined || request.method !== "POST") return sendError(response, 404, "Not found.");
     if (this.#rejectsKeys || api.keyOf(request.headers) !== API_KEY) return sendError(response, 401, "Invalid API key.");
     const prompt = api.read(JSON.parse(body), path);
+    if (api !== geminiContent) {
+      const provider = api === anthropicMessages ? "anthropic" : "openai";
+      const { headers, rejection } = this.subscriptions[provider].admit(provider, !prompt.wantsJson && prompt.tools.length > 0);
+      response.setHeaders(new Map(Object.entries(headers)));
+      if (rejection !== undefined) return sendJson(response, rejection.status, rejection.body);
+    }
     const { afterMs, ...answer } = this.#nextAnswer(prompt, body);
     const { pace } = this;
     const { events, whole } = api.write({ id: ++this.#answers, model: prompt.model, ...answer }, (text) => piecesOf(text, pace));

@@ -30,6 +30,9 @@ export const IDLE_MS = 1000;
 /** Entry of Claude Code beside the rig's agent, for comparisons and reviews. */
 export const SECOND_AGENT = "second";
 
+/** Entry of Claude Code with the token of a subscription. With a key, it treats a usage limit as a passing 429. Codex needs no such entry. */
+export const SUBSCRIBED_CLAUDE = "subscribed";
+
 export interface RigOptions {
   readonly agent: AgentName;
   /** An empty folder for the gateway's data and the agent's home. */
@@ -84,9 +87,15 @@ export class Rig {
     const entry: AcpAgent = { runtime: "acp", ...setup.entry, ...tapped };
     const agentsFile = join(folder, "agents.json");
     const second: AcpAgent = { runtime: "acp", ...AGENTS.claude(model.url).entry };
+    const subscribed: AcpAgent = { ...second, passEnv: [], env: { ...second.env, CLAUDE_CODE_OAUTH_TOKEN: API_KEY } };
     await writeFile(
       agentsFile,
-      JSON.stringify({ [agent]: entry, [SHORT_IDLE_AGENT]: { ...entry, idleMs: IDLE_MS }, [SECOND_AGENT]: second }),
+      JSON.stringify({
+        [agent]: entry,
+        [SHORT_IDLE_AGENT]: { ...entry, idleMs: IDLE_MS },
+        [SECOND_AGENT]: second,
+        [SUBSCRIBED_CLAUDE]: subscribed,
+      }),
     );
     const gateway = await GatewayProcess.startWithoutEnd({ dataDir: join(folder, "data"), env: { ...env, AGENTS_FILE: agentsFile } });
     const rig = new Rig(agent, setup, model, gateway, isSandboxed);

@@ -41,6 +41,7 @@ import { AgentSetup } from "./session/agent-setup.ts";
 import { Authentication } from "./session/authentication.ts";
 import { ContextRestorer, showsAddition } from "./session/context-restorer.ts";
 import { type OpenSession, openSession } from "./session/handshake.ts";
+import { Quota } from "./session/quota.ts";
 import { deleteSessions } from "./session/session-deletion.ts";
 import { TurnRunner } from "./turn-runner.ts";
 import { keepLargeMedia } from "./updates/content-blocks.ts";
@@ -104,6 +105,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
   readonly #stream: AgentStream;
   readonly #connection: ClientConnection;
   readonly #authentication: Authentication;
+  readonly #quota = new Quota((limits) => this.#context.limitsChanged?.(limits));
   /** Null once a turn has reported them. */
   #lacking: Pick<AcpInstanceOptions, "failures" | "notices"> | null;
   #session: OpenSession | null = null;
@@ -162,6 +164,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
         return undefined;
       },
       onNotification: (notification) => {
+        this.#quota.notified(notification);
         failure.notified(notification);
         this.#authentication.notified(notification);
         if (notification.method !== methods.client.session.update) this.#runner.notified(notification, this.known);
@@ -199,6 +202,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
       connection,
       authentication,
       failure,
+      quota: this.#quota,
       sessionId: () => this.sessionId ?? "",
       known: () => this.known,
     });
@@ -306,7 +310,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
   }
 
   listen(output: TurnOutput): Promise<TurnOutcome> {
-    return this.#run(output, null);
+    return this.#run(output, null).then((outcome) => this.#quota.ofOwnTurn(outcome));
   }
 
   finishSoon(isSilent = false): void {

@@ -3,11 +3,13 @@ import { safeMessage } from "../../core/security/error-message.ts";
 import { fieldsOf, isRecord } from "../../core/util/objects.ts";
 import type { KnownAgent } from "../known-agents.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
+import { blamesCredits } from "../runtime/blames-credits.ts";
 import { blamesKey } from "../runtime/blames-key.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import type { AcpTurn } from "./acp-turn.ts";
 import { agentErrorOf, isSessionNotFound } from "./agent-failure.ts";
 import { type Authentication, KeyError } from "./session/authentication.ts";
+import type { Quota } from "./session/quota.ts";
 
 /** Response to a cancelled prompt. */
 export const CANCELLED_RESPONSE: PromptResponse = { stopReason: "cancelled" };
@@ -28,6 +30,7 @@ export interface AgentPromptsOptions {
   readonly connection: ClientConnection;
   readonly authentication: Authentication;
   readonly failure: PromptFailure;
+  readonly quota: Quota;
   /** Returns the ID of the agent's session. */
   readonly sessionId: () => string;
   /** Returns `AgentSetup.known`. */
@@ -56,7 +59,14 @@ export class AgentPrompts {
     if (this.#hasLostSession) return LOST_SESSION;
     const keyError = this.#keyError ?? (failure.isKeyRejected ? authentication.keyError() : null);
     if (keyError !== null) return { kind: "failed", ...keyError.failure, needsRestart: true };
-    return failure.reason === null ? null : { kind: "failed", code: "AGENT_FAILED", message: safeMessage(failure.reason) };
+    const { reason } = failure;
+    if (reason === null) return null;
+    return {
+      kind: "failed",
+      code: "AGENT_FAILED",
+      message: safeMessage(reason),
+      ...(blamesCredits(reason) && { pause: { reason: "credits" } }),
+    };
   }
 
   /** Sends a prompt and returns the agent's response. Read `failure` afterwards. */
@@ -76,7 +86,7 @@ export class AgentPrompts {
       if (turn.isCancelled || turn.isGuided) return CANCELLED_RESPONSE;
       this.#hasLostSession = this.#showsLostSession(error);
       if (this.#hasLostSession) return CANCELLED_RESPONSE;
-      if (!(error instanceof KeyError)) throw agentErrorOf(error, "AGENT_FAILED");
+      if (!(error instanceof KeyError)) throw this.#promptError(error);
       this.#keyError = error;
       return CANCELLED_RESPONSE;
     } finally {
@@ -114,6 +124,11 @@ export class AgentPrompts {
     const sent = connection.agent.notify(methods.agent.session.cancel, { sessionId: sessionId() });
     // Sending fails only if the agent has exited.
     sent.catch(() => undefined);
+  }
+
+  #promptError(error: unknown): AgentError {
+    const { failure, isSafe } = agentErrorOf(error, "AGENT_FAILED");
+    return new AgentError({ ...failure, ...this.#options.quota.causeOf(error, failure.message) }, { isSafe });
   }
 
   #showsLostSession(error: unknown): boolean {

@@ -21,6 +21,7 @@ import type {
   TurnError,
   TurnStarted,
   TurnStopped,
+  UsageLimit,
 } from "../../../generated/gateway/types.ts";
 import type { LogBody } from "../../../generated/runtime/handler-types.ts";
 import type { FrontEndTurn } from "../../core/storage/accepted-turn.ts";
@@ -230,6 +231,8 @@ export interface AgentContext {
   readonly settingsChanged: (settings: AgentSettings) => void;
   /** Called when the agent's commands are first known and whenever they change. */
   readonly commandsChanged: (commands: readonly AgentCommand[]) => void;
+  /** Called when the agent reports how much of its subscription is used. Omitted if there is no session. */
+  readonly limitsChanged?: (limits: readonly UsageLimit[]) => void;
   /** Called when the agent has a new title for the session, within a turn or outside. Omitted if there is no session to name. */
   readonly titleChanged?: (title: string) => void;
   /** Called when the agent becomes active without a turn. The gateway then starts one with `listen` or `prompt`. */

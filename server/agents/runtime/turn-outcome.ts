@@ -1,9 +1,13 @@
-import type { ErrorCode } from "../../../generated/gateway/types.ts";
+import type { ErrorCode, SessionPause } from "../../../generated/gateway/types.ts";
 
 /** Reason why a turn or an agent failed. */
 export interface TurnFailure {
   readonly code: ErrorCode;
   readonly message: string;
+  /** Set if the agent's provider would reject further turns, too. */
+  readonly pause?: SessionPause;
+  /** Whether the limit of `pause` applies to all models of the sign-in. */
+  readonly limitsSignIn?: boolean;
 }
 
 /** Result of a turn. */

@@ -24,6 +24,7 @@ import { SEARCH_TABLES } from "./tables/search.ts";
 import { SESSION_FILE_TABLES } from "./tables/session-files.ts";
 import { SQLITE_FUNCTIONS } from "./tables/sqlite-functions.ts";
 import { UPLOAD_PIECE_TABLE } from "./tables/upload-pieces.ts";
+import { USAGE_LIMIT_TABLE } from "./tables/usage-limits.ts";
 
 /**
  * Migrations of the database in PostgreSQL. Never change a released one. Gateways of the version before must work with each, because
@@ -55,6 +56,7 @@ export const MIGRATIONS: readonly string[] = [
   ),
   TRUST_COLUMNS,
   OUTCOME_COLUMNS,
+  USAGE_LIMIT_TABLE,
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

@@ -1,4 +1,4 @@
-import type { FrontEndPrompt, InlineAttachment, Media } from "../../../generated/gateway/types.ts";
+import type { FrontEndPrompt, InlineAttachment, Media, SessionPause } from "../../../generated/gateway/types.ts";
 
 /** An attachment whose content the session has stored by its hash. */
 export interface StoredAttachment {
@@ -19,6 +19,23 @@ export interface FrontEndTurn {
   readonly shown: FrontEndPrompt;
 }
 
+/** The part of a turn that continues the work of another one after a pause. The pause lasts while this turn has not started. */
+export interface Resumption {
+  readonly pause: SessionPause;
+  /** Start of the pause, in Unix milliseconds. */
+  readonly since: number;
+  /** The turn that has failed. */
+  readonly turnId: string;
+  /** The agent with which it has failed. */
+  readonly agentType: string;
+  /** The original request, for another agent. */
+  readonly task: Pick<AcceptedTurn, "text" | "attachments" | "shown" | "clientTurnId">;
+  /** Number of turns that have continued the task, including this one. */
+  readonly count: number;
+  /** Number of the latest of them that have failed without calling a tool. */
+  readonly failures: number;
+}
+
 /** An accepted turn. It is recorded before the client gets a reply. */
 export interface AcceptedTurn {
   readonly turnId: string;
@@ -36,6 +53,11 @@ export interface AcceptedTurn {
   readonly position: number;
   /** Stops the running turn, and runs before all other queued turns. */
   readonly interrupts?: boolean;
+  /** Set by `whenLimited: "fail"`. */
+  readonly skipsPause?: boolean;
+  readonly resumption?: Resumption;
+  /** Start of the pause for which the turn has waited, in Unix milliseconds. Set when the turn starts. */
+  readonly pausedSince?: number;
   /** Set if the agent has started the turn by itself. Such a turn is recorded only by its events. */
   readonly startedBy?: "agent";
   /** For such a turn, the member who has sent the last prompt. It counts against their limits. */

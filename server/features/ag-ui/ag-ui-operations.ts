@@ -68,7 +68,15 @@ export class AgUiOperations implements rest.AgUiOperations<SessionCall> {
     const unknown = difference.unknown.filter(({ toolCallId }) => !waiting.includes(toolCallId ?? ""));
     // A rewound turn must also disappear for those who replay the events of earlier runs, as the runtime of CopilotKit does.
     const hasAll = session.state.active === null && resume.length === 0 && !difference.isStale && replaces === undefined;
-    const request = { type: "run_turn", sessionId, text, clientTurnId, whenBusy, ...(attachments.length > 0 && { attachments }) } as const;
+    const request = {
+      type: "run_turn",
+      sessionId,
+      text,
+      clientTurnId,
+      whenBusy,
+      whenLimited: "fail",
+      ...(attachments.length > 0 && { attachments }),
+    } as const;
     const accepted = await this.#services.turns.acceptTurn(request, call, { prepare, frontEnd: frontEndTurn(run, message?.id, unknown) });
     const { turnId, duplicate = false, queued = false } = accepted;
     const interrupts = !duplicate && whenBusy === "interrupt";

@@ -3,7 +3,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
-import { stopTurn } from "../../sessions/runtime/stop-turns.ts";
+import { openTurnsOf, stopTurn } from "../../sessions/runtime/stop-turns.ts";
 import type { StoredAutomation } from "./automation.ts";
 import { type AutomationStore, pauseAutomation, plan, timetableOf, transferAutomation } from "./automation-store.ts";
 import { WITHOUT_OWNER } from "./run-job.ts";
@@ -47,8 +47,7 @@ export class Automations {
   async openTenant(tenantId: string): Promise<void> {
     const { automations, runs, storage } = this.stores;
     const open = (await this.#directory.ofTenant(tenantId)).flatMap((session) => {
-      const { active, queue } = session.state;
-      return [...(active === null ? [] : [active.turn]), ...queue].map(({ turnId, userId }) => ({ session, turnId, userId }));
+      return openTurnsOf(session).map(({ turnId, userId }) => ({ session, turnId, userId }));
     });
     const ended = await runs.ofEndedRuns(
       tenantId,

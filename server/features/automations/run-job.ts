@@ -16,6 +16,7 @@ import { blameDailyLimit, dayOf } from "./limits/daily-limits.ts";
 import { type FinishOptions, finishRun } from "./limits/finish-run.ts";
 import { countCost, holdDuringPause } from "./limits/limit-store.ts";
 import { RunAgents, type RunAgentsOptions } from "./limits/run-agents.ts";
+import { watchDeadline } from "./limits/run-deadline.ts";
 import { agentTerms, fitsOwnSession } from "./policy.ts";
 import { giveUpRun, reportRun } from "./run-notices.ts";
 import { assignRunTurn, endRun, RUN_JOB, type RunEnd, type RunInput, setRunSession } from "./run-store.ts";
@@ -35,8 +36,8 @@ export type RunJobOptions = WorkflowOptions &
 export const WITHOUT_OWNER = "The creator of the automation is not a member of the tenant any more.";
 
 const MINUTE_MS = 60_000;
-/** Longest duration of a run with some time for its end, in ms. */
-const TIME_LIMIT_MS = 25 * 60 * MINUTE_MS;
+/** Longest duration of a run, with its waits for weekly usage limits, in ms. */
+const TIME_LIMIT_MS = 21 * 24 * 60 * MINUTE_MS;
 /** Delay before a run is tried again that could not start, in ms. */
 const TRY_AGAIN_MS = 30_000;
 
@@ -87,7 +88,7 @@ async function work(
   const { prompt = "", agentType, projectId, session, timeoutMinutes, maxCost, report, github, review } = run.definition;
   const deadline = run.startedAt + timeoutMinutes * MINUTE_MS;
   const timeout = new AbortController();
-  const timer = setTimeout(() => timeout.abort(), Math.max(0, deadline - now()));
+  const cancelTimeout = watchDeadline(options, owner.tenantId, run.id, deadline, () => timeout.abort());
   const tooLong = { code: "UPSTREAM_TIMEOUT", message: `The run exceeded its time limit of ${timeoutMinutes} minutes.` } as const;
   const text = await reportedPrompt(prompt, templateData(run), review ? "never" : report, review ? undefined : github);
   if (text === "") return { status: "failed", cost: null, answer: null, error: EMPTY_PROMPT };
@@ -118,7 +119,7 @@ async function work(
     if (ERROR_CODES[error.code].retryable && again < deadline) throw new LaterError(again, error.message);
     return { status: "failed", cost: null, answer: null, error: { code: error.code, message: error.message } };
   } finally {
-    clearTimeout(timer);
+    cancelTimeout();
   }
 }
 

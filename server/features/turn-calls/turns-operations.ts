@@ -119,7 +119,14 @@ export class TurnsOperations implements rest.TurnsOperations<SessionCall> {
   async #accept({ text, whenBusy, attachments }: Request, stored: StoredCall, call: SessionCall): Promise<Started> {
     const { sessionId, turnId, schema } = stored;
     const prompt = schema === null ? text : promptWithSchema(text, schema);
-    const message = { type: "run_turn", sessionId, text: prompt, whenBusy, ...omitUndefined({ attachments }) } as const;
+    const message = {
+      type: "run_turn",
+      sessionId,
+      text: prompt,
+      whenBusy,
+      whenLimited: "fail",
+      ...omitUndefined({ attachments }),
+    } as const;
     await this.#options.turns.acceptTurn(message, call, { turnId, keep: () => call.keptAnswer(running(stored)) });
     // The turn begins.
     call.replied();

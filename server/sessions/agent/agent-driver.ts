@@ -418,6 +418,9 @@ export class AgentDriver {
       commandsChanged: (commands) => {
         if (isCurrent()) profile.commands(commands);
       },
+      limitsChanged: (limits) => {
+        if (isCurrent()) report({ kind: "limits", limits: this.#secrets.removeFrom(limits) });
+      },
       titleChanged: (title) => {
         if (isCurrent()) report({ kind: "title", title });
       },

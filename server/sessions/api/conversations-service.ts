@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { ConversationsHandlers, StartConversationReceived } from "../../../generated/gateway/handlers.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import { type DurableEventBody, serializeSessionUpdated } from "../../../generated/gateway/serializers.ts";
-import type { AgentConfig, ConversationReference, NewConversation, SummaryDraft } from "../../../generated/gateway/types.ts";
+import type { AgentConfig, ConversationReference, NewConversation, SessionPause, SummaryDraft } from "../../../generated/gateway/types.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
@@ -12,7 +12,7 @@ import { type KeepAnswer, keepNothing } from "../../core/storage/kept-answer.ts"
 import { omitUndefined } from "../../core/util/objects.ts";
 import { EarlierConversation } from "../history/earlier-conversation.ts";
 import { readConversationStart, upToDateQuery } from "../history/history.ts";
-import { plainSummary, SUMMARIZED_BYTES, summaryPrompt, toSummary } from "../history/summaries.ts";
+import { plainSummary, SUMMARIZED_BYTES, type SummarySource, summaryPrompt, toSummary } from "../history/summaries.ts";
 import type { CopyRemover } from "../homes/copy-remover.ts";
 import { audienceOf } from "../log/broadcaster.ts";
 import type { McpServers } from "../mcp/mcp-servers.ts";
@@ -23,6 +23,9 @@ import { toSession } from "../session-record.ts";
 import type { SideQuestions } from "./background/side-questions.ts";
 import { forkSettingsEvents } from "./initial-settings.ts";
 import type { SessionsServiceOptions } from "./sessions-service.ts";
+
+const TAKE_OVER_NOTE =
+  "Another agent has worked here until its provider rejected further requests. The files may hold part of its last task.";
 
 export interface ConversationsServiceOptions
   extends Pick<ModuleContext, "storage">,
@@ -48,16 +51,18 @@ export class ConversationsService implements ConversationsHandlers<SessionCall> 
 
   /**
    * @param keep returns the answer to store with the change; null if the request has no key
+   * @param takesOver the reason of the pause, if the agent takes over a paused session with its queued turns
    * @throws GatewayError SESSION_ARCHIVED, TURN_IN_PROGRESS; as `#admitAgent`
    */
   async start(
     request: NewConversation,
     call: SessionCall,
     keep: KeepAnswer<ConversationReference> = keepNothing,
+    takesOver?: SessionPause["reason"],
   ): Promise<ConversationReference> {
     const { session, membership } = call;
     const { record, log } = session;
-    session.assertBetweenTurns();
+    if (takesOver === undefined) session.assertBetweenTurns();
     const former = record.agentType;
     const { summary, agentType = former } = request;
     const isOtherAgent = agentType !== former;
@@ -67,8 +72,8 @@ export class ConversationsService implements ConversationsHandlers<SessionCall> 
     const settings = isOtherAgent ? await this.#admitAgent(agentType, request.settings, call) : [];
     await session.scope.admit(call);
     // Another request has changed the agent during the checks.
-    if (record.agentType !== former) return this.start(request, call, keep);
-    const details = omitUndefined({ previousAgentType: isOtherAgent ? former : undefined, summary });
+    if (record.agentType !== former) return this.start(request, call, keep, takesOver);
+    const details = omitUndefined({ previousAgentType: isOtherAgent ? former : undefined, takesOver, summary });
     const started = { seq: 0, agentType };
     await persisted(session, (onRecorded) => {
       const commit = async () => {
@@ -80,22 +85,33 @@ export class ConversationsService implements ConversationsHandlers<SessionCall> 
       };
       // A restore without files discards the agent's memory exactly if the event is committed, also after a crash.
       const forget = () => session.workspace.restoreFiles([], { afterSeq: log.lastSeq, forgetsAgent: true }, commit, call.logger);
-      return session.betweenTurns(true, () => this.#options.copies.after(call, "cleared", forget), false);
+      const change = () => this.#options.copies.after(call, "cleared", forget);
+      return takesOver === undefined ? session.betweenTurns(true, change, false) : session.duringPause(change);
     });
     // The start of the agent reports a failure.
     if (isOtherAgent) await this.#options.placement.review(session).catch(() => undefined);
     return started;
   }
 
+  /**
+   * Lets another agent continue a paused session. The former one cannot write a summary, so it gets excerpts.
+   *
+   * @throws GatewayError INVALID_STATE; as `start`
+   */
+  async takeOver(agentType: string, call: SessionCall): Promise<void> {
+    const { reason } = call.session.queue.assertPaused();
+    const excerpts = call.session.log.committedSeq === 0 ? undefined : plainSummary(await this.#summarySource(call));
+    const summary = excerpts && toSummary(`${TAKE_OVER_NOTE}\n\n${excerpts}`);
+    await this.start({ agentType, ...omitUndefined({ summary }) }, call, keepNothing, reason);
+  }
+
   /** @throws GatewayError SESSION_ARCHIVED */
   async summarize(call: SessionCall): Promise<SummaryDraft> {
-    const { storage, questions } = this.#options;
-    const { record, log } = call.session;
+    const { questions } = this.#options;
+    const { log } = call.session;
     call.session.assertChangeable();
     if (log.committedSeq === 0) return { source: "plain" };
-    const conversation = new EarlierConversation(storage, record.id);
-    const start = await readConversationStart(await upToDateQuery(storage, record.id));
-    const source = { earlier: start?.summary, newest: await conversation.newest(SUMMARIZED_BYTES), total: await conversation.count() };
+    const source = await this.#summarySource(call);
     const plain = { ...omitUndefined({ summary: plainSummary(source) }), source: "plain" } as const;
     if (source.total === 0) return plain;
     try {
@@ -105,6 +121,13 @@ export class ConversationsService implements ConversationsHandlers<SessionCall> 
       if (!(error instanceof GatewayError)) throw error;
       return { ...plain, problem: { code: error.code, message: error.message } };
     }
+  }
+
+  async #summarySource({ session: { record } }: SessionCall): Promise<SummarySource> {
+    const { storage } = this.#options;
+    const conversation = new EarlierConversation(storage, record.id);
+    const start = await readConversationStart(await upToDateQuery(storage, record.id));
+    return { earlier: start?.summary, newest: await conversation.newest(SUMMARIZED_BYTES), total: await conversation.count() };
   }
 
   /**

@@ -35,7 +35,7 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
     if (call.session.record.archived) throw sessionArchived(sessionId);
     await call.session.scope.admit(call);
     const { tenantId, userId } = call.membership;
-    const { turnId, duplicate, queued, position, begin } = await call.session.accept(message, userId, call.connection, terms);
+    const { turnId, duplicate, queued, position, pause, begin } = await call.session.accept(message, userId, call.connection, terms);
     call.afterReply(begin);
     // The turn begins after the reply. A reply that waited for the name would let the next turn overtake this one.
     if (!duplicate) void this.#sessions.nameAfter(message.text, call.session, tenantId);
@@ -43,7 +43,7 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
       messageType: message.type,
       sessionId,
       turnId,
-      ...omitUndefined({ duplicate, queued, position }),
+      ...omitUndefined({ duplicate, queued, position, pause }),
     };
   }
 
@@ -95,8 +95,9 @@ export class SessionQueueOperations implements rest.SessionQueueOperations<Sessi
 
   async list(_input: rest.SessionQueueListInput, { session }: SessionCall) {
     const items = session.queue.turns;
+    const pause = session.state.pause?.shown;
     await session.log.whenPersisted();
-    return { status: 200, body: { items } } as const;
+    return { status: 200, body: { items, ...omitUndefined({ pause }) } } as const;
   }
 
   async update({ sessionId, turnId, body }: rest.SessionQueueUpdateInput, call: SessionCall) {

@@ -1,6 +1,7 @@
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
 import { onAllGateways } from "../../core/util/gateways.ts";
+import { SHARED, type UsageLimits } from "../agent/usage-limits.ts";
 import type { SessionDirectory } from "./session-directory.ts";
 
 /** Agents whose launch settings have changed. */
@@ -22,6 +23,7 @@ export type OutdateAgents = (agents: OutdatedAgents) => Promise<void>;
 export function agentOutdater(
   directory: Pick<SessionDirectory, "all" | "ofTenant">,
   mcpStore: { chosenBy(tenantId: string, sessionId: string): Promise<string[]> },
+  usageLimits: Pick<UsageLimits, "forget">,
   gateways: Gateways,
   logger: Logger,
 ): OutdateAgents {
@@ -32,6 +34,12 @@ export function agentOutdater(
   };
   const outdate = onAllGateways<OutdatedAgents>(gateways, "agents.outdate", async (agents) => {
     const { tenantId, createdBy, repositoryId } = agents;
+    usageLimits.forget(
+      (signIn) =>
+        (tenantId ?? signIn.tenantId) === signIn.tenantId &&
+        (createdBy ?? SHARED) === signIn.userId &&
+        agents.agentTypes.includes(signIn.agentType),
+    );
     for (const { record, agent } of await (tenantId === undefined ? directory.all() : directory.ofTenant(tenantId))) {
       if (createdBy !== undefined && record.createdBy !== createdBy) continue;
       const isOnRepository = repositoryId !== undefined && record.source?.repositoryId === repositoryId;

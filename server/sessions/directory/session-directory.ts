@@ -278,7 +278,7 @@ export class SessionDirectory {
 
   async #open(tenantId: string): Promise<void> {
     await this.#services.storage.transact({ kind: "registry", tenantId }, []);
-    await this.#services.hooks.onTenantOpened(tenantId);
+    await Promise.all([this.#services.usageLimits.load(tenantId), this.#services.hooks.onTenantOpened(tenantId)]);
     await this.recovery.openTenant(tenantId);
   }
 }

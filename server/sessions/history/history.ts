@@ -27,7 +27,7 @@ export type TurnEnd = TurnComplete | TurnStopped | TurnError;
 
 /** The real end of the work of a prompt: the end of its last turn, with the usage of all. */
 export type WorkEnd = TurnEnd & {
-  /** Ends of the turns before it, after each of which the agent has continued by itself. */
+  /** Ends of the turns before it, after each of which the agent has continued by itself, or after a pause. */
   readonly earlier?: readonly TurnEnd[];
 };
 

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FailedTurn, PendingRequest, Session, SessionActivity } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
@@ -25,13 +26,14 @@ const ACTIVITY_EVENTS: ReadonlySet<string> = new Set([
 /** Whether a step of the state machine changed the activity of a session. */
 export function changesActivity(before: SessionState, after: SessionState, events: readonly { type: string }[]): boolean {
   if (before.background !== after.background) return true;
+  if (before.pause !== after.pause && !isDeepStrictEqual(before.pause?.shown, after.pause?.shown)) return true;
   return before.queue.length !== after.queue.length || events.some(({ type }) => ACTIVITY_EVENTS.has(type));
 }
 
 /** Returns the activity of a session in memory. */
 export function activityOf(
   session: Session,
-  { active, queue, background }: SessionState,
+  { active, queue, background, pause }: SessionState,
   requests: readonly PendingRequest[],
   failure: FailedTurn | null,
 ): Activity {
@@ -42,6 +44,7 @@ export function activityOf(
     pendingCount: requests.length,
     queuedTurns: queue.length,
     ...(background.length === 0 ? {} : { background: [...background] }),
+    ...(pause === null ? {} : { pause: pause.shown }),
     ...(failure === null ? {} : { failure }),
   };
 }

@@ -6,6 +6,7 @@ import type { LastSettings } from "../agent/settings/last-settings.ts";
 import type { SessionLog } from "../log/session-log.ts";
 import { type Input, step } from "../state/session-machine.ts";
 import type { Effect, SessionState, Step } from "../state/session-state.ts";
+import type { PauseWatch } from "./pause-watch.ts";
 import { changesActivity } from "./session-activity.ts";
 import type { SessionProjection } from "./session-projection.ts";
 import type { SessionTelemetry } from "./session-telemetry.ts";
@@ -17,6 +18,7 @@ export interface SessionLoopOptions extends Pick<ModuleContext, "now"> {
   readonly charges: TurnCharges;
   readonly files: FileVersions;
   readonly telemetry: SessionTelemetry;
+  readonly pauses: PauseWatch;
   /** Called when the activity of the session has changed. */
   readonly onActivity: () => void;
   /** Called with the effects of each step, after its events were appended. */
@@ -53,7 +55,9 @@ export class SessionLoop {
   }
 
   dispatch(input: Input): void {
-    const next = step(this.#state, input, this.#options.now());
+    const { pauses, now } = this.#options;
+    pauses.observe(input, this.#state);
+    const next = step(this.#state, input, now(), pauses);
     this.apply(next);
     if (!next.events.some(({ type }) => type === "session_state")) return;
     for (const resolve of this.#statusListeners.splice(0)) resolve(agentFailureIn(input));
@@ -75,6 +79,7 @@ export class SessionLoop {
         for (const resolve of this.#answerListeners.splice(0)) resolve(answer);
       }
     }
+    this.#options.pauses.follow(before, state);
     if (changesActivity(before, state, events)) onActivity();
     onEffects(effects);
   }

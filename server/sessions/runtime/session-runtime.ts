@@ -33,11 +33,12 @@ import type { OpenTurn, ReadTurn } from "../state/open-turn.ts";
 import { turnSnapshot } from "../state/open-turn.ts";
 import { resume } from "../state/session-machine.ts";
 import { endForkedTurn, recover } from "../state/session-recovery.ts";
-import { type ClosingReason, initialState, type SessionState } from "../state/session-state.ts";
+import { type ClosingReason, initialState, type SessionState, SYSTEM_USER } from "../state/session-state.ts";
 import { turnsBefore } from "../state/turn-checks.ts";
 import { AgentControl } from "./agent-control.ts";
 import { AgentSlot } from "./agent-slot.ts";
 import { EffectRunner } from "./effect-runner.ts";
+import { PauseWatch } from "./pause-watch.ts";
 import { RemoteDriver } from "./remote-driver.ts";
 import { type Activity, activityOf } from "./session-activity.ts";
 import { SessionLoop } from "./session-loop.ts";
@@ -55,6 +56,8 @@ const CHANGE_WAIT_MS = 5000;
 export interface RuntimeHooks extends ApprovalHooks {
   /** Receives the titles that agents report. */
   readonly onTitle: (title: string, session: SessionRuntime, tenantId: string) => void;
+  /** Lets another agent take over a paused session, as a user has chosen. */
+  readonly switchAgent: (session: SessionRuntime, agentType: string, userId: string) => void;
   /** Starts a command that an agent runs in the background. */
   readonly startInBackground: (session: SessionRuntime, processId: string, command: string) => Promise<BackgroundResult>;
   /** See `ReadConfig`. */
@@ -110,6 +113,7 @@ export class SessionRuntime {
   readonly #projection: SessionProjection;
   readonly #intake: TurnIntake;
   readonly #loop: SessionLoop;
+  readonly #pauses: PauseWatch;
   readonly #effects: EffectRunner;
   readonly #charges: TurnCharges;
   /** Whether a waiting turn was left open for the next owner. */
@@ -144,6 +148,9 @@ export class SessionRuntime {
       logger,
     });
     this.#charges = charges;
+    const switchAgent = (agentType: string, userId: string) => hooks.switchAgent(this, agentType, userId);
+    const pauses = new PauseWatch({ services, record, log, loop: () => this.#loop, switchAgent });
+    this.#pauses = pauses;
     const loop: SessionLoop = new SessionLoop(initialState(record.status, queued, record.archived ? "archived" : null, withdrawn), {
       log,
       projection: this.#projection,
@@ -151,6 +158,7 @@ export class SessionRuntime {
       charges,
       files: this.#files,
       telemetry: this.#telemetry,
+      pauses,
       onActivity: () => {
         services.onActivity(tenantId, this);
         storage.files.sessions.touch(sessionId, loop.state.status === "activating" ? undefined : "status");
@@ -169,7 +177,7 @@ export class SessionRuntime {
     this.turn = new TurnControl({ record, loop, log, hosts, approvers, hooks });
     this.queue = new TurnQueue({ loop, log, control: this.turn, broadcaster });
     const change = () => (loop.state.isHeld ? null : this.#change);
-    this.#intake = new TurnIntake({ services, loop, log, charges, hosts, logger, isNew, change });
+    this.#intake = new TurnIntake({ services, loop, log, charges, hosts, pauses, logger, isNew, change });
     const workspace = new SessionWorkspace({ services, session: this, loop, files: this.#files, lastSettings: this.lastSettings, logger });
     this.workspace = workspace;
     this.#driver = this.#createDriver();
@@ -317,7 +325,8 @@ export class SessionRuntime {
 
   /** Whether the session can be dropped from memory without losing state. */
   get canUnload(): boolean {
-    return this.#loop.state.queue.length === 0 && this.runningRequests === 0 && !this.#hasLeftTurn && this.isSettled;
+    const { queue, pause } = this.#loop.state;
+    return queue.length === 0 && pause === null && this.runningRequests === 0 && !this.#hasLeftTurn && this.isSettled;
   }
 
   /** Whether nothing runs, and everything is committed, including the queued turns. */
@@ -382,7 +391,7 @@ export class SessionRuntime {
 
   /** Starts the turns that were queued when the session was loaded. */
   resume(): void {
-    this.#loop.apply(resume(this.#loop.state, this.#services.now()));
+    this.#loop.apply(resume(this.#loop.state, this.#services.now(), this.#pauses));
   }
 
   /**
@@ -415,6 +424,15 @@ export class SessionRuntime {
   async betweenTurns(withoutAgent: boolean, change: () => Promise<void>, usesWorkspace = true): Promise<void> {
     this.assertBetweenTurns();
     await this.#runChange(withoutAgent ? "close" : "hold", change, usesWorkspace);
+  }
+
+  /** Like `betweenTurns` without the agent and the workspace, for a paused session, whose queued turns do not run. */
+  async duringPause(change: () => Promise<void>): Promise<void> {
+    this.assertChangeable();
+    this.queue.assertPaused();
+    if (this.#loop.state.active !== null) throw turnInProgress();
+    if (this.#change !== null) throw sessionChanging("TURN_IN_PROGRESS");
+    await this.#runChange("close", change, false);
   }
 
   /**
@@ -480,6 +498,8 @@ export class SessionRuntime {
       this.mayBeCleared ||= event.type === "conversation.started";
       if (event.type !== "process.output" && event.type !== "files_unstored") this.workspace.touchFolder();
     }
+    const turnId = this.#loop.state.pause?.turn?.turnId;
+    if (turnId !== undefined && events.some(discardsWork)) this.#loop.dispatch({ kind: "withdraw", turnId, userId: SYSTEM_USER });
   }
 
   /** Shuts down an idle agent. No-op while the agent is starting or a turn is running or queued, or background work is pending. */
@@ -572,4 +592,9 @@ export class SessionRuntime {
   activity(): Activity {
     return activityOf(toSession(this.record), this.#loop.state, this.#projection.allRequests, this.record.failure);
   }
+}
+
+/** Whether an event makes the agent forget the turn that a pause has interrupted. */
+function discardsWork(event: DurableEventBody): boolean {
+  return event.type === "session_rewound" || (event.type === "conversation.started" && event.takesOver === undefined);
 }

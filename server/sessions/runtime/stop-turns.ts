@@ -2,9 +2,9 @@ import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { SYSTEM_USER } from "../state/session-state.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 
-/** Returns the queued turns of a session, and then the running one. */
-export function openTurnsOf({ state: { queue, active } }: SessionRuntime): AcceptedTurn[] {
-  return [...queue, ...(active === null ? [] : [active.turn])];
+/** Returns the queued turns of a session, the one that would end its pause, and then the running one. */
+export function openTurnsOf({ state: { queue, pause, active } }: SessionRuntime): AcceptedTurn[] {
+  return [...queue, pause?.turn, active?.turn].filter((turn) => turn !== undefined);
 }
 
 /** Whether a turn is queued or running. */
@@ -14,7 +14,7 @@ export function isOpenTurn(session: SessionRuntime, turnId: string): boolean {
 
 /** Stops a turn, or withdraws it if it is queued. Does nothing if it has ended or is being stopped. */
 export async function stopTurn(session: SessionRuntime, turnId: string, userId: string): Promise<void> {
-  if (session.queue.positionOf(turnId) > 0) await session.queue.withdraw(turnId, userId);
+  if (session.queue.has(turnId)) await session.queue.withdraw(turnId, userId);
   else if (session.state.active?.turn.turnId === turnId && session.state.active.phase !== "stopping") await session.turn.stop(userId);
 }
 

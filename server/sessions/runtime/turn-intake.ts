@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { buffer } from "node:stream/consumers";
 import type { RunTurnReceived } from "../../../generated/gateway/handlers.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { Attachment, InlineAttachment, Media } from "../../../generated/gateway/types.ts";
+import type { Attachment, InlineAttachment, Media, SessionPause } from "../../../generated/gateway/types.ts";
 import type { TurnCharges } from "../../billing/turn-charges.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -14,6 +14,7 @@ import { closingError } from "../errors.ts";
 import { readTurnId, upToDateQuery } from "../history/history.ts";
 import type { SessionLog } from "../log/session-log.ts";
 import type { SessionServices } from "../session-services.ts";
+import { type PauseContext, pauseAhead } from "../state/pause.ts";
 import { turnRejection, turnsBefore } from "../state/turn-checks.ts";
 import type { SessionLoop } from "./session-loop.ts";
 
@@ -29,6 +30,7 @@ export interface AcceptedReply {
   duplicate?: true;
   queued?: true;
   position?: number;
+  pause?: SessionPause;
 }
 
 /** Result of accepting a turn. */
@@ -59,6 +61,7 @@ export interface TurnIntakeOptions {
   readonly log: SessionLog;
   readonly charges: TurnCharges;
   readonly hosts: TurnHosts;
+  readonly pauses: PauseContext;
   readonly logger: Logger;
   /** Whether the session was created with an empty log, instead of being loaded. */
   readonly isNew: boolean;
@@ -156,9 +159,13 @@ export class TurnIntake {
     if (isDraining && active === null) throw new GatewayError("SHUTTING_DOWN", "The gateway is shutting down. Send the turn again later.");
     if (closing !== null) throw closingError(closing);
     const before = turnsBefore(loop.state, this.#recording) + Number(isHeld && active === null);
-    const queued = before > 0 && request.whenBusy !== "interrupt";
+    const waits = request.whenBusy !== "interrupt" && request.whenLimited !== "fail";
+    const pause = waits ? pauseAhead(loop.state.pause, this.#options.pauses, services.now()) : undefined;
+    const queued = (before > 0 && request.whenBusy !== "interrupt") || pause !== undefined;
+    // During a pause, none of the turns before this one is running.
+    const position = before + Number(active === null && (pause !== undefined || loop.state.pause !== null));
     let turn = this.#turnOf(request, userId, terms);
-    const reply: AcceptedReply = { turnId: turn.turnId, ...(queued ? { queued: true, position: before } : {}) };
+    const reply: AcceptedReply = { turnId: turn.turnId, ...(queued ? { queued: true, position } : {}), ...(pause && { pause }) };
     let hasBegun = false;
     const begin = () => {
       if (hasBegun) return;
@@ -197,7 +204,7 @@ export class TurnIntake {
   }
 
   #turnOf(
-    { text, clientTurnId, whenBusy, writtenBy }: RunTurnReceived,
+    { text, clientTurnId, whenBusy, whenLimited, writtenBy }: RunTurnReceived,
     userId: string,
     { turnId = randomUUID(), frontEnd }: AcceptTerms,
   ): AcceptedTurn {
@@ -212,6 +219,7 @@ export class TurnIntake {
       ...(clientTurnId === undefined ? {} : { clientTurnId }),
       ...(writtenBy && { writtenBy }),
       ...(interrupts ? { interrupts } : {}),
+      ...(whenLimited === "fail" ? { skipsPause: true } : {}),
       ...(frontEnd === undefined ? {} : { frontEnd }),
     };
   }

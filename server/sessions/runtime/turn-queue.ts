@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { serializeTurnQueued } from "../../../generated/gateway/serializers.ts";
-import type { QueuedTurn } from "../../../generated/gateway/types.ts";
+import type { QueuedTurn, SessionPause } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -8,6 +8,7 @@ import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { Broadcaster, Subscriber } from "../log/broadcaster.ts";
 import type { SessionLog } from "../log/session-log.ts";
 import type { TurnChange } from "../state/queue-steps.ts";
+import type { Input } from "../state/session-machine.ts";
 import type { SessionLoop } from "./session-loop.ts";
 import type { TurnControl } from "./turn-control.ts";
 
@@ -61,7 +62,7 @@ export class TurnQueue {
    * @throws GatewayError TURN_NOT_QUEUED
    */
   async change(turnId: string, change: TurnChange, userId: string): Promise<number> {
-    this.#check(turnId);
+    this.#check(this.positionOf(turnId) > 0);
     // An agent must not execute the words of one user on the machine of another.
     if (change.text !== undefined) this.#options.control.releaseForeignHost(turnId, userId);
     this.#options.loop.dispatch({ kind: "change_turn", turnId, change, userId });
@@ -76,13 +77,34 @@ export class TurnQueue {
    * @throws GatewayError TURN_NOT_QUEUED
    */
   async withdraw(turnId: string, userId: string): Promise<void> {
-    this.#check(turnId);
+    this.#check(this.has(turnId));
     this.#options.loop.dispatch({ kind: "withdraw", turnId, userId });
     await this.#options.log.whenPersisted();
   }
 
-  #check(turnId: string): void {
-    if (this.positionOf(turnId) === 0) {
+  /** Whether a turn is queued, or will continue the work after a pause. */
+  has(turnId: string): boolean {
+    return this.positionOf(turnId) > 0 || this.#options.loop.state.pause?.turn?.turnId === turnId;
+  }
+
+  /** Returns the pause of the session. @throws GatewayError INVALID_STATE if it has none */
+  assertPaused(): SessionPause {
+    const { pause } = this.#options.loop.state;
+    if (pause === null) throw new GatewayError("INVALID_STATE", "The session is not paused. It may have continued already.");
+    return pause.shown;
+  }
+
+  /** Ends the pause. Resolves once the change is committed. @throws as `assertPaused` */
+  async endPause(input: Extract<Input, { kind: "end_pause" | "stop_pause" }>): Promise<void> {
+    const { loop, log } = this.#options;
+    this.assertPaused();
+    log.assertNotStalled();
+    loop.dispatch(input);
+    await log.whenPersisted();
+  }
+
+  #check(isQueued: boolean): void {
+    if (!isQueued) {
       throw new GatewayError("TURN_NOT_QUEUED", "No queued turn has this ID. It may have started, ended or been withdrawn already.");
     }
     this.#options.log.assertNotStalled();

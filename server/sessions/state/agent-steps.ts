@@ -63,8 +63,8 @@ export function reportStart(builder: StepBuilder, { elapsedMs, output, isWaiting
 }
 
 /** Handles a failed start of the agent. The turn that it was started for fails, too. */
-export function activationFailed(builder: StepBuilder, { code, message }: TurnFailure): void {
-  builder.end({ kind: "failed", code, message });
+export function activationFailed(builder: StepBuilder, { code, message, pause }: TurnFailure): void {
+  builder.end({ kind: "failed", code, message, ...omitUndefined({ pause }) });
   builder.set({ isAgentWanted: false });
   builder.move("error", code);
 }

@@ -32,11 +32,12 @@ export function changeTurn(builder: StepBuilder, turnId: string, { text, positio
   builder.emit({ type: "queue.updated", order: queuedTurnIds(next), ...(text === undefined ? {} : { changed: { turnId, text } }), userId });
 }
 
-/** Removes a turn from the queue. No-op if the turn is not queued. */
+/** Removes a turn from the queue, or from the pause that it would end. No-op if the turn is not queued. */
 export function withdrawTurn(builder: StepBuilder, turnId: string, userId: string): void {
-  const { queue, withdrawn } = builder.state;
-  const turn = queue.find((queued) => queued.turnId === turnId);
+  const { queue, withdrawn, pause } = builder.state;
+  const turn = [...queue, pause?.turn].find((queued) => queued?.turnId === turnId);
   if (turn === undefined) return;
+  if (turn === pause?.turn) builder.set({ pause: null });
   const rest = queue.filter((queued) => queued !== turn);
   builder.set({ queue: rest, withdrawn: [...withdrawn, { ...turn, withdrawnBy: userId }] });
   builder.emit({ type: "queue.updated", order: queuedTurnIds(rest), withdrawn: turnId, userId });

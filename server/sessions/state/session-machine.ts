@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { AgentCommand, BackgroundWork } from "../../../generated/gateway/types.ts";
+import type { AgentCommand, BackgroundWork, UsageLimit } from "../../../generated/gateway/types.ts";
 import type { AgentEvent } from "../../agents/runtime/agent-runtime.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
@@ -21,6 +21,8 @@ import { abandonBackground } from "./background-steps.ts";
 import { confirmGuidance } from "./guidance.ts";
 import { retryIn } from "./open-turn.ts";
 import { trackWork } from "./open-work.ts";
+import type { PauseContext } from "./pause.ts";
+import { dropContinuation, endPause, pauseAfter, pauseAtEnd, pauseAtPrompt, restoreWait, stopPause, takeNext } from "./pause-steps.ts";
 import { changeTurn, closeWithdrawn, insert, type TurnChange, withdrawTurn } from "./queue-steps.ts";
 import { answer, ask, dismissRequests } from "./request-steps.ts";
 import {
@@ -60,6 +62,14 @@ export type Input =
   | { readonly kind: "change_turn"; readonly turnId: string; readonly change: TurnChange; readonly userId: string }
   /** A user withdrew a queued turn. */
   | { readonly kind: "withdraw"; readonly turnId: string; readonly userId: string }
+  /** A user ends the pause, and lets the work continue. */
+  | { readonly kind: "end_pause" }
+  /** A user ends the pause, and withdraws the turns that wait. */
+  | { readonly kind: "stop_pause"; readonly userId: string }
+  /** Time has passed during a pause. */
+  | { readonly kind: "clock" }
+  /** The agent reported how much of its subscription is used. */
+  | { readonly kind: "limits"; readonly limits: readonly UsageLimit[] }
   /** Start the agent, independently of any turn. */
   | { readonly kind: "activate" }
   /** The agent is still starting. `output` is what its program has written since the last `starting`. */
@@ -111,12 +121,14 @@ export type Input =
 /** Settings or commands reported by the agent. */
 export type ProfileInput = Extract<Input, { kind: "settings" | "commands" }>;
 
+const NO_LIMITS: PauseContext = { agentType: "", reached: undefined, asks: () => false, newTurnId: () => "" };
+
 /** Computes the new state, and the events and effects, that follow from an input. */
-export function step(state: SessionState, input: Input, now: number): Step {
+export function step(state: SessionState, input: Input, now: number, context = NO_LIMITS): Step {
   const builder = new StepBuilder(state);
-  apply(builder, input, now);
+  apply(builder, input, now, context);
   if (isDown(builder.state) || builder.state.status === "deactivating") abandonBackground(builder, lostWork(builder.state));
-  startNext(builder, now);
+  startNext(builder, now, context);
   return builder.step();
 }
 
@@ -126,11 +138,12 @@ function lostWork({ closing }: SessionState): TurnOutcome {
   return { kind: "failed", code: "AGENT_FAILED", message: "The agent exited before its background work had ended." };
 }
 
-function apply(builder: StepBuilder, input: Input, now: number): void {
+function apply(builder: StepBuilder, input: Input, now: number, context: PauseContext): void {
   takeGuidanceCount(builder, input);
   const { state } = builder;
   switch (input.kind) {
     case "accepted":
+      pauseAtPrompt(builder, input.turn, now);
       builder.set({ queue: insert(state.queue, input.turn) });
       if (input.turn.interrupts && state.active !== null) stop(builder, input.turn.userId);
       else if (state.active?.turn.startedBy === "agent") builder.effect({ kind: "make_way" });
@@ -140,6 +153,15 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       break;
     case "withdraw":
       withdrawTurn(builder, input.turnId, input.userId);
+      break;
+    case "end_pause":
+      endPause(builder);
+      break;
+    case "stop_pause":
+      stopPause(builder, input.userId);
+      break;
+    case "clock":
+    case "limits":
       break;
     case "activate":
       activate(builder);
@@ -154,7 +176,7 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       promptActive(builder);
       break;
     case "activation_failed":
-      if (state.status === "activating") activationFailed(builder, input);
+      if (state.status === "activating") activationFailed(builder, pauseAfter(builder, input, context, now));
       break;
     case "settings":
       updateSettings(builder, input);
@@ -202,7 +224,7 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       if (isActive(state, input.turnId) && state.active?.phase === "stopping") killAgent(builder, { kind: "cancelled" }, "stop_timed_out");
       break;
     case "finished":
-      if (isActive(state, input.turnId)) finish(builder, input.outcome);
+      if (isActive(state, input.turnId)) finish(builder, pauseAtEnd(builder, input.outcome, context, now));
       break;
     case "failed":
       if (input.turnId === null) agentFailed(builder, input);
@@ -215,7 +237,7 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       builder.effect({ kind: "charge", usage: input.usage });
       break;
     case "idle":
-      if (state.status !== "ready" || state.active !== null || (state.queue.length > 0 && !state.isDraining && !state.isYielding)) break;
+      if (state.status !== "ready" || state.active !== null || (state.queue.length > 0 && !isQueueHeld(state))) break;
       shutDownAgent(builder, "idle");
       break;
     case "outdated":
@@ -225,6 +247,10 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       builder.set({ settings: null, commands: [], heldEvents: [] });
       break;
     case "close":
+      if (input.reason === "archived") {
+        dropContinuation(builder, SYSTEM_USER);
+        closeWithdrawn(builder);
+      }
       if (builder.state.closing !== "deleted") builder.set({ closing: input.reason });
       close(builder, input.reason);
       break;
@@ -247,13 +273,18 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
 }
 
 /** Starts the turns that were queued when the session was loaded. */
-export function resume(state: SessionState, now: number): Step {
+export function resume(state: SessionState, now: number, context = NO_LIMITS): Step {
   const builder = new StepBuilder(state);
-  startNext(builder, now);
+  restoreWait(builder, context);
+  startNext(builder, now, context);
   return builder.step();
 }
 
-function startNext(builder: StepBuilder, now: number): void {
+function isQueueHeld({ isDraining, isYielding, pause }: SessionState): boolean {
+  return isDraining || isYielding || pause !== null;
+}
+
+function startNext(builder: StepBuilder, now: number, context: PauseContext): void {
   closeWithdrawn(builder);
   const { isAgentOutdated, status, active, awaited, queue } = builder.state;
   // An outdated agent gets no further prompt, but may finish its background work until there is one.
@@ -263,14 +294,14 @@ function startNext(builder: StepBuilder, now: number): void {
   }
   for (;;) {
     const { state } = builder;
-    const [turn, ...rest] = state.queue;
-    if (turn === undefined || state.active !== null || state.closing !== null || state.isDraining || state.isHeld) return;
+    if (state.active !== null || state.closing !== null || state.isDraining || state.isHeld) return;
     if (state.isYielding && state.status === "ready") return;
     // A turn may start while the agent is already starting.
     if (!isDown(state) && state.status !== "activating" && state.status !== "ready") return;
-    builder.set({ queue: rest });
+    const turn = takeNext(builder, context, now);
+    if (turn === undefined) return;
     builder.begin(turn, now);
-    if (rest[0]?.interrupts) {
+    if (builder.state.queue[0]?.interrupts) {
       // The next turn interrupts this one before it has reached the agent.
       builder.end({ kind: "cancelled" });
       continue;
@@ -287,6 +318,7 @@ function update(builder: StepBuilder, event: TurnEventBody): void {
   builder.emit(event);
   const work = trackWork(active.work, event);
   if (work !== active.work) builder.setActive({ work });
+  if (event.type === "tool_call") builder.setActive({ hasCalledTool: true });
   if (event.type === "agent.retrying") builder.setActive({ retry: retryIn(event) });
   if (event.type === "usage.updated") {
     const { type, turnId, context, creditsReserved, creditsSpent, ...usage } = event;

@@ -22,6 +22,7 @@ import { ACTIONS, emptyReasonOf, type TurnActions } from "./empty-turn.ts";
 import { NO_GUIDANCE, queueGuidance, type TurnGuidance, trackGuidance, untakenField } from "./guidance.ts";
 import { limitTurnText } from "./limit-event.ts";
 import { endingEvents, NO_WORK, type OpenWork } from "./open-work.ts";
+import { type Pause, pauseOf } from "./pause.ts";
 import { type TurnText, trackText } from "./turn-text.ts";
 
 /** User ID in events that no user has caused. */
@@ -51,6 +52,8 @@ export interface ActiveTurn extends TurnText, TurnActions {
   readonly retry?: ModelRetry;
   /** Absent if there is none. */
   readonly guidance?: TurnGuidance;
+  /** Whether the agent has called a tool since this gateway has the turn. */
+  readonly hasCalledTool?: boolean;
   readonly work: OpenWork;
   readonly usage: TurnUsage;
 }
@@ -75,6 +78,8 @@ export interface SessionState {
   readonly active: ActiveTurn | null;
   /** Queued turns, in the order in which they will run. */
   readonly queue: readonly AcceptedTurn[];
+  /** Null unless the queue is held for a usage limit, a sign-in or credits. */
+  readonly pause: Pause | null;
   /** Turns withdrawn from the queue whose start and end are not in the log yet. */
   readonly withdrawn: readonly WithdrawnTurn[];
   /** Open requests by ID, oldest first. */
@@ -157,7 +162,8 @@ export function initialState(
   return {
     status,
     active: null,
-    queue,
+    queue: queue.filter(({ resumption }) => resumption === undefined),
+    pause: pauseOf(queue.find(({ resumption }) => resumption !== undefined)),
     withdrawn,
     requests: new Map(),
     closing,
@@ -241,6 +247,8 @@ export class StepBuilder {
       ...(writtenBy && { writtenBy }),
       ...(shown.length === 0 ? {} : { attachments: [...shown] }),
       ...(frontEnd === undefined ? {} : { frontEnd: frontEnd.shown }),
+      ...(turn.resumption === undefined ? {} : { continues: turn.resumption.turnId }),
+      ...(turn.pausedSince === undefined ? {} : { pausedSince: turn.pausedSince }),
     });
     this.set({ awaited: null, active: { turn, phase: "starting", startedAt: now, text: "", work: NO_WORK, usage: NO_USAGE } });
     this.emitHeld();
@@ -298,7 +306,7 @@ export class StepBuilder {
 }
 
 /** Returns the final event of a failed turn, with its usage if it has used anything. */
-export function turnError(turnId: string, { code, message }: TurnFailure, usage: TurnUsage = NO_USAGE): DurableEventBody {
+export function turnError(turnId: string, { code, message, pause }: TurnFailure, usage: TurnUsage = NO_USAGE): DurableEventBody {
   const isUsed = usage.inputTokens > 0 || usage.outputTokens > 0 || usage.cost !== undefined;
   return {
     type: "turn_error",
@@ -307,5 +315,6 @@ export function turnError(turnId: string, { code, message }: TurnFailure, usage:
     message: truncate(message, LIMITS.errorMessageLength),
     retryable: ERROR_CODES[code].retryable,
     ...(isUsed ? { usage } : {}),
+    ...(pause === undefined ? {} : { pause }),
   };
 }

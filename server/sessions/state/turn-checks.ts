@@ -20,8 +20,8 @@ export function turnRejection(state: SessionState, whenBusy: "reject" | "queue" 
   // A turn that is being stopped, or that the agent has started by itself, does not count as busy: it ends soon.
   const isEnding = state.active?.phase === "stopping" || state.active?.turn.startedBy === "agent";
   if (whenBusy === "reject" && !(before === 1 && isEnding)) return "TURN_IN_PROGRESS";
-  // One of the turns is running or about to start, so it is not in the queue.
-  return before - 1 >= LIMITS.queuedTurns ? "QUEUE_FULL" : null;
+  // Unless the session is paused, one of the turns is running or about to start, so it is not in the queue.
+  return before - Number(state.pause === null || state.active !== null) >= LIMITS.queuedTurns ? "QUEUE_FULL" : null;
 }
 
 /** Returns the error code if there is no turn that can be stopped or steered, otherwise null. */

@@ -12,6 +12,7 @@ import { ALONE } from "../../core/util/gateways.ts";
 import { Uploads } from "../../files/uploads/uploads.ts";
 import { LaunchSettings } from "../agent/launch-settings.ts";
 import { AgentLimit } from "../agent/limit/agent-limit.ts";
+import { UsageLimits } from "../agent/usage-limits.ts";
 import { Approvers } from "../approvers.ts";
 import { SessionDirectory } from "../directory/session-directory.ts";
 import { AgentHosts } from "../hosting/agent-hosts.ts";
@@ -30,6 +31,7 @@ export const NO_HOOKS: SessionHooks = {
   onTenantOpened: async () => undefined,
   onLoaded: async () => undefined,
   onTitle: () => undefined,
+  switchAgent: () => undefined,
   standingApprovals: () => ({ keep: async () => undefined, allows: async () => false, audit: async () => undefined }),
   onProcesses: () => undefined,
   onCommitted: () => undefined,
@@ -67,6 +69,7 @@ export async function openTestSessions(): Promise<TestSessions> {
     hooks: NO_HOOKS,
     approvers: new Approvers(NO_HOOKS),
     agentLimit: new AgentLimit({ config: { maxRunningAgents: null }, hosts: { untakenAgents: 0 }, metrics: new Metrics(), now: Date.now }),
+    usageLimits: new UsageLimits({ storage: stored.storage, gateways: ALONE, logger: testLog(), now: Date.now }),
     placement: lonePlacement(ALONE, async () => ({ labels: [], needsSlot: false })),
     gate: new TenantGate(),
     storage: stored.storage,

@@ -95,6 +95,8 @@ export class Prompts {
           sessionId: session.record.id,
           text,
           whenBusy: busy,
+          // An editor can neither show a pause nor end it.
+          whenLimited: "fail",
           ...(attachments.length === 0 ? {} : { attachments }),
           ...(clientTurnId === undefined ? {} : { clientTurnId }),
         },

@@ -102,3 +102,36 @@ test.each([
   const result = await command.result;
   expect([result.errors, JSON.parse(result.output).hasUnstoredFiles]).toEqual([expect.stringMatching(errors), hasUnstoredFiles]);
 });
+
+const LIMIT = { reason: "usageLimit", limit: "5-hour limit", resetsAt: "2999-01-01T02:21:00.000Z" };
+const limited = (seq: number, pause: object) => ({
+  ...delta(seq),
+  type: "turn_error",
+  code: "AGENT_FAILED",
+  message: "No.",
+  retryable: true,
+  pause,
+});
+
+test("a usage limit fails the command with the time of its reset", async () => {
+  const { command, connection, turn } = await accepted();
+  expect(turn).toMatchObject({ whenLimited: "fail" });
+  connection.send(started(1, turn), limited(2, LIMIT));
+  expect(await command.result).toMatchObject({ code: 1, errors: expect.stringMatching(/5-hour limit is reached. It resets at .*\d:\d\d/) });
+});
+
+test("with --wait, the command ends with the turn that continues the work", async () => {
+  const { command, connection, turn } = await accepted({}, ["--wait"]);
+  const turnId = crypto.randomUUID();
+  const later = [
+    { ...delta(3), type: "turn_started", userId: "u" },
+    { ...delta(4), text: "Done." },
+    { ...stopped(5), type: "turn_complete", finalText: "Done.", stopReason: "end_turn" },
+  ];
+  connection.send(
+    started(1, turn),
+    limited(2, { ...LIMIT, resumesAt: LIMIT.resetsAt, turnId }),
+    ...later.map((event) => ({ ...event, turnId })),
+  );
+  expect(await command.result).toMatchObject({ code: 0, output: "Done.\n", errors: expect.stringContaining("Continues at") });
+});

@@ -22,6 +22,7 @@ const RUN_OPTIONS = {
   ...ATTACH_OPTION,
   stdin: { type: "boolean", about: "wait for standard input beside PROMPT, however late it begins" },
   approve: { type: "boolean", about: "grant all permissions that the agent requests (default: reject them)" },
+  wait: { type: "boolean", about: "at a usage limit, wait for its reset and continue (default: fail)" },
   ...COMMON,
 } as const satisfies Options;
 
@@ -68,7 +69,7 @@ export const COMMANDS = [
         const session = await client.join(sessionId ?? (await create()).session.id);
         const choice = sessionChoice(session.snapshot.session.agentType, session.snapshot.settings, settings);
         await noteMissingSandbox(rest, [choice], options.approve);
-        const turn = new ScriptedTurn(client, session, { isJson: options.json, approves: options.approve });
+        const turn = new ScriptedTurn(client, session, { isJson: options.json, approves: options.approve, waits: options.wait });
         const exitCode = await Promise.race([
           turn.play(text, attachments.length === 0 ? {} : { attachments }),
           unreachableFor(client, RECONNECT_TIMEOUT_MS, (text) => turn.report(text)),

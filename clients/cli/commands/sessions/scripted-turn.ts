@@ -4,11 +4,11 @@ import {
   GatewayError,
   type JoinedSession,
   type PermissionRequested,
-  type Turn,
   type TurnEnd,
   type TurnOptions,
 } from "#sdk";
 import { advance, changeOf, EMPTY_VIEW, failureOf, paragraphBreak, type RequestItem, type SessionView, separatesText, textOf } from "#sdk/view";
+import { pauseText } from "../../../shared/pause-text.ts";
 import { failureText, lossText } from "../../../shared/turn-text.ts";
 import { UNSTORED_WARNING } from "../../../shared/unstored-text.ts";
 import { EXIT, type ExitCode } from "../../exit-codes.ts";
@@ -36,6 +36,15 @@ interface RunOptions {
   readonly isJson: boolean;
   /** Whether permissions are granted. */
   readonly approves: boolean;
+  /** Whether to wait for the reset of a usage limit. */
+  readonly waits: boolean;
+}
+
+/** A turn that the gateway has accepted. */
+interface OpenTurn {
+  readonly turnId: string;
+  /** Whether it did not start at once. */
+  readonly isQueued: boolean;
 }
 
 /** A turn that nobody watches: the options answer its requests. */
@@ -52,7 +61,7 @@ export class ScriptedTurn {
   /** Ends the process after the turn, if something has stopped it. */
   #exit: (() => void) | null = null;
   /** The turn, once the gateway has accepted it. */
-  #turn: Turn | null = null;
+  #turn: OpenTurn | null = null;
   #hasUnstoredFiles = false;
 
   constructor(client: DiminuendoClient, session: JoinedSession, options: RunOptions) {
@@ -69,11 +78,11 @@ export class ScriptedTurn {
     this.#followProcesses();
     this.#followFiles();
     const events = this.#session.events();
-    const turn = await this.#session.runTurn(prompt, { ...options, whenBusy: "queue" });
-    this.#turn = turn;
-    if (this.#exit !== null) void this.#cancel(turn, this.#exit);
+    const turn = await this.#session.runTurn(prompt, { ...options, whenBusy: "queue", whenLimited: this.#options.waits ? "wait" : "fail" });
+    this.#follow({ turnId: turn.id, isQueued: turn.ack.queued === true });
+    if (turn.ack.pause) process.stderr.write(`${harmless(pauseText(turn.ack.pause))}\n`);
     let last: TurnEnd | undefined;
-    for await (const event of eventsOfWork(turn, events)) {
+    for await (const event of eventsOfWork(turn, events, (end) => this.#awaitContinuation(end))) {
       if (isTurnEnd(event)) last = event;
       const before = this.#view;
       this.#view = advance(this.#view, [event]);
@@ -98,9 +107,26 @@ export class ScriptedTurn {
     if (this.#options.isJson) printJson({ ...turnResult(this.#session.id, this.#view, end), ...facts });
     else if (failure !== null && !process.stderr.isTTY) {
       process.stderr.write(`${harmless(failureText(failure.message, this.#view.turns.at(-1)))} (${failure.code})\n`);
+      if (end.type === "turn_error" && end.pause) process.stderr.write(`${harmless(pauseText(end.pause))}\n`);
     }
     this.#exit?.();
     return exitCodeOf(end);
+  }
+
+  #follow(turn: OpenTurn): void {
+    this.#turn = turn;
+    if (this.#exit !== null) void this.#cancel(turn, this.#exit);
+  }
+
+  /** Returns the turn to wait for after another one; undefined if there is none. */
+  #awaitContinuation(end: TurnEnd): string | undefined {
+    const pause = end.type === "turn_error" && this.#options.waits ? end.pause : undefined;
+    if (pause?.reason !== "usageLimit" || pause.turnId === undefined) return undefined;
+    this.#endLine();
+    // A terminal has shown it with the error.
+    if (!process.stderr.isTTY) process.stderr.write(`${harmless(pauseText(pause))}\n`);
+    this.#follow({ turnId: pause.turnId, isQueued: true });
+    return pause.turnId;
   }
 
   /** Reports the set-up command, whose events belong to no turn. A script's log gets only its failure, with the end of its output. */
@@ -135,8 +161,7 @@ export class ScriptedTurn {
   /** Reports something that a script's log needs, too. */
   #warn(text: string): void {
     if (process.stdout.isTTY) this.#endLine();
-    process.stderr.write(`${this.#style("yellow", text)}
-`);
+    process.stderr.write(`${this.#style("yellow", text)}\n`);
   }
 
   /** Stops the turn, and then ends the process. A second call ends it at once. */
@@ -150,9 +175,9 @@ export class ScriptedTurn {
     setTimeout(exit, STOP_TIMEOUT_MS).unref();
   }
 
-  async #cancel({ id: turnId, ack }: Turn, exit: () => void): Promise<void> {
+  async #cancel({ turnId, isQueued }: OpenTurn, exit: () => void): Promise<void> {
     try {
-      if (ack.queued && this.#view.turns.length === 0) {
+      if (isQueued) {
         await this.#client.withdrawTurn({ sessionId: this.#session.id, turnId });
         exit();
       } else {
@@ -160,7 +185,7 @@ export class ScriptedTurn {
       }
     } catch (error) {
       // The turn has started after it was queued.
-      if (ack.queued && error instanceof GatewayError && error.code === "TURN_NOT_QUEUED") this.#session.stop().catch(exit);
+      if (isQueued && error instanceof GatewayError && error.code === "TURN_NOT_QUEUED") this.#session.stop().catch(exit);
       else exit();
     }
   }
@@ -231,6 +256,7 @@ function turnResult(sessionId: string, view: SessionView, end: TurnEnd) {
     outcome: TURN_OUTCOMES[error === null ? end.type : "turn_error"],
     ...(end.type === "turn_complete" ? { stopReason: end.stopReason } : {}),
     ...(error === null ? {} : { error }),
+    ...(end.type === "turn_error" && end.pause ? { pause: end.pause } : {}),
     text: turns.map(textOf).filter(Boolean).join("\n\n"),
     files: files.flatMap((file) => {
       const change = changeOf(file);

@@ -14,24 +14,33 @@ export function continues(event: TurnEvent): boolean {
 }
 
 /**
- * Yields the events of a turn, and of those in which the agent continues by itself, up to the real end of the work.
+ * Yields the events of a turn, and of those that continue it, up to the real end of the work.
  *
  * @param events events of the session from before the start of the turn
+ * @param resumptionOf returns the ID of the turn to wait for after a pause; undefined if there is none
  */
-export async function* eventsOfWork(turn: Turn, events: ReturnType<JoinedSession["events"]>): AsyncGenerator<TurnEvent> {
+export async function* eventsOfWork(
+  turn: Turn,
+  events: ReturnType<JoinedSession["events"]>,
+  resumptionOf: (end: TurnEnd) => string | undefined,
+): AsyncGenerator<TurnEvent> {
   yield* turn;
   const end = await turn.ended;
-  if (!continues(end)) return void (await events.return?.());
-  let isOfAgent = false;
+  let resumption = resumptionOf(end);
+  if (resumption === undefined && !continues(end)) return void (await events.return?.());
+  let isOfWork = false;
   for await (const item of events) {
     if (item.type === "reset") break;
-    if (!("seq" in item && "turnId" in item) || item.seq <= end.seq || ("withdrawn" in item && item.withdrawn)) continue;
+    if (!("seq" in item && "turnId" in item) || item.seq <= end.seq) continue;
     const event = item as TurnEvent;
-    if (event.type === "turn_started") isOfAgent = event.startedBy === "agent";
-    if (isOfAgent) yield event;
-    if (isTurnEnd(event) && !continues(event)) return;
+    if (resumption === undefined ? "withdrawn" in event && event.withdrawn : event.turnId !== resumption) continue;
+    if (event.type === "turn_started") isOfWork = resumption !== undefined || event.startedBy === "agent";
+    if (isOfWork) yield event;
+    if (!isTurnEnd(event)) continue;
+    resumption = isOfWork ? resumptionOf(event) : undefined;
+    if (resumption === undefined && !continues(event)) return;
   }
-  throw new SessionEndedError("The session has ended before its background work.");
+  throw new SessionEndedError("The session has ended before its work.");
 }
 
 /** Returns the usage of all turns of a view. That of several turns is not divided by model. Pure. */

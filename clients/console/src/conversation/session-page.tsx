@@ -50,6 +50,7 @@ import { Turn } from "./turn.tsx";
 const CONTEXT_NEARLY_FULL = 0.8;
 
 const PersonalNote = lazy(async () => (await import("../composer/personal-note.tsx")).PersonalNote);
+const PauseBanner = lazy(async () => (await import("./pause-banner.tsx")).PauseBanner, true);
 const CompareTurn = lazy(async () => (await import("../comparisons/compare-turn.tsx")).CompareTurn, true);
 const ComparisonLinks = lazy(async () => (await import("../comparisons/comparison-links.tsx")).ComparisonLinks, true);
 const RewindDialog = lazy(async () => (await import("../review/rewind-dialog.tsx")).RewindDialog, true);
@@ -220,6 +221,7 @@ interface DockProps {
 function Dock({ opened, view, isArchived, isForeign, agentType }: DockProps): JSX.Element {
   const { id: sessionId } = opened;
   const isWorking = view !== null && view.activeTurn !== null;
+  const activity = sessions.value?.get(sessionId);
   const lastEscape = useRef(Number.NEGATIVE_INFINITY);
   const stop = () => attempt(client.stopTurn({ sessionId }));
   useShortcuts({
@@ -265,6 +267,7 @@ function Dock({ opened, view, isArchived, isForeign, agentType }: DockProps): JS
       )}
       {view?.plan != null && isWorking && <PlanStrip entries={view.plan.entries} onOpen={() => open({ page: "plan", sessionId })} />}
       {view !== null && <RequestDock view={view} />}
+      {activity?.pause && view !== null && <PauseBanner session={activity.session} pause={activity.pause} queue={view.queue} />}
       {view !== null && <QueueList sessionId={sessionId} queue={view.queue} />}
       {isArchived ? (
         <ArchivedNote sessionId={sessionId} />

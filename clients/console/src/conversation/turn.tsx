@@ -185,7 +185,7 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
             <Link to={{ page: "myKeys" }}>Use your own key or sign-in</Link>
           )}
         </p>
-        {onRepeat !== undefined && start !== undefined && start.startedBy === undefined && (
+        {onRepeat !== undefined && start !== undefined && start.startedBy === undefined && end.pause?.turnId === undefined && (
           <Button onClick={() => onRepeat(start)}>Run it again</Button>
         )}
         <TurnActions turn={turn} end={end} onRewind={onRewind} />

@@ -96,12 +96,14 @@ function Line({ event, events }: { event: Exclude<ShownEvent, ProcessStarted>; e
 }
 
 /** The line between two conversations, with the summary that the agent has received. */
-function Divider({ start: { userId, agentType, previousAgentType, summary } }: { start: ConversationStarted }): JSX.Element {
+function Divider({ start }: { start: ConversationStarted }): JSX.Element {
+  const { userId, agentType, previousAgentType, takesOver, summary } = start;
+  const deed = takesOver === undefined ? "started a new conversation" : "continued the paused work";
   const agent = previousAgentType === undefined ? "" : ` with ${agentTitle(agentType)} instead of ${agentTitle(previousAgentType)}`;
   return (
     <>
       <p class="soft conversation-divider">
-        <span>{visibleText(sentence(`${nameInSentence(userId)} started a new conversation${agent}`))}</span>
+        <span>{visibleText(sentence(`${nameInSentence(userId)} ${deed}${agent}`))}</span>
       </p>
       {summary !== undefined && (
         <details class="card process">

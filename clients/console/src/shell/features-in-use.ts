@@ -38,7 +38,10 @@ function check(isInUse: (rest: RestClient) => Promise<boolean>): Promise<boolean
   return import("../gateway/rest.ts").then(({ rest }) => isInUse(rest)).catch(() => true);
 }
 
-/** Returns `offeredAgents` as the choices of a field. */
+/** Returns `offeredAgents` as the choices of a field, each with the use of its limits. */
 export function agentChoices(kept: string): [agentType: string, title: string][] {
-  return offeredAgents(kept).map(({ agentType, title }) => [agentType, title]);
+  return offeredAgents(kept).map(({ agentType, title, limits = [] }) => {
+    const used = limits.flatMap(({ name, usedPercent }) => (usedPercent === undefined ? [] : [`${usedPercent} % of ${name}`]));
+    return [agentType, used.length === 0 ? title : `${title} (${used.join(", ")})`];
+  });
 }

@@ -150,6 +150,7 @@ import type {
   LedgerEntry,
   LedgerEntryKind,
   LedgerPage,
+  LimitChoice,
   McpAuthorization,
   McpAuthorizationResponse,
   McpConnection,
@@ -215,6 +216,7 @@ import type {
   OwnerInvitation,
   PathMatches,
   PathQuery,
+  PauseEnd,
   PermissionRule,
   PermissionRulePage,
   PlannedRuns,
@@ -694,6 +696,20 @@ export interface SessionQueueUpdateParams {
 export interface SessionQueueWithdrawParams {
   readonly sessionId: SessionId;
   readonly turnId: TurnId;
+}
+
+export interface SessionPausesResumeParams {
+  readonly sessionId: SessionId;
+  readonly body: PauseEnd;
+}
+
+export interface SessionPausesStopParams {
+  readonly sessionId: SessionId;
+}
+
+export interface LimitChoicesWriteParams {
+  readonly agentType: AgentType;
+  readonly body: LimitChoice;
 }
 
 export interface SessionSettingsReadParams {
@@ -3428,6 +3444,52 @@ export class SessionQueueRest {
    */
   withdraw(input: SessionQueueWithdrawParams, options?: RequestOptions): Promise<Answer<null>> {
     return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/queue/{turnId}","body":"none","statuses":[204]}, input, options);
+  }
+}
+
+export class SessionPausesRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Continues a paused session now: first the interrupted work, then the queued turns. Fails with `INVALID_STATE` if the session is not
+   * paused. Another agent requires `session:create`, and fails as in a new conversation.
+   *
+   * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pause/resume`.
+   */
+  resume(input: SessionPausesResumeParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pause/resume","body":"none","statuses":[204]}, input, options);
+  }
+
+  /**
+   * Ends a pause without continuing: withdraws the interrupted work and all queued turns. Fails with `INVALID_STATE` if the session is not
+   * paused.
+   *
+   * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pause/stop`.
+   */
+  stop(input: SessionPausesStopParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pause/stop","body":"none","statuses":[204]}, input, options);
+  }
+}
+
+export class LimitChoicesRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Sets the caller's standing choice for a usage limit of an agent. It applies to their turns, except in the sessions of automations,
+   * rooms, chats, comparisons and reviewers, which always wait.
+   *
+   * Requires `session:write` and `session:create`. `PUT /api/v1/agents/{agentType}/limit-choice`.
+   */
+  write(input: LimitChoicesWriteParams, options?: RequestOptions): Promise<Answer<LimitChoice>> {
+    return this.#rest.request<LimitChoice>({"method":"PUT","path":"/api/v1/agents/{agentType}/limit-choice","body":"json"}, input, options);
   }
 }
 
@@ -6863,6 +6925,8 @@ export class RestResources {
   readonly sessionInvitations: SessionInvitationsRest;
   readonly privateSessions: PrivateSessionsRest;
   readonly sessionQueue: SessionQueueRest;
+  readonly sessionPauses: SessionPausesRest;
+  readonly limitChoices: LimitChoicesRest;
   readonly sessionSettings: SessionSettingsRest;
   readonly sessionFiles: SessionFilesRest;
   readonly sessionFolders: SessionFoldersRest;
@@ -6949,6 +7013,8 @@ export class RestResources {
     this.sessionInvitations = new SessionInvitationsRest(rest);
     this.privateSessions = new PrivateSessionsRest(rest);
     this.sessionQueue = new SessionQueueRest(rest);
+    this.sessionPauses = new SessionPausesRest(rest);
+    this.limitChoices = new LimitChoicesRest(rest);
     this.sessionSettings = new SessionSettingsRest(rest);
     this.sessionFiles = new SessionFilesRest(rest);
     this.sessionFolders = new SessionFoldersRest(rest);

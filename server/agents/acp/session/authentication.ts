@@ -128,7 +128,7 @@ export class Authentication {
       offered,
     });
     const message = safeMessage(reason === undefined ? remedy : `${remedy} The agent reports: ${reason}`);
-    return new KeyError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
+    return new KeyError({ code: "AGENT_UNAVAILABLE", message, pause: { reason: "signIn" } }, { isSafe: true });
   }
 
   async #request(methodId: string): Promise<AuthenticateRequest> {

@@ -3,6 +3,7 @@ import { BrokenCircuitError } from "cockatiel";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { HostNotPermittedError } from "../../../core/security/restricted-fetch.ts";
 import { parsedJson } from "../../../core/util/json.ts";
+import { blamesCredits } from "../../runtime/blames-credits.ts";
 import { blamesKey } from "../../runtime/blames-key.ts";
 import { hasImages } from "../model-messages.ts";
 import type { ModelFailure, ModelRequest } from "../model-request.ts";
@@ -10,6 +11,7 @@ import { RedirectError, RejectionError, SilenceError } from "../requests/endpoin
 import { blamesContent, endpointError, FILTERED, mayBlameContent, reasonIn, relayedReason, TOO_LONG } from "./endpoint-error.ts";
 import { type EndpointLimit, endpointLimit } from "./endpoint-limit.ts";
 
+const PAYMENT_REQUIRED = 402;
 const SERVER_ERROR = 500;
 const REDACTED = "[redacted]";
 /** Statuses of a request that is invalid or too large. */
@@ -24,7 +26,13 @@ const LIMIT_FAILURES: Readonly<Record<EndpointLimit["reason"], readonly [ModelFa
  * Converts the error of a request to a failure that people may read. It contains the endpoint's own words only if they cannot
  * quote the key.
  */
-export function modelFailure(cause: unknown, { endpoint, messages }: Pick<ModelRequest, "endpoint" | "messages">): ModelFailure {
+export function modelFailure(cause: unknown, request: Pick<ModelRequest, "endpoint" | "messages">): ModelFailure {
+  const response = endpointError(cause);
+  const lacksCredits = response !== null && (response.status === PAYMENT_REQUIRED || blamesCredits(response.body));
+  return { ...explainFailure(cause, request), ...(lacksCredits && { pause: { reason: "credits" } }) };
+}
+
+function explainFailure(cause: unknown, { endpoint, messages }: Pick<ModelRequest, "endpoint" | "messages">): ModelFailure {
   if (cause instanceof SilenceError) {
     return failure("UPSTREAM_TIMEOUT", `The model's endpoint was silent for ${Math.round(cause.silenceMs / 1000)} s.`);
   }
@@ -59,7 +67,7 @@ export function modelFailure(cause: unknown, { endpoint, messages }: Pick<ModelR
   if (status === 403 && FILTERED.test(said)) return rejection(true);
   if (status === 401 || status === 403 || (status === 400 && blamesKey(said))) {
     const remedy = endpoint.key === null ? "It requires a key: set `apiKey`." : "Check the key that `apiKey` names.";
-    return failure("AGENT_UNAVAILABLE", `The model's endpoint does not accept the key. ${remedy}`);
+    return { ...failure("AGENT_UNAVAILABLE", `The model's endpoint does not accept the key. ${remedy}`), pause: { reason: "signIn" } };
   }
   if (status >= SERVER_ERROR) {
     const isRejected = status === SERVER_ERROR && mayBlameContent(hasReason ? said : undefined, hasImages(messages));

@@ -32,18 +32,22 @@ export function stepsBefore(steps: readonly AutomationStep[], place: number): re
 
 /** Returns the time in which at least one agent has worked, in ms. Pure. @param now Unix milliseconds */
 export function workedMs(steps: readonly Pick<StoredStep, "decideUntil" | "startedAt" | "endedAt">[], now: number): number {
-  const periods = steps
-    .flatMap(({ decideUntil, startedAt, endedAt }) =>
+  return coveredMs(
+    steps.flatMap(({ decideUntil, startedAt, endedAt }) =>
       decideUntil !== null || startedAt === null ? [] : [[startedAt, endedAt ?? now] as const],
-    )
-    .sort(([left], [right]) => left - right);
-  let worked = 0;
+    ),
+  );
+}
+
+/** Returns the time that at least one of some periods covers. Pure. */
+export function coveredMs(periods: readonly (readonly [from: number, to: number])[]): number {
+  let covered = 0;
   let until = Number.NEGATIVE_INFINITY;
-  for (const [from, to] of periods) {
-    worked += Math.max(0, to - Math.max(from, until));
+  for (const [from, to] of periods.toSorted(([left], [right]) => left - right)) {
+    covered += Math.max(0, to - Math.max(from, until));
     until = Math.max(until, to);
   }
-  return worked;
+  return covered;
 }
 
 /** Returns the data for the prompts and questions of a run. Pure. */

@@ -1,4 +1,4 @@
-import type { DurableEvent } from "../../../../generated/gateway/types.ts";
+import type { DurableEvent, SessionPause } from "../../../../generated/gateway/types.ts";
 import { paragraphBreak } from "../../../../generated/runtime/paragraph-break.ts";
 import type { Post, RequestPost } from "./post.ts";
 import { requestPost } from "./request-post.ts";
@@ -103,7 +103,7 @@ export class ThreadPosts {
         if (event.withdrawn !== true) this.#end(event.turnId, "Stopped.", "done");
         return;
       case "turn_error":
-        this.#end(event.turnId, `The turn failed: ${event.message}`, "failed");
+        this.#end(event.turnId, `The turn failed: ${event.message}${pauseNote(event.pause)}`, "failed");
         return;
     }
   }
@@ -181,4 +181,11 @@ function answerText(answers: Readonly<Record<string, unknown>> | undefined): str
     .flat()
     .map((value) => (typeof value === "string" ? value : JSON.stringify(value)))
     .join(", ");
+}
+
+/** Returns the sentence that follows the error of a turn whose work will be continued; empty for other turns. */
+function pauseNote(pause: SessionPause | undefined): string {
+  if (pause?.turnId === undefined) return "";
+  if (pause.resumesAt === undefined) return " The session is paused. Send a message to try again.";
+  return ` The work continues at ${pause.resumesAt.slice(0, 16).replace("T", " ")} UTC.`;
 }

@@ -6,6 +6,7 @@ import type { Member } from "../../../core/request/membership.ts";
 import { type Readers, readersOf } from "../../../core/request/session-access.ts";
 import type { OwnerCalls, SessionKey, SessionOperation } from "../../directory/owner-calls.ts";
 import { sessionNotFound, visibleTo } from "../../errors.ts";
+import { upToDateQuery } from "../../history/history.ts";
 import type { Broadcaster, Subscriber } from "../../log/broadcaster.ts";
 import type { SessionRuntime } from "../../runtime/session-runtime.ts";
 import { stopTurn } from "../../runtime/stop-turns.ts";
@@ -14,7 +15,7 @@ import type { OpenRequest } from "../../state/session-state.ts";
 import type { TurnsService } from "../turns-service.ts";
 import type { WorkspaceReducer } from "./workspace-reducer.ts";
 
-export interface BackgroundSessionsOptions extends Pick<ModuleContext, "logger"> {
+export interface BackgroundSessionsOptions extends Pick<ModuleContext, "storage" | "now" | "logger"> {
   readonly owners: Pick<OwnerCalls, "define">;
   readonly turns: Pick<TurnsService, "runTurn" | "answerQuestion">;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog" | "participants">;
@@ -40,6 +41,12 @@ export interface SessionSummary {
   readonly requests: readonly OpenRequest[];
 }
 
+/** Start and end, in Unix milliseconds. */
+export type Period = readonly [from: number, to: number];
+
+const PAUSES = `
+  SELECT json ->> '$.pausedSince' AS since, json ->> '$.ts' AS ts FROM events WHERE type = 'turn_started' AND since IS NOT NULL`;
+
 /** Member for whom the gateway acts. The caller has checked their permissions. */
 export interface OnBehalf {
   readonly userId: string;
@@ -59,6 +66,8 @@ export interface BackgroundSessions {
   readonly stopTurn: SessionOperation<{ readonly turnId: string; readonly userId: string }, null>;
   /** Shuts the agent down, unless a turn is running or queued, or somebody has joined the session. `reduces` also frees its disk. */
   readonly closeUnusedAgent: SessionOperation<{ readonly reduces?: boolean }, null>;
+  /** Returns the periods for which the session has been paused, including the current one. */
+  readonly pauses: SessionOperation<object, Period[]>;
   /** Returns the number of the last committed event once it exceeds `afterSeq`, or after a while in any case. `userId` must see it. */
   readonly awaitEvents: SessionOperation<{ readonly afterSeq: number; readonly userId?: string }, number>;
 }
@@ -106,6 +115,13 @@ export function backgroundSessions(options: BackgroundSessionsOptions): Backgrou
       session.closeIdleAgent();
       if (request.reduces) options.reducer.soon(request, "ended");
       return null;
+    }),
+    pauses: owners.define("session.pauses", async ({ record, log, state: { pause } }) => {
+      const current: Period[] = pause === null ? [] : [[pause.since, options.now()]];
+      await log.whenCommitted(log.lastSeq);
+      if (log.lastSeq === 0) return current;
+      const query = await upToDateQuery(options.storage, record.id);
+      return [...(await query<{ since: number; ts: number }>(PAUSES, [])).map(({ since, ts }): Period => [since, ts]), ...current];
     }),
     awaitEvents: owners.define("session.await-events", (session, { afterSeq, userId }, signal) =>
       awaitEvents(broadcaster, session, afterSeq, signal).finally(() => userId === undefined || visibleTo(userId, session)),

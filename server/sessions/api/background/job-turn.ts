@@ -1,15 +1,22 @@
 import type { NewTurn, TurnUsage } from "../../../../generated/gateway/types.ts";
-import { toMicros } from "../../../billing/credits.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { WITHHELD_REASON, withholdsAccounts } from "../../credential-scope.ts";
 import { readTurnDuration, upToDateQuery, type WorkEnd } from "../../history/history.ts";
 import type { SessionCall } from "../../session-call.ts";
 import { type MemberCallParts, memberCall, type Requester } from "./member-call.ts";
 import { answerByPolicy, type RequestPolicy } from "./request-policy.ts";
-import { type AgentTurnResult, addUsage, needsRestart, turnOutcome } from "./turn-outcome.ts";
+import { type AgentTurnResult, addUsage, costOf, needsRestart, turnOutcome } from "./turn-outcome.ts";
 import { findTurn, runSupervised, type SupervisorParts } from "./turn-supervisor.ts";
 
 const CLIENT_TURN_ID = /^[0-9a-f-]{36}(\.\d+){2,}$/;
+
+/** See `runSupervised`. */
+interface Ends {
+  readonly end: WorkEnd | null;
+  readonly ends: readonly WorkEnd[];
+}
+
+const NOT_RUN: Ends = { end: null, ends: [] };
 
 interface JobTurnParts extends Pick<SupervisorParts, "storage">, MemberCallParts {
   readonly sessions: Omit<SupervisorParts, "storage">;
@@ -50,20 +57,15 @@ export function isJobTurn(clientTurnId: string | null | undefined): boolean {
   return CLIENT_TURN_ID.test(clientTurnId ?? "");
 }
 
-/** Returns the cost of turns in millionths of a credit, whether or not it was charged. Pure. */
-export function costOf(usage: TurnUsage | undefined): number {
-  return toMicros(usage?.credits ?? "0") + toMicros(usage?.unchargedCredits ?? "0");
-}
-
 /** Runs a turn to its end, on the owner of its session. A repeated call waits for the same turn. @throws GatewayError */
 export async function runJobTurn(parts: JobTurnParts, turn: JobTurn): Promise<JobTurnResult> {
   const { maxCost = Number.POSITIVE_INFINITY } = turn;
   let [usage, durationMs] = [turn.usage, 0];
   for (let start = 1; ; start++) {
     const allowance = maxCost - costOf(usage);
-    const end = allowance > 0 ? await runOnce(parts, turn, start, allowance) : null;
+    const { end, ends } = allowance > 0 ? await runOnce(parts, turn, start, allowance) : NOT_RUN;
     if (end !== null) {
-      durationMs += await readTurnDuration(await upToDateQuery(parts.storage, end.sessionId), end);
+      for (const part of ends) durationMs += await readTurnDuration(await upToDateQuery(parts.storage, end.sessionId), part);
       if (end.usage !== undefined) usage = usage === undefined ? end.usage : addUsage(usage, end.usage);
     }
     const { outcome: state, error } = end === null ? ({ outcome: "stopped", error: null } as const) : turnOutcome(end);
@@ -79,12 +81,12 @@ export async function runJobTurn(parts: JobTurnParts, turn: JobTurn): Promise<Jo
   }
 }
 
-async function runOnce(parts: JobTurnParts, turn: JobTurn, start: number, maxCost: number): Promise<WorkEnd | null> {
+async function runOnce(parts: JobTurnParts, turn: JobTurn, start: number, maxCost: number): Promise<Ends> {
   const { storage, sessions } = parts;
   const { call, permissions, isStopped, signal: interrupted } = turn;
   const { session } = call;
   const clientTurnId = `${turn.id}.${start}`;
-  if ((await isStopped()) && (await findTurn(storage, session, clientTurnId)) === undefined) return null;
+  if ((await isStopped()) && (await findTurn(storage, session, clientTurnId)) === undefined) return NOT_RUN;
   const policy = { permissions, questions: permissions === "ask" ? "ask" : "dismiss" } as const;
   const prompt = () => turn.prompt(start > 1);
   const warn = (error: unknown) => call.logger.warn({ sessionId: session.record.id, error }, "following the turn of a job failed");
@@ -93,5 +95,5 @@ async function runOnce(parts: JobTurnParts, turn: JobTurn, start: number, maxCos
   const onUnanswered = () => void (session.state.requests.size > 0 && turn.onWaiting?.(true).catch(warn));
   const currentCall = () => memberCall(parts, session, turn.requester, turn.id);
   const supervised = { clientTurnId, prompt, policy, currentCall, maxCost, isStopped, interrupted, onChange, onUnanswered };
-  return (await runSupervised({ ...sessions, storage }, call, supervised)).end;
+  return runSupervised({ ...sessions, storage }, call, supervised);
 }

@@ -1,5 +1,6 @@
 import type { ErrorCode, ModelUsage, TurnComplete, TurnUsage } from "../../../../generated/gateway/types.ts";
 import { MAX_MODELS } from "../../../agents/runtime/token-counts.ts";
+import { toMicros } from "../../../billing/credits.ts";
 import { addDecimals } from "../../../core/util/money.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import type { TurnEnd, WorkEnd } from "../../history/history.ts";
@@ -43,11 +44,16 @@ export function needsRestart({ error }: Pick<AgentTurnResult, "error">, starts: 
 }
 
 /** Combines the end of a turn with those of its continuations. Pure. @param isStopped whether the work is given up before its end */
-export function workEnd(first: TurnEnd, later: readonly TurnEnd[], isStopped = false): WorkEnd {
-  const ends = [first, ...later];
+export function workEnd(first: WorkEnd, later: readonly WorkEnd[], isStopped = false): WorkEnd {
+  const ends = [first, ...later].flatMap((end) => [...(end.earlier ?? []), end]);
   const usage = later.reduce((sum, end) => addUsage(sum, end.usage ?? NO_USAGE), first.usage ?? NO_USAGE);
   const end = { ...(later.at(-1) ?? first), usage, earlier: ends.slice(0, -1) };
   return isStopped ? { ...end, type: "turn_stopped", partialText: "" } : end;
+}
+
+/** Returns the cost of turns in millionths of a credit, whether or not it was charged. Pure. */
+export function costOf(usage: TurnUsage | undefined): number {
+  return toMicros(usage?.credits ?? "0") + toMicros(usage?.unchargedCredits ?? "0");
 }
 
 export function addUsage(left: TurnUsage, right: TurnUsage): TurnUsage {

@@ -14,7 +14,7 @@ import { isOpenTurn, stopTurn } from "../../runtime/stop-turns.ts";
 import type { SessionCall } from "../../session-call.ts";
 import type { TurnsService } from "../turns-service.ts";
 import { answerRequests, type CurrentCall, type RequestPolicy } from "./request-policy.ts";
-import { turnOutcome, workEnd } from "./turn-outcome.ts";
+import { costOf, turnOutcome, workEnd } from "./turn-outcome.ts";
 
 const OF_INTEREST = /^\{"type":"(?:turn_complete|turn_stopped|turn_error|usage\.updated)"/;
 const CHANGE = /^\{"type":"(?:permission_requested|question_requested|approval_resolved|question_answered|queue\.updated)"/;
@@ -213,12 +213,17 @@ export async function findTurn(storage: Storage, { log }: SessionRuntime, client
   return log.lastSeq === 0 ? undefined : readTurnId(await upToDateQuery(storage, log.id), clientTurnId);
 }
 
-/** Runs one turn for the member of a call to the real end of its work. A repeated call waits for the same turn. @throws GatewayError */
+/**
+ * Runs one turn for the member of a call to the real end of its work, also across usage limits. A repeated call waits for the same turns.
+ *
+ * @returns as `ends`, the end of each period of work between the pauses
+ * @throws GatewayError
+ */
 export async function runSupervised(
   parts: SupervisorParts,
   call: SessionCall,
   turn: SupervisedTurn,
-): Promise<{ end: WorkEnd; isOverspent: boolean }> {
+): Promise<{ end: WorkEnd; ends: readonly WorkEnd[]; isOverspent: boolean }> {
   const { clientTurnId, policy, interrupted, onAccepted } = turn;
   const [overspent, stopped] = [new AbortController(), new AbortController()];
   const supervisor = new TurnSupervisor(parts, call.session);
@@ -230,23 +235,33 @@ export async function runSupervised(
     const earlier = await findTurn(parts.storage, call.session, clientTurnId);
     interrupted.throwIfAborted();
     if (earlier !== undefined) await onAccepted?.(earlier);
-    const turnId = earlier ?? (await supervisor.begin(call, { clientTurnId, ...(await turn.prompt()) }, onAccepted));
-    const ending = supervisor.end({
-      turnId,
-      userId: call.membership.userId,
-      interrupted,
-      stop: AbortSignal.any([overspent.signal, stopped.signal, ...(turn.stop ? [turn.stop] : [])]),
-      onSpent(credits) {
-        turn.onSpent?.(credits);
-        if (toMicros(credits) > turn.maxCost) overspent.abort();
-      },
-      onChange() {
-        void answer(supervisor.turnId ?? turnId);
-        turn.onChange?.();
-      },
-    });
-    const [end] = await Promise.all([ending, turn.isStopped?.().then((isStopped) => isStopped && stopped.abort())]);
-    return { end, isOverspent: overspent.signal.aborted };
+    let turnId = earlier ?? (await supervisor.begin(call, { clientTurnId, ...(await turn.prompt()) }, onAccepted));
+    const ends: WorkEnd[] = [];
+    let work: WorkEnd | undefined;
+    for (;;) {
+      const ending = supervisor.end({
+        turnId,
+        userId: call.membership.userId,
+        interrupted,
+        stop: AbortSignal.any([overspent.signal, stopped.signal, ...(turn.stop ? [turn.stop] : [])]),
+        onSpent(credits) {
+          const spent = toMicros(credits) + costOf(work?.usage);
+          turn.onSpent?.(fromMicros(spent));
+          if (spent > turn.maxCost) overspent.abort();
+        },
+        onChange() {
+          void answer(supervisor.turnId ?? turnId);
+          turn.onChange?.();
+        },
+      });
+      const [end] = await Promise.all([ending, turn.isStopped?.().then((isStopped) => isStopped && stopped.abort())]);
+      ends.push(end);
+      work = work === undefined ? end : workEnd(work, [end]);
+      const next = end.type === "turn_error" && end.pause?.reason === "usageLimit" ? end.pause.turnId : undefined;
+      if (next === undefined) return { end: work, ends, isOverspent: overspent.signal.aborted };
+      turnId = next;
+      await onAccepted?.(turnId);
+    }
   } finally {
     supervisor.close();
   }

@@ -41,6 +41,7 @@ public abstract class Services {
   public InvitationsService invitations() { return new InvitationsService(caller); }
   public JobsService jobs() { return new JobsService(caller); }
   public JournalService journal() { return new JournalService(caller); }
+  public LimitChoicesService limitChoices() { return new LimitChoicesService(caller); }
   public McpService mcp() { return new McpService(caller); }
   public McpConnectionsService mcpConnections() { return new McpConnectionsService(caller); }
   public McpServersService mcpServers() { return new McpServersService(caller); }
@@ -77,6 +78,7 @@ public abstract class Services {
   public SessionHostGrantsService sessionHostGrants() { return new SessionHostGrantsService(caller); }
   public SessionInvitationsService sessionInvitations() { return new SessionInvitationsService(caller); }
   public SessionMcpServersService sessionMcpServers() { return new SessionMcpServersService(caller); }
+  public SessionPausesService sessionPauses() { return new SessionPausesService(caller); }
   public SessionPreviewsService sessionPreviews() { return new SessionPreviewsService(caller); }
   public SessionProcessesService sessionProcesses() { return new SessionProcessesService(caller); }
   public SessionPullRequestsService sessionPullRequests() { return new SessionPullRequestsService(caller); }

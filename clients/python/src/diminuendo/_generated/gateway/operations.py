@@ -209,6 +209,7 @@ from .types import (
     LedgerEntry,
     LedgerEntryKind,
     LedgerPage,
+    LimitChoice,
     LinearName,
     McpAuthorization,
     McpConnection,
@@ -1103,6 +1104,7 @@ class SessionsOperations:
         written_by: Optional[Literal["gateway"]] = None,
         client_turn_id: Optional[ClientTurnId] = None,
         when_busy: Optional[Literal["reject", "queue", "interrupt"]] = None,
+        when_limited: Optional[Literal["wait", "fail"]] = None,
         attachments: Optional[Sequence[Attachment]] = None,
     ) -> TurnReceipt:
         """Runs a turn. The response is sent as soon as the turn is accepted; `GET /api/v1/sessions/{sessionId}/events` returns its
@@ -1120,6 +1122,9 @@ class SessionsOperations:
         - client_turn_id: Turn ID chosen by the client. A turn that is sent again with the same ID is not run again.
         - when_busy: Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and
           run this one next.
+        - when_limited: Behaviour at a usage limit of the agent.
+          - `wait` (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.
+          - `fail`: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.
         - attachments: Files sent with the text.
         """
         request = Request(
@@ -1144,6 +1149,7 @@ class SessionsOperations:
                     "writtenBy": written_by,
                     "clientTurnId": client_turn_id,
                     "whenBusy": when_busy,
+                    "whenLimited": when_limited,
                     "attachments": attachments,
                 },
             ),
@@ -2376,6 +2382,103 @@ class SessionQueueOperations:
             statuses=[204],
         )
         await self._requester.request(request)
+
+
+class SessionPausesOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def resume(
+        self,
+        *,
+        session_id: SessionId,
+        agent_type: Optional[AgentType] = None,
+    ) -> None:
+        """Continues a paused session now: first the interrupted work, then the queued turns. Fails with `INVALID_STATE` if the session is not
+        paused. Another agent requires `session:create`, and fails as in a new conversation.
+
+        `POST /api/v1/sessions/{sessionId}/pause/resume`. Requires `session:write`.
+
+        Arguments:
+
+        - agent_type: Agent that takes over the files, with excerpts of the conversation as its summary. By default the agent stays.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/pause/resume",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            statuses=[204],
+            body=gathered(
+                {},
+                {
+                    "agentType": agent_type,
+                },
+            ),
+        )
+        await self._requester.request(request)
+
+    async def stop(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> None:
+        """Ends a pause without continuing: withdraws the interrupted work and all queued turns. Fails with `INVALID_STATE` if the session is not
+        paused.
+
+        `POST /api/v1/sessions/{sessionId}/pause/stop`. Requires `session:write`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/pause/stop",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            statuses=[204],
+        )
+        await self._requester.request(request)
+
+
+class LimitChoicesOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def write(
+        self,
+        *,
+        agent_type: AgentType,
+        action: Literal["wait", "ask", "switch"],
+        to: Optional[AgentType] = None,
+    ) -> LimitChoice:
+        """Sets the caller's standing choice for a usage limit of an agent. It applies to their turns, except in the sessions of automations,
+        rooms, chats, comparisons and reviewers, which always wait.
+
+        `PUT /api/v1/agents/{agentType}/limit-choice`. Requires `session:write` and `session:create`.
+
+        Arguments:
+
+        - action: `wait`: continue when the limit resets. `ask`: continue only on request. `switch`: let another agent take over.
+        - to: The agent that takes over. Required with `switch`, and not permitted otherwise.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/agents/{agentType}/limit-choice",
+            path_parameters={
+                "agentType": agent_type,
+            },
+            body=gathered(
+                {
+                    "action": action,
+                },
+                {
+                    "to": to,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: LimitChoice = answer.body
+        return body
 
 
 class SessionSettingsOperations:
@@ -14208,6 +14311,8 @@ class GatewayOperations:
         self.session_invitations = SessionInvitationsOperations(requester)
         self.private_sessions = PrivateSessionsOperations(requester)
         self.session_queue = SessionQueueOperations(requester)
+        self.session_pauses = SessionPausesOperations(requester)
+        self.limit_choices = LimitChoicesOperations(requester)
         self.session_settings = SessionSettingsOperations(requester)
         self.session_files = SessionFilesOperations(requester)
         self.session_folders = SessionFoldersOperations(requester)

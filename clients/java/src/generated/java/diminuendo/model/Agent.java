@@ -25,6 +25,8 @@ import java.util.List;
  * @param editable True if the tenant has added the agent, and can replace or delete it. False for built-in agents and those of the operator. Optional.
  * @param definition Definition of an editable agent. Present only for callers with the permission {@code credential:manage}. Optional.
  * @param settings Modes and options of a new session. Present only if the agent has reported them to this gateway in the last ten minutes. Optional.
+ * @param limits Limits of the subscription that the agent uses for the caller, as last reported in a session of the tenant. Absent if none is known. Optional.
+ * @param limitChoice The caller's standing choice for a usage limit of this agent. Absent if their sessions wait, which is the default. Optional.
  */
 public record Agent(
     String agentType,
@@ -44,4 +46,6 @@ public record Agent(
     String problem,
     Boolean editable,
     AgentDefinition definition,
-    AgentSettings settings) {}
+    AgentSettings settings,
+    List<UsageLimit> limits,
+    LimitChoice limitChoice) {}

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param ts Time of the event, in Unix milliseconds.
  * @param agentType Agent type of the session from this event on.
  * @param previousAgentType Agent type of the session before this event. Absent if it is the same. Optional.
+ * @param takesOver Present if the agent takes over a paused session: the reason of the pause. Values: {@code usageLimit}, {@code signIn}, {@code credits}. Optional.
  * @param summary Summary that the agent receives. Absent if there is none. Optional.
  * @param userId User who started the conversation.
  */
@@ -21,6 +22,7 @@ public record ConversationStarted(
     long ts,
     String agentType,
     String previousAgentType,
+    String takesOver,
     String summary,
     String userId) implements DurableEvent, SessionStreamEvent {
   /** Always {@code conversation.started}. */

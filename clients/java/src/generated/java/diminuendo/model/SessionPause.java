@@ -8,7 +8,14 @@ import java.time.Instant;
  * The reason why a session holds its queue.
  * @param reason {@code usageLimit}: a subscription's limit is reached. {@code signIn}: the agent's sign-in has failed. {@code credits}: the provider's credits are used up.
  * @param resumesAt Time at which the session continues by itself. Absent if it waits for a person. Optional.
+ * @param limit Name of the limit that is reached, for example {@code 5-hour limit}. Absent if the agent does not report it. Optional.
+ * @param resetsAt Time at which the limit resets. Absent if the agent does not report it. Optional.
+ * @param turnId Turn that will continue the interrupted work, before the queued turns. It is not listed among them, but {@code withdraw_turn} accepts it.
+ * Absent if no work will be continued. Optional.
  */
 public record SessionPause(
     String reason,
-    Instant resumesAt) {}
+    Instant resumesAt,
+    String limit,
+    Instant resetsAt,
+    String turnId) {}

@@ -7,6 +7,8 @@ import java.util.List;
 /**
  * The queued turns of a session.
  * @param items At most {@code queuedTurns} turns, in the order in which they will run.
+ * @param pause Absent unless the session is paused. Optional.
  */
 public record TurnQueue(
-    List<QueuedTurn> items) {}
+    List<QueuedTurn> items,
+    SessionPause pause) {}

@@ -19,6 +19,8 @@ import java.util.List;
  * Clients SHOULD NOT show it as that user's words. Optional.
  * @param attachments Files that were sent with the prompt. Optional.
  * @param frontEnd Present if the prompt comes from an AG-UI front end. Optional.
+ * @param continues The turn whose work this one continues after a pause. The gateway has then written or repeated the prompt. Optional.
+ * @param pausedSince Start of the pause for which the turn has waited, in Unix milliseconds. Absent if there was none. Optional.
  * @param withdrawn True if the turn was withdrawn from the queue. {@code turn_stopped} follows at once, and clients SHOULD show neither. Optional.
  */
 public record TurnStarted(
@@ -33,6 +35,8 @@ public record TurnStarted(
     String writtenBy,
     List<Media> attachments,
     FrontEndPrompt frontEnd,
+    String continues,
+    Long pausedSince,
     Boolean withdrawn) implements DurableEvent, SessionStreamEvent {
   /** Always {@code turn_started}. */
   @JsonProperty("type") public String type() { return "turn_started"; }
