@@ -29,12 +29,6 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     failure: /No sign-in state/,
     cause: "The agent sends no notification of its sign-in state.",
   },
-  ...["a usage limit pauses the work until its reset", "exhausted credits hold the queue"].map((check) => ({
-    check,
-    agents: ["gemini", "opencode"] as const,
-    failure: /reports no usage limits/,
-    cause: "The agent sends no `quota/status_update`.",
-  })),
   {
     check: "shows a link for signing in",
     agents: ["opencode"],
@@ -68,6 +62,12 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     cause: "OpenCode reports only the tokens of a turn's last request, once at its end. The cost that it reports covers all requests.",
     isWithoutSandbox: true,
   },
+  ...["a usage limit pauses the work until its reset", "exhausted credits hold the queue"].map((check) => ({
+    check,
+    agents: ["gemini", "opencode"] as const,
+    failure: /reports no usage limits/,
+    cause: "The agent sends no `quota/status_update`.",
+  })),
 ];
 
 /** Returns the faults that a run is expected to show. */

@@ -4,7 +4,7 @@ import { type Rig, SUBSCRIBED_CLAUDE } from "../rig/rig.ts";
 import { completionOf, type ScriptedSession } from "../rig/scripted-session.ts";
 import type { Checks } from "./check.ts";
 
-/** Long enough for a restart on a busy machine. */
+/** Long enough for two restarts on a busy machine. */
 const LIMIT_SECONDS = 25;
 
 /** Runs a check with the account of the rig's agent at its provider. */
@@ -33,6 +33,7 @@ export const USAGE_LIMIT_CHECKS: Checks = {
       assert.deepEqual(limits, [{ name: "5-hour limit", usedPercent: 100, resetsAt }]);
       const waiting = await other.begin([]);
       assert.equal(waiting.ack.pause?.resumesAt, resetsAt, "Another session of the sign-in does not wait.");
+      await rig.restart("SIGKILL");
       await rig.restart("SIGTERM");
       await Promise.all([completionOf(queued), completionOf(waiting)]);
       assert(session.has("after"), "The interrupted work was not continued.");

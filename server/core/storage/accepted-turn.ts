@@ -29,7 +29,7 @@ export interface Resumption {
   /** The agent with which it has failed. */
   readonly agentType: string;
   /** The original request, for another agent. */
-  readonly task: Pick<AcceptedTurn, "text" | "attachments" | "shown" | "clientTurnId">;
+  readonly task: Pick<AcceptedTurn, "text" | "attachments" | "shown" | "writtenBy" | "clientTurnId">;
   /** Number of turns that have continued the task, including this one. */
   readonly count: number;
   /** Number of the latest of them that have failed without calling a tool. */

@@ -16,7 +16,7 @@ import { blameDailyLimit, dayOf } from "./limits/daily-limits.ts";
 import { type FinishOptions, finishRun } from "./limits/finish-run.ts";
 import { countCost, holdDuringPause } from "./limits/limit-store.ts";
 import { RunAgents, type RunAgentsOptions } from "./limits/run-agents.ts";
-import { watchDeadline } from "./limits/run-deadline.ts";
+import { type RunDeadlineOptions, watchDeadline } from "./limits/run-deadline.ts";
 import { agentTerms, fitsOwnSession } from "./policy.ts";
 import { giveUpRun, reportRun } from "./run-notices.ts";
 import { assignRunTurn, endRun, RUN_JOB, type RunEnd, type RunInput, setRunSession } from "./run-store.ts";
@@ -27,6 +27,7 @@ import type { AgentTurn, ReviewRun } from "./turns/agent-turns.ts";
 export type RunJobOptions = WorkflowOptions &
   AdmissionOptions &
   FinishOptions &
+  RunDeadlineOptions &
   RunAgentsOptions & {
     readonly members: Pick<MemberDirectory, "current">;
     readonly reviewRun: ReviewRun;
@@ -60,10 +61,11 @@ export function runJob(options: RunJobOptions): JobDefinition<RunInput> {
       const { steps } = run.definition;
       const agents = new RunAgents(options);
       const onWaiting = (cost: string) => countCost(runId, dayOf(now()), cost);
+      const watch = (deadline: number, onExceeded: () => void) => watchDeadline(options, tenantId, runId, deadline, onExceeded);
       const end =
         steps === undefined
           ? work({ ...options, agents }, run, automation, owner, signal)
-          : new WorkflowRun({ ...options, agents }, { run, steps, automation, owner, onWaiting, signal }).end();
+          : new WorkflowRun({ ...options, agents }, { run, steps, automation, owner, onWaiting, watchDeadline: watch, signal }).end();
       // Agents outlast a gateway that shuts down.
       const outcome = await end.finally(() => (signal.reason instanceof LaterError ? undefined : agents.close(tenantId, runId)));
       const ended = blameDailyLimit(outcome, automation.definition, run.definition.maxCost);

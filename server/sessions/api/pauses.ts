@@ -81,7 +81,9 @@ export function limitFields(
   isPersonal: boolean,
 ): Pick<Agent, "limits" | "limitChoice"> {
   const member = { tenantId, userId, agentType };
-  const limits = usageLimits.limits(isPersonal ? member : { ...member, userId: SHARED });
+  const shared = isPersonal ? [] : usageLimits.limits({ ...member, userId: SHARED });
+  // A personal session also reports for its creator if its agent uses the shared sign-in.
+  const limits = shared.length > 0 ? shared : usageLimits.limits(member);
   const limitChoice = usageLimits.choice(member);
   return { ...(limits.length > 0 && { limits }), ...(limitChoice.action !== "wait" && { limitChoice }) };
 }

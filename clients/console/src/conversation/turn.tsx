@@ -1,6 +1,7 @@
 import type { AgentStarting } from "#sdk";
 import { usageCost } from "../../../shared/cost-text.ts";
 import { RETRY_REASONS } from "../../../shared/turn-text.ts";
+import { sessions } from "../gateway/sessions.ts";
 import "../styles/turn.css";
 import type { ComponentChildren, JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
@@ -185,7 +186,7 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
             <Link to={{ page: "myKeys" }}>Use your own key or sign-in</Link>
           )}
         </p>
-        {onRepeat !== undefined && start !== undefined && start.startedBy === undefined && end.pause?.turnId === undefined && (
+        {onRepeat !== undefined && start !== undefined && start.startedBy === undefined && !sessions.value?.get(end.sessionId)?.pause && (
           <Button onClick={() => onRepeat(start)}>Run it again</Button>
         )}
         <TurnActions turn={turn} end={end} onRewind={onRewind} />

@@ -214,7 +214,7 @@ export async function findTurn(storage: Storage, { log }: SessionRuntime, client
 }
 
 /**
- * Runs one turn for the member of a call to the real end of its work, also across usage limits. A repeated call waits for the same turns.
+ * Runs one turn for the member of a call to the real end of its work, also across pauses. A repeated call waits for the same turns.
  *
  * @returns as `ends`, the end of each period of work between the pauses
  * @throws GatewayError
@@ -257,7 +257,7 @@ export async function runSupervised(
       const [end] = await Promise.all([ending, turn.isStopped?.().then((isStopped) => isStopped && stopped.abort())]);
       ends.push(end);
       work = work === undefined ? end : workEnd(work, [end]);
-      const next = end.type === "turn_error" && end.pause?.reason === "usageLimit" ? end.pause.turnId : undefined;
+      const next = end.type === "turn_error" ? end.pause?.turnId : undefined;
       if (next === undefined) return { end: work, ends, isOverspent: overspent.signal.aborted };
       turnId = next;
       await onAccepted?.(turnId);
