@@ -2168,6 +2168,11 @@ type NewTurn struct {
 	//
 	// Values: `reject`, `queue`, `interrupt`. Default: `"reject"`.
 	WhenBusy *string `json:"whenBusy,omitzero"`
+	// Behaviour at a usage limit of the agent.
+	//
+	//   - `wait` (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.
+	//   - `fail`: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.
+	WhenLimited *string `json:"whenLimited,omitzero"`
 	// Files sent with the text.
 	Attachments []Attachment `json:"attachments,omitzero"`
 }
@@ -2336,6 +2341,10 @@ type TurnStarted struct {
 	Attachments []Media `json:"attachments,omitzero"`
 	// Present if the prompt comes from an AG-UI front end.
 	FrontEnd *FrontEndPrompt `json:"frontEnd,omitzero"`
+	// The turn whose work this one continues after a pause. The gateway has then written or repeated the prompt.
+	Continues *string `json:"continues,omitzero"`
+	// Start of the pause for which the turn has waited, in Unix milliseconds. Absent if there was none.
+	PausedSince *int64 `json:"pausedSince,omitzero"`
 	// True if the turn was withdrawn from the queue. `turn_stopped` follows at once, and clients SHOULD show neither.
 	Withdrawn *bool `json:"withdrawn,omitzero"`
 }
@@ -2401,8 +2410,16 @@ type TurnComplete struct {
 	//   - `max_turn_requests`: the limit of model requests in one turn was reached.
 	//   - `refusal`: the agent declined to continue.
 	StopReason string `json:"stopReason"`
+	// Present if the agent ended the turn with `end_turn`, but the prompt led to no text, tool call, request or changed file, for example
+	// after an empty answer of the model, or because a hook rejected it. Includes the turn's last notice. Clients SHOULD show the turn as
+	// failed. Absent for slash commands, and for turns that the agent started.
+	EmptyReason *string `json:"emptyReason,omitzero"`
 	// Usage of a turn as reported by the agent.
 	Usage TurnUsage `json:"usage"`
+	// Number of the turn's last `steered` events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
+	// guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
+	// `turn_stopped` with `userId`, clients SHOULD return the text to its author.
+	UntakenGuidance *int64 `json:"untakenGuidance,omitzero"`
 	// Work that is pending in the background. If present, the agent is not done, and another turn follows: the agent starts it when the work
 	// ends, or the gateway does after `backgroundWait` or when the agent exits. The first end of a turn without this field is the real end.
 	Background []BackgroundWork `json:"background,omitzero"`
@@ -2442,6 +2459,10 @@ type TurnStopped struct {
 	UserID *string `json:"userId,omitzero"`
 	// True if the turn was withdrawn from the queue before it could run.
 	Withdrawn *bool `json:"withdrawn,omitzero"`
+	// Number of the turn's last `steered` events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
+	// guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
+	// `turn_stopped` with `userId`, clients SHOULD return the text to its author.
+	UntakenGuidance *int64 `json:"untakenGuidance,omitzero"`
 }
 
 func (v *TurnStopped) GetType() string { return v.Type }
@@ -2469,11 +2490,32 @@ type TurnError struct {
 	// Usage until the failure. Absent if the agent reported none. It has `credits` or `unchargedCredits` only if the turn ended because the
 	// credits or the budget ran out, or if it has `meteredByProxy`; all other failed turns are free.
 	Usage *TurnUsage `json:"usage,omitzero"`
+	// Present if a usage limit has ended the turn, or if the session holds its queue because of the failure.
+	Pause *SessionPause `json:"pause,omitzero"`
+	// Number of the turn's last `steered` events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
+	// guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
+	// `turn_stopped` with `userId`, clients SHOULD return the text to its author.
+	UntakenGuidance *int64 `json:"untakenGuidance,omitzero"`
 }
 
 func (v *TurnError) GetType() string { return v.Type }
 
 func (v *TurnError) GetSeq() int64 { return v.Seq }
+
+// SessionPause: The reason why a session holds its queue.
+type SessionPause struct {
+	// `usageLimit`: a subscription's limit is reached. `signIn`: the agent's sign-in has failed. `credits`: the provider's credits are used up.
+	Reason string `json:"reason"`
+	// Time at which the session continues by itself. Absent if it waits for a person.
+	ResumesAt *time.Time `json:"resumesAt,omitzero"`
+	// Name of the limit that is reached, for example `5-hour limit`. Absent if the agent does not report it.
+	Limit *string `json:"limit,omitzero"`
+	// Time at which the limit resets. Absent if the agent does not report it.
+	ResetsAt *time.Time `json:"resetsAt,omitzero"`
+	// Turn that will continue the interrupted work, before the queued turns. It is not listed among them, but `withdraw_turn` accepts it.
+	// Absent if no work will be continued.
+	TurnID *string `json:"turnId,omitzero"`
+}
 
 // Steered: A user sent guidance to the agent during the turn.
 type Steered struct {
@@ -3703,6 +3745,8 @@ type ConversationStarted struct {
 	AgentType string `json:"agentType"`
 	// Agent type of the session before this event. Absent if it is the same.
 	PreviousAgentType *string `json:"previousAgentType,omitzero"`
+	// Present if the agent takes over a paused session: the reason of the pause. Values: `usageLimit`, `signIn`, `credits`.
+	TakesOver *string `json:"takesOver,omitzero"`
 	// Summary that the agent receives. Absent if there is none.
 	Summary *string `json:"summary,omitzero"`
 	// User who started the conversation.
@@ -4436,14 +4480,6 @@ type RunningTurn struct {
 	StartedAt int64 `json:"startedAt"`
 }
 
-// SessionPause: The reason why a session holds its queue.
-type SessionPause struct {
-	// `usageLimit`: a subscription's limit is reached. `signIn`: the agent's sign-in has failed. `credits`: the provider's credits are used up.
-	Reason string `json:"reason"`
-	// Time at which the session continues by itself. Absent if it waits for a person.
-	ResumesAt *time.Time `json:"resumesAt,omitzero"`
-}
-
 // ActivitySynced: The state requested by `watch_sessions` is complete. Further `session_activity` events report changes.
 type ActivitySynced struct {
 	// Always `activity_synced`.
@@ -4929,6 +4965,8 @@ type PrivateSession struct {
 type TurnQueue struct {
 	// At most `queuedTurns` turns, in the order in which they will run.
 	Items []QueuedTurn `json:"items" zero:"[]"`
+	// Absent unless the session is paused.
+	Pause *SessionPause `json:"pause,omitzero"`
 }
 
 // QueuedTurnPatch: Request body for changing a queued turn. Omitted fields stay unchanged.
@@ -4937,6 +4975,20 @@ type QueuedTurnPatch struct {
 	Text *string `json:"text,omitzero"`
 	// New position in the queue, starting at 1. A position beyond the end moves the turn to the end.
 	Position *int64 `json:"position,omitzero"`
+}
+
+// PauseEnd: Request body for ending a pause.
+type PauseEnd struct {
+	// Agent that takes over the files, with excerpts of the conversation as its summary. By default the agent stays.
+	AgentType *string `json:"agentType,omitzero"`
+}
+
+// LimitChoice: A member's standing choice for the case that a usage limit of an agent pauses one of their turns.
+type LimitChoice struct {
+	// `wait`: continue when the limit resets. `ask`: continue only on request. `switch`: let another agent take over.
+	Action string `json:"action"`
+	// The agent that takes over. Required with `switch`, and not permitted otherwise.
+	To *string `json:"to,omitzero"`
 }
 
 // AgentSettingsPatch: Request body for changing the settings of a session's agent. Omitted settings stay unchanged. An unknown field that is named like a
@@ -6819,6 +6871,10 @@ type Agent struct {
 	Definition *AgentDefinition `json:"definition,omitzero"`
 	// Modes and options of a new session. Present only if the agent has reported them to this gateway in the last ten minutes.
 	Settings *AgentSettings `json:"settings,omitzero"`
+	// Limits of the subscription that the agent uses for the caller, as last reported in a session of the tenant. Absent if none is known.
+	Limits []UsageLimit `json:"limits,omitzero"`
+	// The caller's standing choice for a usage limit of this agent. Absent if their sessions wait, which is the default.
+	LimitChoice *LimitChoice `json:"limitChoice,omitzero"`
 }
 
 // AgentModel: A language model that an agent offers.
@@ -6961,6 +7017,16 @@ type ModelChoice struct {
 	ReasoningEffort *ReasoningEffort `json:"reasoningEffort,omitzero"`
 	// Display name. Defaults to the name of the model.
 	Title *string `json:"title,omitzero"`
+}
+
+// UsageLimit: Use of one limit of a subscription.
+type UsageLimit struct {
+	// Name of a limit of a subscription, as its agent reports it.
+	Name string `json:"name"`
+	// Absent if the agent does not report it.
+	UsedPercent *int64 `json:"usedPercent,omitzero"`
+	// Absent if the agent does not report it.
+	ResetsAt *time.Time `json:"resetsAt,omitzero"`
 }
 
 // AgentCheck: Result of testing an agent.
@@ -10134,7 +10200,7 @@ type RecordedStep struct {
 // RunError: Reason why a run has failed.
 type RunError struct {
 	// Code of the turn's error. `UPSTREAM_TIMEOUT` if the run exceeded `timeoutMinutes`, `BUDGET_EXCEEDED` if it exceeded a cost limit,
-	// `OUTPUT_INVALID` if the `stopReason` of its `turn_complete` is not `end_turn`.
+	// `OUTPUT_INVALID` if the `stopReason` of its `turn_complete` is not `end_turn`, or that event has an `emptyReason`.
 	Code ErrorCode `json:"code"`
 	// Human-readable error message. Never contains a stack trace, a server path or a secret.
 	Message string `json:"message"`

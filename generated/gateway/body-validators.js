@@ -16,6 +16,8 @@ export const AgUiRun_body = validate_whole_AgUiRun;
 export const AgUiConnect_body = validate_whole_AgUiRunIds;
 export const McpSend_body = validate_whole_McpRequest;
 export const SessionQueueUpdate_body = validate_whole_QueuedTurnPatch;
+export const SessionPausesResume_body = validate_whole_PauseEnd;
+export const LimitChoicesWrite_body = validate_whole_LimitChoice;
 export const SessionSettingsUpdate_body = validate_whole_AgentSettingsPatch;
 export const SessionConversationsStart_body = validate_whole_NewConversation;
 export const SessionPreviewsCreate_body = validate_whole_NewSessionPreview;
@@ -225,9 +227,13 @@ const schema_7435901a9386 = {"type":"string","enum":["skip","queue","allow"]};
 
 const schema_86af7e120e01 = {"type":"object","properties":{"api":{"type":"string","enum":["openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"apiKey":{"type":"string","minLength":1,"maxLength":16384},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["api"]};
 
+const schema_872e042f7e6b = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"writtenBy":{"type":"string","const":"gateway"},"clientTurnId":{"$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"whenLimited":{"type":"string","enum":["wait","fail"]},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["text"]};
+
 const schema_8a67a9fc4e37 = {"type":"string","enum":["tenant","sessions","session"]};
 
 const schema_8aa546904c18 = {"type":"string","enum":["none","github","slack","stripe","standard"]};
+
+const schema_99f7d392414a = {"type":"object","properties":{"action":{"type":"string","enum":["wait","ask","switch"]},"to":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["action"]};
 
 const schema_a1c15f938a10 = {"type":"string","enum":["merge","squash","rebase","fastForward"]};
 
@@ -256,8 +262,6 @@ const schema_f4b55b3b1cea = {"type":"object","properties":{"agentType":{"$ref":"
 const schema_f7d30ee76013 = {"type":"string","enum":["merge","rebase"]};
 
 const schema_fe340a616086 = {"type":"string","enum":["tenant","private"]};
-
-const schema_ff4989578b7f = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"writtenBy":{"type":"string","const":"gateway"},"clientTurnId":{"$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["text"]};
 
 function validate_plain_AgentStep(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -9635,6 +9639,79 @@ validate_whole_JobRetry.errors = vErrors;
 return errors === 0;
 }
 
+function validate_whole_LimitChoice(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.action === undefined) && (missing0 = "action")){
+validate_whole_LimitChoice.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.action !== undefined){
+let data0 = data.action;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate_whole_LimitChoice.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properties/action/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data0 === "wait") || (data0 === "ask")) || (data0 === "switch"))){
+validate_whole_LimitChoice.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properties/action/enum",keyword:"enum",params:{allowedValues: schema_99f7d392414a.properties.action.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.to !== undefined){
+let data1 = data.to;
+const _errs3 = errors;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern_55c966bf99d2.test(data1)){
+validate_whole_LimitChoice.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data1.length > 64 && func_0044e423799d(data1) > 64){
+validate_whole_LimitChoice.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate_whole_LimitChoice.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_LimitChoice.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate_whole_LimitChoice.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_LimitChoice.errors = vErrors;
+return errors === 0;
+}
+
 function validate_whole_McpAuthorizationResponse(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -16348,30 +16425,47 @@ validate_whole_NewTurn.errors = [{instancePath:instancePath+"/whenBusy",schemaPa
 return false;
 }
 if(!(((data3 === "reject") || (data3 === "queue")) || (data3 === "interrupt"))){
-validate_whole_NewTurn.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema_ff4989578b7f.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_NewTurn.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema_872e042f7e6b.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs9 === errors;
 if(valid0){
-if(data.attachments !== undefined){
-let data4 = data.attachments;
+if(data.whenLimited !== undefined){
+let data4 = data.whenLimited;
 const _errs11 = errors;
-if(errors === _errs11){
-if(Array.isArray(data4)){
-if(data4.length > 20){
+if(typeof data4 !== "string"){
+validate_whole_NewTurn.errors = [{instancePath:instancePath+"/whenLimited",schemaPath:"#/properties/whenLimited/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((data4 === "wait") || (data4 === "fail"))){
+validate_whole_NewTurn.errors = [{instancePath:instancePath+"/whenLimited",schemaPath:"#/properties/whenLimited/enum",keyword:"enum",params:{allowedValues: schema_872e042f7e6b.properties.whenLimited.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.attachments !== undefined){
+let data5 = data.attachments;
+const _errs13 = errors;
+if(errors === _errs13){
+if(Array.isArray(data5)){
+if(data5.length > 20){
 validate_whole_NewTurn.errors = [{instancePath:instancePath+"/attachments",schemaPath:"#/properties/attachments/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
 var valid3 = true;
-const len0 = data4.length;
+const len0 = data5.length;
 for(let i0=0; i0<len0; i0++){
-const _errs13 = errors;
-if(!(validate_type_Attachment(data4[i0], {instancePath:instancePath+"/attachments/" + i0,parentData:data4,parentDataProperty:i0,rootData}))){
+const _errs15 = errors;
+if(!(validate_type_Attachment(data5[i0], {instancePath:instancePath+"/attachments/" + i0,parentData:data5,parentDataProperty:i0,rootData}))){
 vErrors = vErrors === null ? validate_type_Attachment.errors : vErrors.concat(validate_type_Attachment.errors);
 errors = vErrors.length;
 }
-var valid3 = _errs13 === errors;
+var valid3 = _errs15 === errors;
 if(!valid3){
 break;
 }
@@ -16383,10 +16477,11 @@ validate_whole_NewTurn.errors = [{instancePath:instancePath+"/attachments",schem
 return false;
 }
 }
-var valid0 = _errs11 === errors;
+var valid0 = _errs13 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -16638,6 +16733,49 @@ return false;
 }
 }
 validate_whole_NotificationTest.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_PauseEnd(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.agentType !== undefined){
+let data0 = data.agentType;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_55c966bf99d2.test(data0)){
+validate_whole_PauseEnd.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func_0044e423799d(data0) > 64){
+validate_whole_PauseEnd.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_whole_PauseEnd.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_PauseEnd.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_PauseEnd.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_PauseEnd.errors = vErrors;
 return errors === 0;
 }
 

@@ -93,8 +93,6 @@ const schema_a1c15f938a10 = {"type":"string","enum":["merge","squash","rebase","
 
 const schema_b56c8e2457bd = {"type":"object","properties":{"runtime":{"type":"string","const":"demo"},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"startMs":{"type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"default":{"type":"boolean","default":false},"sandbox":{"anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"script":{"type":"string","enum":["echo","coding-agent"]}},"required":["runtime","script"]};
 
-const schema_bbf6d4e4f8b2 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.files_lost":{"type":"object","properties":{"afterSeq":{"$ref":"spec://protocol/#/$defs/Count"},"lostEvents":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterSeq"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"},"continues":{"type":"boolean"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.started":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.created":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"visitor.revoked":{"$ref":"spec://protocol/#/$defs/RoomTokenRevocation"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.files_lost","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","mcp_connection.started","mcp_connection.created","mcp_connection.deleted","member.erased","room.changed","room.deleted","visitor.revoked","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
-
 const schema_c8a92a794c5b = {"type":"object","required":["runtime"],"properties":{"runtime":{"enum":["demo","acp","ensemble","podium"]}},"discriminator":{"propertyName":"runtime"},"oneOf":[{"$ref":"spec://protocol/#/$defs/DemoAgent"},{"$ref":"spec://protocol/#/$defs/AcpAgent"},{"$ref":"spec://protocol/#/$defs/EnsembleAgent"},{"$ref":"spec://protocol/#/$defs/PodiumAgent"}]};
 
 const schema_cf79766e88d7 = {"type":"object","properties":{"kind":{"type":"string","enum":["agent","gateway","other"]},"code":{"type":"string"},"message":{"type":"string"},"isSafe":{"type":"boolean"},"data":{"type":"object","additionalProperties":true}},"required":["kind","code","message"]};
@@ -102,6 +100,8 @@ const schema_cf79766e88d7 = {"type":"object","properties":{"kind":{"type":"strin
 const schema_d557c4e0fc15 = {"type":"string","enum":["pause","dailyLimit","overload"]};
 
 const schema_e0d26e3e3751 = {"type":"object","properties":{"clientTurnId":{"$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"}},"required":[]};
+
+const schema_e8eabe3be669 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.files_lost":{"type":"object","properties":{"afterSeq":{"$ref":"spec://protocol/#/$defs/Count"},"lostEvents":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterSeq"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"isEmpty":{"type":"boolean"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"},"continues":{"type":"boolean"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.started":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.created":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"visitor.revoked":{"$ref":"spec://protocol/#/$defs/RoomTokenRevocation"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.files_lost","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","mcp_connection.started","mcp_connection.created","mcp_connection.deleted","member.erased","room.changed","room.deleted","visitor.revoked","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
 
 const schema_ef139361792c = {"type":"object","properties":{"epoch":{"$ref":"spec://protocol/#/$defs/Epoch"},"lastSeq":{"$ref":"spec://protocol/#/$defs/Count"},"resume":{"type":"string","enum":["live","continued","reset"]},"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["epoch","lastSeq","agentType"]};
 
@@ -10860,7 +10860,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delive
 return false;
 }
 if(!((((data35 === "branch") || (data35 === "merge")) || (data35 === "apply")) || (data35 === "push"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_bbf6d4e4f8b2.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_e8eabe3be669.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid30 = _errs88 === errors;
@@ -11147,7 +11147,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 if(!((((data48 === "end_turn") || (data48 === "max_tokens")) || (data48 === "max_turn_requests")) || (data48 === "refusal"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_bbf6d4e4f8b2.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_e8eabe3be669.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid41 = _errs121 === errors;
@@ -11156,11 +11156,11 @@ else {
 var valid41 = true;
 }
 if(valid41){
-if(data46.usage !== undefined){
+if(data46.isEmpty !== undefined){
 const _errs123 = errors;
-if(!(validate_type_TurnUsage(data46.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data46,parentDataProperty:"usage",rootData}))){
-vErrors = vErrors === null ? validate_type_TurnUsage.errors : vErrors.concat(validate_type_TurnUsage.errors);
-errors = vErrors.length;
+if(typeof data46.isEmpty !== "boolean"){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/isEmpty",schemaPath:"#/properties/turn.completed/properties/isEmpty/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
 }
 var valid41 = _errs123 === errors;
 }
@@ -11168,16 +11168,29 @@ else {
 var valid41 = true;
 }
 if(valid41){
+if(data46.usage !== undefined){
+const _errs125 = errors;
+if(!(validate_type_TurnUsage(data46.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data46,parentDataProperty:"usage",rootData}))){
+vErrors = vErrors === null ? validate_type_TurnUsage.errors : vErrors.concat(validate_type_TurnUsage.errors);
+errors = vErrors.length;
+}
+var valid41 = _errs125 === errors;
+}
+else {
+var valid41 = true;
+}
+if(valid41){
 if(data46.continues !== undefined){
-const _errs124 = errors;
+const _errs126 = errors;
 if(typeof data46.continues !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/continues",schemaPath:"#/properties/turn.completed/properties/continues/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid41 = _errs124 === errors;
+var valid41 = _errs126 === errors;
 }
 else {
 var valid41 = true;
+}
 }
 }
 }
@@ -11196,26 +11209,26 @@ var valid0 = true;
 }
 if(valid0){
 if(data["turn.stopped"] !== undefined){
-let data51 = data["turn.stopped"];
-const _errs126 = errors;
-if(errors === _errs126){
-if(data51 && typeof data51 == "object" && !Array.isArray(data51)){
+let data52 = data["turn.stopped"];
+const _errs128 = errors;
+if(errors === _errs128){
+if(data52 && typeof data52 == "object" && !Array.isArray(data52)){
 let missing18;
-if(((data51.turnId === undefined) && (missing18 = "turnId")) || ((data51.usage === undefined) && (missing18 = "usage"))){
+if(((data52.turnId === undefined) && (missing18 = "turnId")) || ((data52.usage === undefined) && (missing18 = "usage"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/required",keyword:"required",params:{missingProperty: missing18},message:"must have required property '"+missing18+"'"}];
 return false;
 }
 else {
-if(data51.turnId !== undefined){
-let data52 = data51.turnId;
-const _errs128 = errors;
-const _errs129 = errors;
-if(typeof data52 === "string"){
-func_223810ecdb56(data52, data51, "turnId");
+if(data52.turnId !== undefined){
+let data53 = data52.turnId;
+const _errs130 = errors;
+const _errs131 = errors;
+if(typeof data53 === "string"){
+func_223810ecdb56(data53, data52, "turnId");
 }
-if(errors === _errs129){
-if(typeof data52 === "string"){
-if(!pattern_7048d6116204.test(data52)){
+if(errors === _errs131){
+if(typeof data53 === "string"){
+if(!pattern_7048d6116204.test(data53)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11225,19 +11238,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped/t
 return false;
 }
 }
-var valid43 = _errs128 === errors;
+var valid43 = _errs130 === errors;
 }
 else {
 var valid43 = true;
 }
 if(valid43){
-if(data51.usage !== undefined){
-const _errs131 = errors;
-if(!(validate_type_TurnUsage(data51.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data51,parentDataProperty:"usage",rootData}))){
+if(data52.usage !== undefined){
+const _errs133 = errors;
+if(!(validate_type_TurnUsage(data52.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data52,parentDataProperty:"usage",rootData}))){
 vErrors = vErrors === null ? validate_type_TurnUsage.errors : vErrors.concat(validate_type_TurnUsage.errors);
 errors = vErrors.length;
 }
-var valid43 = _errs131 === errors;
+var valid43 = _errs133 === errors;
 }
 else {
 var valid43 = true;
@@ -11250,32 +11263,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped",
 return false;
 }
 }
-var valid0 = _errs126 === errors;
+var valid0 = _errs128 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.withdrawn"] !== undefined){
-let data54 = data["turn.withdrawn"];
-const _errs132 = errors;
-if(errors === _errs132){
-if(data54 && typeof data54 == "object" && !Array.isArray(data54)){
+let data55 = data["turn.withdrawn"];
+const _errs134 = errors;
+if(errors === _errs134){
+if(data55 && typeof data55 == "object" && !Array.isArray(data55)){
 let missing19;
-if((data54.turnId === undefined) && (missing19 = "turnId")){
+if((data55.turnId === undefined) && (missing19 = "turnId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/required",keyword:"required",params:{missingProperty: missing19},message:"must have required property '"+missing19+"'"}];
 return false;
 }
 else {
-if(data54.turnId !== undefined){
-let data55 = data54.turnId;
-const _errs135 = errors;
-if(typeof data55 === "string"){
-func_223810ecdb56(data55, data54, "turnId");
+if(data55.turnId !== undefined){
+let data56 = data55.turnId;
+const _errs137 = errors;
+if(typeof data56 === "string"){
+func_223810ecdb56(data56, data55, "turnId");
 }
-if(errors === _errs135){
-if(typeof data55 === "string"){
-if(!pattern_7048d6116204.test(data55)){
+if(errors === _errs137){
+if(typeof data56 === "string"){
+if(!pattern_7048d6116204.test(data56)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11293,33 +11306,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn
 return false;
 }
 }
-var valid0 = _errs132 === errors;
+var valid0 = _errs134 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.failed"] !== undefined){
-let data56 = data["turn.failed"];
-const _errs137 = errors;
-if(errors === _errs137){
-if(data56 && typeof data56 == "object" && !Array.isArray(data56)){
+let data57 = data["turn.failed"];
+const _errs139 = errors;
+if(errors === _errs139){
+if(data57 && typeof data57 == "object" && !Array.isArray(data57)){
 let missing20;
-if(((data56.turnId === undefined) && (missing20 = "turnId")) || ((data56.code === undefined) && (missing20 = "code"))){
+if(((data57.turnId === undefined) && (missing20 = "turnId")) || ((data57.code === undefined) && (missing20 = "code"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/required",keyword:"required",params:{missingProperty: missing20},message:"must have required property '"+missing20+"'"}];
 return false;
 }
 else {
-if(data56.turnId !== undefined){
-let data57 = data56.turnId;
-const _errs139 = errors;
-const _errs140 = errors;
-if(typeof data57 === "string"){
-func_223810ecdb56(data57, data56, "turnId");
+if(data57.turnId !== undefined){
+let data58 = data57.turnId;
+const _errs141 = errors;
+const _errs142 = errors;
+if(typeof data58 === "string"){
+func_223810ecdb56(data58, data57, "turnId");
 }
-if(errors === _errs140){
-if(typeof data57 === "string"){
-if(!pattern_7048d6116204.test(data57)){
+if(errors === _errs142){
+if(typeof data58 === "string"){
+if(!pattern_7048d6116204.test(data58)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11329,24 +11342,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/tu
 return false;
 }
 }
-var valid47 = _errs139 === errors;
+var valid47 = _errs141 === errors;
 }
 else {
 var valid47 = true;
 }
 if(valid47){
-if(data56.code !== undefined){
-let data58 = data56.code;
-const _errs142 = errors;
-if(typeof data58 !== "string"){
+if(data57.code !== undefined){
+let data59 = data57.code;
+const _errs144 = errors;
+if(typeof data59 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data58 === "INVALID_JSON") || (data58 === "INVALID_MESSAGE")) || (data58 === "INVALID_REQUEST")) || (data58 === "METHOD_NOT_FOUND")) || (data58 === "REQUEST_CANCELLED")) || (data58 === "MESSAGE_TOO_LARGE")) || (data58 === "UNAUTHENTICATED")) || (data58 === "AUTH_FAILED")) || (data58 === "AUTH_TIMEOUT")) || (data58 === "AUTH_RATE_LIMITED")) || (data58 === "FORBIDDEN")) || (data58 === "STEP_UP_REQUIRED")) || (data58 === "RATE_LIMITED")) || (data58 === "PROTOCOL_VERSION_MISMATCH")) || (data58 === "SESSION_NOT_FOUND")) || (data58 === "SESSION_ARCHIVED")) || (data58 === "INVALID_STATE")) || (data58 === "TURN_IN_PROGRESS")) || (data58 === "NO_ACTIVE_TURN")) || (data58 === "QUESTION_NOT_FOUND")) || (data58 === "FILE_NOT_FOUND")) || (data58 === "ITERATION_NOT_FOUND")) || (data58 === "PATH_OUTSIDE_WORKSPACE")) || (data58 === "FILE_TOO_LARGE")) || (data58 === "RANGE_NOT_SATISFIABLE")) || (data58 === "QUOTA_EXCEEDED")) || (data58 === "UNSUPPORTED_MEDIA_TYPE")) || (data58 === "OBJECTS_UNAVAILABLE")) || (data58 === "QUEUE_FULL")) || (data58 === "TURN_NOT_QUEUED")) || (data58 === "TURN_STOPPED")) || (data58 === "TURN_TIMED_OUT")) || (data58 === "OUTPUT_INVALID")) || (data58 === "AGENT_NOT_FOUND")) || (data58 === "AGENT_UNAVAILABLE")) || (data58 === "AGENT_FAILED")) || (data58 === "UPSTREAM_TIMEOUT")) || (data58 === "GATEWAY_RESTARTED")) || (data58 === "INSUFFICIENT_CREDITS")) || (data58 === "BUDGET_EXCEEDED")) || (data58 === "ROOM_NOT_FOUND")) || (data58 === "ROOM_EXISTS")) || (data58 === "ROOM_FULL")) || (data58 === "JOIN_DENIED")) || (data58 === "EVENT_NOT_ALLOWED")) || (data58 === "VALIDATION_FAILED")) || (data58 === "MEMBER_NOT_FOUND")) || (data58 === "LAST_OWNER")) || (data58 === "TENANT_SUSPENDED")) || (data58 === "TENANT_ARCHIVED")) || (data58 === "NOT_FOUND")) || (data58 === "CONFLICT")) || (data58 === "VERSION_CONFLICT")) || (data58 === "PRECONDITION_FAILED")) || (data58 === "INTEGRATION_NOT_CONNECTED")) || (data58 === "INTEGRATION_REFUSED")) || (data58 === "INTEGRATION_UNAVAILABLE")) || (data58 === "CONFIG_UNAVAILABLE")) || (data58 === "COMPACTED")) || (data58 === "SLOW_CONSUMER")) || (data58 === "SHUTTING_DOWN")) || (data58 === "OWNER_UNAVAILABLE")) || (data58 === "OUTCOME_UNKNOWN")) || (data58 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data59 === "INVALID_JSON") || (data59 === "INVALID_MESSAGE")) || (data59 === "INVALID_REQUEST")) || (data59 === "METHOD_NOT_FOUND")) || (data59 === "REQUEST_CANCELLED")) || (data59 === "MESSAGE_TOO_LARGE")) || (data59 === "UNAUTHENTICATED")) || (data59 === "AUTH_FAILED")) || (data59 === "AUTH_TIMEOUT")) || (data59 === "AUTH_RATE_LIMITED")) || (data59 === "FORBIDDEN")) || (data59 === "STEP_UP_REQUIRED")) || (data59 === "RATE_LIMITED")) || (data59 === "PROTOCOL_VERSION_MISMATCH")) || (data59 === "SESSION_NOT_FOUND")) || (data59 === "SESSION_ARCHIVED")) || (data59 === "INVALID_STATE")) || (data59 === "TURN_IN_PROGRESS")) || (data59 === "NO_ACTIVE_TURN")) || (data59 === "QUESTION_NOT_FOUND")) || (data59 === "FILE_NOT_FOUND")) || (data59 === "ITERATION_NOT_FOUND")) || (data59 === "PATH_OUTSIDE_WORKSPACE")) || (data59 === "FILE_TOO_LARGE")) || (data59 === "RANGE_NOT_SATISFIABLE")) || (data59 === "QUOTA_EXCEEDED")) || (data59 === "UNSUPPORTED_MEDIA_TYPE")) || (data59 === "OBJECTS_UNAVAILABLE")) || (data59 === "QUEUE_FULL")) || (data59 === "TURN_NOT_QUEUED")) || (data59 === "TURN_STOPPED")) || (data59 === "TURN_TIMED_OUT")) || (data59 === "OUTPUT_INVALID")) || (data59 === "AGENT_NOT_FOUND")) || (data59 === "AGENT_UNAVAILABLE")) || (data59 === "AGENT_FAILED")) || (data59 === "UPSTREAM_TIMEOUT")) || (data59 === "GATEWAY_RESTARTED")) || (data59 === "INSUFFICIENT_CREDITS")) || (data59 === "BUDGET_EXCEEDED")) || (data59 === "ROOM_NOT_FOUND")) || (data59 === "ROOM_EXISTS")) || (data59 === "ROOM_FULL")) || (data59 === "JOIN_DENIED")) || (data59 === "EVENT_NOT_ALLOWED")) || (data59 === "VALIDATION_FAILED")) || (data59 === "MEMBER_NOT_FOUND")) || (data59 === "LAST_OWNER")) || (data59 === "TENANT_SUSPENDED")) || (data59 === "TENANT_ARCHIVED")) || (data59 === "NOT_FOUND")) || (data59 === "CONFLICT")) || (data59 === "VERSION_CONFLICT")) || (data59 === "PRECONDITION_FAILED")) || (data59 === "INTEGRATION_NOT_CONNECTED")) || (data59 === "INTEGRATION_REFUSED")) || (data59 === "INTEGRATION_UNAVAILABLE")) || (data59 === "CONFIG_UNAVAILABLE")) || (data59 === "COMPACTED")) || (data59 === "SLOW_CONSUMER")) || (data59 === "SHUTTING_DOWN")) || (data59 === "OWNER_UNAVAILABLE")) || (data59 === "OUTCOME_UNKNOWN")) || (data59 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid47 = _errs142 === errors;
+var valid47 = _errs144 === errors;
 }
 else {
 var valid47 = true;
@@ -11359,45 +11372,45 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed",s
 return false;
 }
 }
-var valid0 = _errs137 === errors;
+var valid0 = _errs139 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["question.asked"] !== undefined){
-const _errs145 = errors;
+const _errs147 = errors;
 if(!(validate_type_RequestData(data["question.asked"], {instancePath:instancePath+"/question.asked",parentData:data,parentDataProperty:"question.asked",rootData}))){
 vErrors = vErrors === null ? validate_type_RequestData.errors : vErrors.concat(validate_type_RequestData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs145 === errors;
+var valid0 = _errs147 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["question.answered"] !== undefined){
-let data60 = data["question.answered"];
-const _errs146 = errors;
-if(errors === _errs146){
-if(data60 && typeof data60 == "object" && !Array.isArray(data60)){
+let data61 = data["question.answered"];
+const _errs148 = errors;
+if(errors === _errs148){
+if(data61 && typeof data61 == "object" && !Array.isArray(data61)){
 let missing21;
-if((((data60.turnId === undefined) && (missing21 = "turnId")) || ((data60.requestId === undefined) && (missing21 = "requestId"))) || ((data60.dismissed === undefined) && (missing21 = "dismissed"))){
+if((((data61.turnId === undefined) && (missing21 = "turnId")) || ((data61.requestId === undefined) && (missing21 = "requestId"))) || ((data61.dismissed === undefined) && (missing21 = "dismissed"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
 return false;
 }
 else {
-if(data60.turnId !== undefined){
-let data61 = data60.turnId;
-const _errs148 = errors;
-const _errs149 = errors;
-if(typeof data61 === "string"){
-func_223810ecdb56(data61, data60, "turnId");
+if(data61.turnId !== undefined){
+let data62 = data61.turnId;
+const _errs150 = errors;
+const _errs151 = errors;
+if(typeof data62 === "string"){
+func_223810ecdb56(data62, data61, "turnId");
 }
-if(errors === _errs149){
-if(typeof data61 === "string"){
-if(!pattern_7048d6116204.test(data61)){
+if(errors === _errs151){
+if(typeof data62 === "string"){
+if(!pattern_7048d6116204.test(data62)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11407,24 +11420,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid50 = _errs148 === errors;
+var valid50 = _errs150 === errors;
 }
 else {
 var valid50 = true;
 }
 if(valid50){
-if(data60.requestId !== undefined){
-let data62 = data60.requestId;
-const _errs151 = errors;
-const _errs152 = errors;
-if(errors === _errs152){
-if(typeof data62 === "string"){
-if(data62.length > 128 && func_0044e423799d(data62) > 128){
+if(data61.requestId !== undefined){
+let data63 = data61.requestId;
+const _errs153 = errors;
+const _errs154 = errors;
+if(errors === _errs154){
+if(typeof data63 === "string"){
+if(data63.length > 128 && func_0044e423799d(data63) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data62.length < 1){
+if(data63.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -11435,19 +11448,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid50 = _errs151 === errors;
+var valid50 = _errs153 === errors;
 }
 else {
 var valid50 = true;
 }
 if(valid50){
-if(data60.dismissed !== undefined){
-const _errs154 = errors;
-if(typeof data60.dismissed !== "boolean"){
+if(data61.dismissed !== undefined){
+const _errs156 = errors;
+if(typeof data61.dismissed !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/dismissed",schemaPath:"#/properties/question.answered/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid50 = _errs154 === errors;
+var valid50 = _errs156 === errors;
 }
 else {
 var valid50 = true;
@@ -11461,33 +11474,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid0 = _errs146 === errors;
+var valid0 = _errs148 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission.asked"] !== undefined){
-let data64 = data["permission.asked"];
-const _errs156 = errors;
-if(errors === _errs156){
-if(data64 && typeof data64 == "object" && !Array.isArray(data64)){
+let data65 = data["permission.asked"];
+const _errs158 = errors;
+if(errors === _errs158){
+if(data65 && typeof data65 == "object" && !Array.isArray(data65)){
 let missing22;
-if(((data64.turnId === undefined) && (missing22 = "turnId")) || ((data64.requestId === undefined) && (missing22 = "requestId"))){
+if(((data65.turnId === undefined) && (missing22 = "turnId")) || ((data65.requestId === undefined) && (missing22 = "requestId"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
 return false;
 }
 else {
-if(data64.turnId !== undefined){
-let data65 = data64.turnId;
-const _errs158 = errors;
-const _errs159 = errors;
-if(typeof data65 === "string"){
-func_223810ecdb56(data65, data64, "turnId");
+if(data65.turnId !== undefined){
+let data66 = data65.turnId;
+const _errs160 = errors;
+const _errs161 = errors;
+if(typeof data66 === "string"){
+func_223810ecdb56(data66, data65, "turnId");
 }
-if(errors === _errs159){
-if(typeof data65 === "string"){
-if(!pattern_7048d6116204.test(data65)){
+if(errors === _errs161){
+if(typeof data66 === "string"){
+if(!pattern_7048d6116204.test(data66)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11497,24 +11510,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid53 = _errs158 === errors;
+var valid53 = _errs160 === errors;
 }
 else {
 var valid53 = true;
 }
 if(valid53){
-if(data64.requestId !== undefined){
-let data66 = data64.requestId;
-const _errs161 = errors;
-const _errs162 = errors;
-if(errors === _errs162){
-if(typeof data66 === "string"){
-if(data66.length > 128 && func_0044e423799d(data66) > 128){
+if(data65.requestId !== undefined){
+let data67 = data65.requestId;
+const _errs163 = errors;
+const _errs164 = errors;
+if(errors === _errs164){
+if(typeof data67 === "string"){
+if(data67.length > 128 && func_0044e423799d(data67) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data66.length < 1){
+if(data67.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -11525,24 +11538,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid53 = _errs161 === errors;
+var valid53 = _errs163 === errors;
 }
 else {
 var valid53 = true;
 }
 if(valid53){
-if(data64.kind !== undefined){
-let data67 = data64.kind;
-const _errs164 = errors;
-if(typeof data67 !== "string"){
+if(data65.kind !== undefined){
+let data68 = data65.kind;
+const _errs166 = errors;
+if(typeof data68 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((data67 === "read") || (data67 === "edit")) || (data67 === "delete")) || (data67 === "move")) || (data67 === "search")) || (data67 === "execute")) || (data67 === "think")) || (data67 === "fetch")) || (data67 === "switch_mode")) || (data67 === "other"))){
+if(!((((((((((data68 === "read") || (data68 === "edit")) || (data68 === "delete")) || (data68 === "move")) || (data68 === "search")) || (data68 === "execute")) || (data68 === "think")) || (data68 === "fetch")) || (data68 === "switch_mode")) || (data68 === "other"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema_f6ee9c5be26c.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid53 = _errs164 === errors;
+var valid53 = _errs166 === errors;
 }
 else {
 var valid53 = true;
@@ -11556,33 +11569,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid0 = _errs156 === errors;
+var valid0 = _errs158 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission.answered"] !== undefined){
-let data68 = data["permission.answered"];
-const _errs167 = errors;
-if(errors === _errs167){
-if(data68 && typeof data68 == "object" && !Array.isArray(data68)){
+let data69 = data["permission.answered"];
+const _errs169 = errors;
+if(errors === _errs169){
+if(data69 && typeof data69 == "object" && !Array.isArray(data69)){
 let missing23;
-if((((data68.turnId === undefined) && (missing23 = "turnId")) || ((data68.requestId === undefined) && (missing23 = "requestId"))) || ((data68.approved === undefined) && (missing23 = "approved"))){
+if((((data69.turnId === undefined) && (missing23 = "turnId")) || ((data69.requestId === undefined) && (missing23 = "requestId"))) || ((data69.approved === undefined) && (missing23 = "approved"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
 return false;
 }
 else {
-if(data68.turnId !== undefined){
-let data69 = data68.turnId;
-const _errs169 = errors;
-const _errs170 = errors;
-if(typeof data69 === "string"){
-func_223810ecdb56(data69, data68, "turnId");
+if(data69.turnId !== undefined){
+let data70 = data69.turnId;
+const _errs171 = errors;
+const _errs172 = errors;
+if(typeof data70 === "string"){
+func_223810ecdb56(data70, data69, "turnId");
 }
-if(errors === _errs170){
-if(typeof data69 === "string"){
-if(!pattern_7048d6116204.test(data69)){
+if(errors === _errs172){
+if(typeof data70 === "string"){
+if(!pattern_7048d6116204.test(data70)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11592,24 +11605,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid57 = _errs169 === errors;
+var valid57 = _errs171 === errors;
 }
 else {
 var valid57 = true;
 }
 if(valid57){
-if(data68.requestId !== undefined){
-let data70 = data68.requestId;
-const _errs172 = errors;
-const _errs173 = errors;
-if(errors === _errs173){
-if(typeof data70 === "string"){
-if(data70.length > 128 && func_0044e423799d(data70) > 128){
+if(data69.requestId !== undefined){
+let data71 = data69.requestId;
+const _errs174 = errors;
+const _errs175 = errors;
+if(errors === _errs175){
+if(typeof data71 === "string"){
+if(data71.length > 128 && func_0044e423799d(data71) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data70.length < 1){
+if(data71.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -11620,19 +11633,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid57 = _errs172 === errors;
+var valid57 = _errs174 === errors;
 }
 else {
 var valid57 = true;
 }
 if(valid57){
-if(data68.approved !== undefined){
-const _errs175 = errors;
-if(typeof data68.approved !== "boolean"){
+if(data69.approved !== undefined){
+const _errs177 = errors;
+if(typeof data69.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/approved",schemaPath:"#/properties/permission.answered/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid57 = _errs175 === errors;
+var valid57 = _errs177 === errors;
 }
 else {
 var valid57 = true;
@@ -11646,39 +11659,15 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid0 = _errs167 === errors;
+var valid0 = _errs169 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.joined"] !== undefined){
-const _errs177 = errors;
-if(!(validate_type_MemberData(data["member.joined"], {instancePath:instancePath+"/member.joined",parentData:data,parentDataProperty:"member.joined",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs177 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.added"] !== undefined){
-const _errs178 = errors;
-if(!(validate_type_MemberData(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs178 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.role_changed"] !== undefined){
 const _errs179 = errors;
-if(!(validate_type_MemberData(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
+if(!(validate_type_MemberData(data["member.joined"], {instancePath:instancePath+"/member.joined",parentData:data,parentDataProperty:"member.joined",rootData}))){
 vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
 errors = vErrors.length;
 }
@@ -11688,14 +11677,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.email_changed"] !== undefined){
-let data75 = data["member.email_changed"];
+if(data["member.added"] !== undefined){
 const _errs180 = errors;
-if(errors === _errs180){
-if(!(data75 && typeof data75 == "object" && !Array.isArray(data75))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_MemberData(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs180 === errors;
 }
@@ -11703,12 +11689,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.removed"] !== undefined){
-let data76 = data["member.removed"];
+if(data["member.role_changed"] !== undefined){
+const _errs181 = errors;
+if(!(validate_type_MemberData(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs181 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.email_changed"] !== undefined){
+let data76 = data["member.email_changed"];
 const _errs182 = errors;
 if(errors === _errs182){
 if(!(data76 && typeof data76 == "object" && !Array.isArray(data76))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -11718,23 +11716,38 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.signed_in"] !== undefined){
-let data77 = data["member.signed_in"];
+if(data["member.removed"] !== undefined){
+let data77 = data["member.removed"];
 const _errs184 = errors;
 if(errors === _errs184){
-if(data77 && typeof data77 == "object" && !Array.isArray(data77)){
+if(!(data77 && typeof data77 == "object" && !Array.isArray(data77))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs184 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.signed_in"] !== undefined){
+let data78 = data["member.signed_in"];
+const _errs186 = errors;
+if(errors === _errs186){
+if(data78 && typeof data78 == "object" && !Array.isArray(data78)){
 let missing24;
-if(((data77.signInId === undefined) && (missing24 = "signInId")) || ((data77.secondFactor === undefined) && (missing24 = "secondFactor"))){
+if(((data78.signInId === undefined) && (missing24 = "signInId")) || ((data78.secondFactor === undefined) && (missing24 = "secondFactor"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
 return false;
 }
 else {
-if(data77.signInId !== undefined){
-let data78 = data77.signInId;
-const _errs186 = errors;
-if(errors === _errs186){
-if(typeof data78 === "string"){
-if(data78.length > 64 && func_0044e423799d(data78) > 64){
+if(data78.signInId !== undefined){
+let data79 = data78.signInId;
+const _errs188 = errors;
+if(errors === _errs188){
+if(typeof data79 === "string"){
+if(data79.length > 64 && func_0044e423799d(data79) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/signInId",schemaPath:"#/properties/member.signed_in/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11744,31 +11757,31 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid60 = _errs186 === errors;
-}
-else {
-var valid60 = true;
-}
-if(valid60){
-if(data77.secondFactor !== undefined){
-const _errs188 = errors;
-if(typeof data77.secondFactor !== "boolean"){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/secondFactor",schemaPath:"#/properties/member.signed_in/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
 var valid60 = _errs188 === errors;
 }
 else {
 var valid60 = true;
 }
 if(valid60){
-if(data77.method !== undefined){
-let data80 = data77.method;
+if(data78.secondFactor !== undefined){
 const _errs190 = errors;
-const _errs191 = errors;
-if(errors === _errs191){
-if(typeof data80 === "string"){
-if(data80.length > 64 && func_0044e423799d(data80) > 64){
+if(typeof data78.secondFactor !== "boolean"){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/secondFactor",schemaPath:"#/properties/member.signed_in/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid60 = _errs190 === errors;
+}
+else {
+var valid60 = true;
+}
+if(valid60){
+if(data78.method !== undefined){
+let data81 = data78.method;
+const _errs192 = errors;
+const _errs193 = errors;
+if(errors === _errs193){
+if(typeof data81 === "string"){
+if(data81.length > 64 && func_0044e423799d(data81) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/method",schemaPath:"spec://protocol/#/$defs/SignInMethod/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11778,18 +11791,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid60 = _errs190 === errors;
+var valid60 = _errs192 === errors;
 }
 else {
 var valid60 = true;
 }
 if(valid60){
-if(data77.provider !== undefined){
-let data81 = data77.provider;
-const _errs193 = errors;
-if(errors === _errs193){
-if(typeof data81 === "string"){
-if(data81.length > 64 && func_0044e423799d(data81) > 64){
+if(data78.provider !== undefined){
+let data82 = data78.provider;
+const _errs195 = errors;
+if(errors === _errs195){
+if(typeof data82 === "string"){
+if(data82.length > 64 && func_0044e423799d(data82) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/provider",schemaPath:"#/properties/member.signed_in/properties/provider/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11799,7 +11812,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid60 = _errs193 === errors;
+var valid60 = _errs195 === errors;
 }
 else {
 var valid60 = true;
@@ -11814,30 +11827,30 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid0 = _errs184 === errors;
+var valid0 = _errs186 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.signed_out"] !== undefined){
-let data82 = data["member.signed_out"];
-const _errs195 = errors;
-const _errs196 = errors;
-if(errors === _errs196){
-if(data82 && typeof data82 == "object" && !Array.isArray(data82)){
+let data83 = data["member.signed_out"];
+const _errs197 = errors;
+const _errs198 = errors;
+if(errors === _errs198){
+if(data83 && typeof data83 == "object" && !Array.isArray(data83)){
 let missing25;
-if((data82.signInId === undefined) && (missing25 = "signInId")){
+if((data83.signInId === undefined) && (missing25 = "signInId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
 return false;
 }
 else {
-if(data82.signInId !== undefined){
-let data83 = data82.signInId;
-const _errs198 = errors;
-if(errors === _errs198){
-if(typeof data83 === "string"){
-if(data83.length > 64 && func_0044e423799d(data83) > 64){
+if(data83.signInId !== undefined){
+let data84 = data83.signInId;
+const _errs200 = errors;
+if(errors === _errs200){
+if(typeof data84 === "string"){
+if(data84.length > 64 && func_0044e423799d(data84) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out/signInId",schemaPath:"spec://protocol/#/$defs/SignInData/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11855,25 +11868,25 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid0 = _errs195 === errors;
+var valid0 = _errs197 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.sign_in_failed"] !== undefined){
-let data84 = data["member.sign_in_failed"];
-const _errs200 = errors;
-if(errors === _errs200){
-if(data84 && typeof data84 == "object" && !Array.isArray(data84)){
+let data85 = data["member.sign_in_failed"];
+const _errs202 = errors;
+if(errors === _errs202){
+if(data85 && typeof data85 == "object" && !Array.isArray(data85)){
 let missing26;
-if((data84.secondFactor === undefined) && (missing26 = "secondFactor")){
+if((data85.secondFactor === undefined) && (missing26 = "secondFactor")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
 return false;
 }
 else {
-if(data84.secondFactor !== undefined){
-if(typeof data84.secondFactor !== "boolean"){
+if(data85.secondFactor !== undefined){
+if(typeof data85.secondFactor !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed/secondFactor",schemaPath:"#/properties/member.sign_in_failed/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
@@ -11885,33 +11898,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in
 return false;
 }
 }
-var valid0 = _errs200 === errors;
+var valid0 = _errs202 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.password_changed"] !== undefined){
-let data86 = data["member.password_changed"];
-const _errs204 = errors;
-if(errors === _errs204){
-if(!(data86 && typeof data86 == "object" && !Array.isArray(data86))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.password_changed",schemaPath:"#/properties/member.password_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs204 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.passkey_added"] !== undefined){
-let data87 = data["member.passkey_added"];
+let data87 = data["member.password_changed"];
 const _errs206 = errors;
 if(errors === _errs206){
 if(!(data87 && typeof data87 == "object" && !Array.isArray(data87))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_added",schemaPath:"#/properties/member.passkey_added/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.password_changed",schemaPath:"#/properties/member.password_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -11921,12 +11919,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.passkey_removed"] !== undefined){
-let data88 = data["member.passkey_removed"];
+if(data["member.passkey_added"] !== undefined){
+let data88 = data["member.passkey_added"];
 const _errs208 = errors;
 if(errors === _errs208){
 if(!(data88 && typeof data88 == "object" && !Array.isArray(data88))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_removed",schemaPath:"#/properties/member.passkey_removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_added",schemaPath:"#/properties/member.passkey_added/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -11936,12 +11934,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.two_factor_enabled"] !== undefined){
-let data89 = data["member.two_factor_enabled"];
+if(data["member.passkey_removed"] !== undefined){
+let data89 = data["member.passkey_removed"];
 const _errs210 = errors;
 if(errors === _errs210){
 if(!(data89 && typeof data89 == "object" && !Array.isArray(data89))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_enabled",schemaPath:"#/properties/member.two_factor_enabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_removed",schemaPath:"#/properties/member.passkey_removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -11951,12 +11949,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.two_factor_disabled"] !== undefined){
-let data90 = data["member.two_factor_disabled"];
+if(data["member.two_factor_enabled"] !== undefined){
+let data90 = data["member.two_factor_enabled"];
 const _errs212 = errors;
 if(errors === _errs212){
 if(!(data90 && typeof data90 == "object" && !Array.isArray(data90))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_enabled",schemaPath:"#/properties/member.two_factor_enabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -11966,11 +11964,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["invitation.created"] !== undefined){
+if(data["member.two_factor_disabled"] !== undefined){
+let data91 = data["member.two_factor_disabled"];
 const _errs214 = errors;
-if(!(validate_type_MemberData(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
+if(errors === _errs214){
+if(!(data91 && typeof data91 == "object" && !Array.isArray(data91))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs214 === errors;
 }
@@ -11978,26 +11979,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["invitation.accepted"] !== undefined){
-const _errs215 = errors;
-if(!(validate_type_InvitationAcceptedData(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
-vErrors = vErrors === null ? validate_type_InvitationAcceptedData.errors : vErrors.concat(validate_type_InvitationAcceptedData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs215 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["invitation.deleted"] !== undefined){
-let data93 = data["invitation.deleted"];
+if(data["invitation.created"] !== undefined){
 const _errs216 = errors;
-if(errors === _errs216){
-if(!(data93 && typeof data93 == "object" && !Array.isArray(data93))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_MemberData(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs216 === errors;
 }
@@ -12005,11 +11991,26 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["setting.changed"] !== undefined){
-const _errs218 = errors;
-if(!(validate_type_ConfigurationData(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+if(data["invitation.accepted"] !== undefined){
+const _errs217 = errors;
+if(!(validate_type_InvitationAcceptedData(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
+vErrors = vErrors === null ? validate_type_InvitationAcceptedData.errors : vErrors.concat(validate_type_InvitationAcceptedData.errors);
 errors = vErrors.length;
+}
+var valid0 = _errs217 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["invitation.deleted"] !== undefined){
+let data94 = data["invitation.deleted"];
+const _errs218 = errors;
+if(errors === _errs218){
+if(!(data94 && typeof data94 == "object" && !Array.isArray(data94))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs218 === errors;
 }
@@ -12017,21 +12018,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["setting.deleted"] !== undefined){
-const _errs219 = errors;
-if(!(validate_type_ConfigurationData(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs219 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["project.changed"] !== undefined){
+if(data["setting.changed"] !== undefined){
 const _errs220 = errors;
-if(!(validate_type_ConfigurationData(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
+if(!(validate_type_ConfigurationData(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12041,9 +12030,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["project.deleted"] !== undefined){
+if(data["setting.deleted"] !== undefined){
 const _errs221 = errors;
-if(!(validate_type_ConfigurationData(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12053,9 +12042,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["skill.changed"] !== undefined){
+if(data["project.changed"] !== undefined){
 const _errs222 = errors;
-if(!(validate_type_ConfigurationData(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
+if(!(validate_type_ConfigurationData(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12065,9 +12054,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["skill.deleted"] !== undefined){
+if(data["project.deleted"] !== undefined){
 const _errs223 = errors;
-if(!(validate_type_ConfigurationData(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12077,9 +12066,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.changed"] !== undefined){
+if(data["skill.changed"] !== undefined){
 const _errs224 = errors;
-if(!(validate_type_ConfigurationData(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
+if(!(validate_type_ConfigurationData(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12089,9 +12078,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.deleted"] !== undefined){
+if(data["skill.deleted"] !== undefined){
 const _errs225 = errors;
-if(!(validate_type_ConfigurationData(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12101,9 +12090,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.changed"] !== undefined){
+if(data["device.changed"] !== undefined){
 const _errs226 = errors;
-if(!(validate_type_ConfigurationData(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+if(!(validate_type_ConfigurationData(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12113,9 +12102,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.deleted"] !== undefined){
+if(data["device.deleted"] !== undefined){
 const _errs227 = errors;
-if(!(validate_type_ConfigurationData(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12125,56 +12114,80 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.skipped"] !== undefined){
-let data104 = data["configuration.skipped"];
+if(data["configuration.changed"] !== undefined){
 const _errs228 = errors;
-if(errors === _errs228){
-if(data104 && typeof data104 == "object" && !Array.isArray(data104)){
+if(!(validate_type_ConfigurationData(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs228 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.deleted"] !== undefined){
+const _errs229 = errors;
+if(!(validate_type_ConfigurationData(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs229 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.skipped"] !== undefined){
+let data105 = data["configuration.skipped"];
+const _errs230 = errors;
+if(errors === _errs230){
+if(data105 && typeof data105 == "object" && !Array.isArray(data105)){
 let missing27;
-if(((data104.afterRevision === undefined) && (missing27 = "afterRevision")) || ((data104.untilRevision === undefined) && (missing27 = "untilRevision"))){
+if(((data105.afterRevision === undefined) && (missing27 = "afterRevision")) || ((data105.untilRevision === undefined) && (missing27 = "untilRevision"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
 return false;
 }
 else {
-if(data104.afterRevision !== undefined){
-let data105 = data104.afterRevision;
-const _errs230 = errors;
-const _errs231 = errors;
-if(!(((typeof data105 == "number") && (!(data105 % 1) && !isNaN(data105))) && (isFinite(data105)))){
+if(data105.afterRevision !== undefined){
+let data106 = data105.afterRevision;
+const _errs232 = errors;
+const _errs233 = errors;
+if(!(((typeof data106 == "number") && (!(data106 % 1) && !isNaN(data106))) && (isFinite(data106)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs231){
-if((typeof data105 == "number") && (isFinite(data105))){
-if(data105 < 0 || isNaN(data105)){
+if(errors === _errs233){
+if((typeof data106 == "number") && (isFinite(data106))){
+if(data106 < 0 || isNaN(data106)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid65 = _errs230 === errors;
+var valid65 = _errs232 === errors;
 }
 else {
 var valid65 = true;
 }
 if(valid65){
-if(data104.untilRevision !== undefined){
-let data106 = data104.untilRevision;
-const _errs233 = errors;
-const _errs234 = errors;
-if(!(((typeof data106 == "number") && (!(data106 % 1) && !isNaN(data106))) && (isFinite(data106)))){
+if(data105.untilRevision !== undefined){
+let data107 = data105.untilRevision;
+const _errs235 = errors;
+const _errs236 = errors;
+if(!(((typeof data107 == "number") && (!(data107 % 1) && !isNaN(data107))) && (isFinite(data107)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs234){
-if((typeof data106 == "number") && (isFinite(data106))){
-if(data106 < 0 || isNaN(data106)){
+if(errors === _errs236){
+if((typeof data107 == "number") && (isFinite(data107))){
+if(data107 < 0 || isNaN(data107)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid65 = _errs233 === errors;
+var valid65 = _errs235 === errors;
 }
 else {
 var valid65 = true;
@@ -12187,29 +12200,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.
 return false;
 }
 }
-var valid0 = _errs228 === errors;
+var valid0 = _errs230 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.uploaded"] !== undefined){
-let data107 = data["file.uploaded"];
-const _errs236 = errors;
-if(errors === _errs236){
-if(data107 && typeof data107 == "object" && !Array.isArray(data107)){
+let data108 = data["file.uploaded"];
+const _errs238 = errors;
+if(errors === _errs238){
+if(data108 && typeof data108 == "object" && !Array.isArray(data108)){
 let missing28;
-if((((data107.mimeType === undefined) && (missing28 = "mimeType")) || ((data107.size === undefined) && (missing28 = "size"))) || ((data107.hash === undefined) && (missing28 = "hash"))){
+if((((data108.mimeType === undefined) && (missing28 = "mimeType")) || ((data108.size === undefined) && (missing28 = "size"))) || ((data108.hash === undefined) && (missing28 = "hash"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
 return false;
 }
 else {
-if(data107.mimeType !== undefined){
-let data108 = data107.mimeType;
-const _errs238 = errors;
-if(errors === _errs238){
-if(typeof data108 === "string"){
-if(data108.length > 127 && func_0044e423799d(data108) > 127){
+if(data108.mimeType !== undefined){
+let data109 = data108.mimeType;
+const _errs240 = errors;
+if(errors === _errs240){
+if(typeof data109 === "string"){
+if(data109.length > 127 && func_0044e423799d(data109) > 127){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/mimeType",schemaPath:"#/properties/file.uploaded/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
 return false;
 }
@@ -12219,41 +12232,41 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/
 return false;
 }
 }
-var valid68 = _errs238 === errors;
-}
-else {
-var valid68 = true;
-}
-if(valid68){
-if(data107.size !== undefined){
-let data109 = data107.size;
-const _errs240 = errors;
-const _errs241 = errors;
-if(!(((typeof data109 == "number") && (!(data109 % 1) && !isNaN(data109))) && (isFinite(data109)))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs241){
-if((typeof data109 == "number") && (isFinite(data109))){
-if(data109 < 0 || isNaN(data109)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
-}
-}
-}
 var valid68 = _errs240 === errors;
 }
 else {
 var valid68 = true;
 }
 if(valid68){
-if(data107.hash !== undefined){
-let data110 = data107.hash;
+if(data108.size !== undefined){
+let data110 = data108.size;
+const _errs242 = errors;
 const _errs243 = errors;
-const _errs244 = errors;
-if(errors === _errs244){
-if(typeof data110 === "string"){
-if(!pattern_c55edb89f249.test(data110)){
+if(!(((typeof data110 == "number") && (!(data110 % 1) && !isNaN(data110))) && (isFinite(data110)))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs243){
+if((typeof data110 == "number") && (isFinite(data110))){
+if(data110 < 0 || isNaN(data110)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid68 = _errs242 === errors;
+}
+else {
+var valid68 = true;
+}
+if(valid68){
+if(data108.hash !== undefined){
+let data111 = data108.hash;
+const _errs245 = errors;
+const _errs246 = errors;
+if(errors === _errs246){
+if(typeof data111 === "string"){
+if(!pattern_c55edb89f249.test(data111)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/hash",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{64}$\""}];
 return false;
 }
@@ -12263,7 +12276,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/
 return false;
 }
 }
-var valid68 = _errs243 === errors;
+var valid68 = _errs245 === errors;
 }
 else {
 var valid68 = true;
@@ -12277,33 +12290,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded"
 return false;
 }
 }
-var valid0 = _errs236 === errors;
+var valid0 = _errs238 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.deleted"] !== undefined){
-let data111 = data["file.deleted"];
-const _errs246 = errors;
-if(errors === _errs246){
-if(!(data111 && typeof data111 == "object" && !Array.isArray(data111))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.deleted",schemaPath:"#/properties/file.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs246 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["file.restored"] !== undefined){
-let data112 = data["file.restored"];
+let data112 = data["file.deleted"];
 const _errs248 = errors;
 if(errors === _errs248){
 if(!(data112 && typeof data112 == "object" && !Array.isArray(data112))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.restored",schemaPath:"#/properties/file.restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.deleted",schemaPath:"#/properties/file.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -12313,12 +12311,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["file.purged"] !== undefined){
-let data113 = data["file.purged"];
+if(data["file.restored"] !== undefined){
+let data113 = data["file.restored"];
 const _errs250 = errors;
 if(errors === _errs250){
 if(!(data113 && typeof data113 == "object" && !Array.isArray(data113))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.purged",schemaPath:"#/properties/file.purged/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.restored",schemaPath:"#/properties/file.restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -12328,23 +12326,38 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["file.signed"] !== undefined){
-let data114 = data["file.signed"];
+if(data["file.purged"] !== undefined){
+let data114 = data["file.purged"];
 const _errs252 = errors;
 if(errors === _errs252){
-if(data114 && typeof data114 == "object" && !Array.isArray(data114)){
+if(!(data114 && typeof data114 == "object" && !Array.isArray(data114))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.purged",schemaPath:"#/properties/file.purged/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs252 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["file.signed"] !== undefined){
+let data115 = data["file.signed"];
+const _errs254 = errors;
+if(errors === _errs254){
+if(data115 && typeof data115 == "object" && !Array.isArray(data115)){
 let missing29;
-if((data114.expiresAt === undefined) && (missing29 = "expiresAt")){
+if((data115.expiresAt === undefined) && (missing29 = "expiresAt")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
 return false;
 }
 else {
-if(data114.expiresAt !== undefined){
-let data115 = data114.expiresAt;
-const _errs255 = errors;
-if(errors === _errs255){
-if(typeof data115 === "string"){
-if(!pattern_f1b6aacfe57f.test(data115)){
+if(data115.expiresAt !== undefined){
+let data116 = data115.expiresAt;
+const _errs257 = errors;
+if(errors === _errs257){
+if(typeof data116 === "string"){
+if(!pattern_f1b6aacfe57f.test(data116)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -12362,33 +12375,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",s
 return false;
 }
 }
-var valid0 = _errs252 === errors;
+var valid0 = _errs254 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.spent"] !== undefined){
-let data116 = data["credits.spent"];
-const _errs257 = errors;
-if(errors === _errs257){
-if(data116 && typeof data116 == "object" && !Array.isArray(data116)){
+let data117 = data["credits.spent"];
+const _errs259 = errors;
+if(errors === _errs259){
+if(data117 && typeof data117 == "object" && !Array.isArray(data117)){
 let missing30;
-if(((data116.turnId === undefined) && (missing30 = "turnId")) || ((data116.amount === undefined) && (missing30 = "amount"))){
+if(((data117.turnId === undefined) && (missing30 = "turnId")) || ((data117.amount === undefined) && (missing30 = "amount"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
 return false;
 }
 else {
-if(data116.turnId !== undefined){
-let data117 = data116.turnId;
-const _errs259 = errors;
-const _errs260 = errors;
-if(typeof data117 === "string"){
-func_223810ecdb56(data117, data116, "turnId");
+if(data117.turnId !== undefined){
+let data118 = data117.turnId;
+const _errs261 = errors;
+const _errs262 = errors;
+if(typeof data118 === "string"){
+func_223810ecdb56(data118, data117, "turnId");
 }
-if(errors === _errs260){
-if(typeof data117 === "string"){
-if(!pattern_7048d6116204.test(data117)){
+if(errors === _errs262){
+if(typeof data118 === "string"){
+if(!pattern_7048d6116204.test(data118)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12398,19 +12411,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/
 return false;
 }
 }
-var valid73 = _errs259 === errors;
+var valid73 = _errs261 === errors;
 }
 else {
 var valid73 = true;
 }
 if(valid73){
-if(data116.amount !== undefined){
-let data118 = data116.amount;
-const _errs262 = errors;
-const _errs263 = errors;
-if(errors === _errs263){
-if(typeof data118 === "string"){
-if(!pattern_be135fba95f1.test(data118)){
+if(data117.amount !== undefined){
+let data119 = data117.amount;
+const _errs264 = errors;
+const _errs265 = errors;
+if(errors === _errs265){
+if(typeof data119 === "string"){
+if(!pattern_be135fba95f1.test(data119)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -12420,7 +12433,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/
 return false;
 }
 }
-var valid73 = _errs262 === errors;
+var valid73 = _errs264 === errors;
 }
 else {
 var valid73 = true;
@@ -12433,29 +12446,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent"
 return false;
 }
 }
-var valid0 = _errs257 === errors;
+var valid0 = _errs259 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["access.denied"] !== undefined){
-let data119 = data["access.denied"];
-const _errs265 = errors;
-if(errors === _errs265){
-if(data119 && typeof data119 == "object" && !Array.isArray(data119)){
+let data120 = data["access.denied"];
+const _errs267 = errors;
+if(errors === _errs267){
+if(data120 && typeof data120 == "object" && !Array.isArray(data120)){
 let missing31;
-if(((data119.action === undefined) && (missing31 = "action")) || ((data119.count === undefined) && (missing31 = "count"))){
+if(((data120.action === undefined) && (missing31 = "action")) || ((data120.count === undefined) && (missing31 = "count"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
 return false;
 }
 else {
-if(data119.action !== undefined){
-let data120 = data119.action;
-const _errs267 = errors;
-if(errors === _errs267){
-if(typeof data120 === "string"){
-if(data120.length > 128 && func_0044e423799d(data120) > 128){
+if(data120.action !== undefined){
+let data121 = data120.action;
+const _errs269 = errors;
+if(errors === _errs269){
+if(typeof data121 === "string"){
+if(data121.length > 128 && func_0044e423799d(data121) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/action",schemaPath:"#/properties/access.denied/properties/action/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -12465,29 +12478,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/
 return false;
 }
 }
-var valid76 = _errs267 === errors;
+var valid76 = _errs269 === errors;
 }
 else {
 var valid76 = true;
 }
 if(valid76){
-if(data119.count !== undefined){
-let data121 = data119.count;
-const _errs269 = errors;
-const _errs270 = errors;
-if(!(((typeof data121 == "number") && (!(data121 % 1) && !isNaN(data121))) && (isFinite(data121)))){
+if(data120.count !== undefined){
+let data122 = data120.count;
+const _errs271 = errors;
+const _errs272 = errors;
+if(!(((typeof data122 == "number") && (!(data122 % 1) && !isNaN(data122))) && (isFinite(data122)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs270){
-if((typeof data121 == "number") && (isFinite(data121))){
-if(data121 < 0 || isNaN(data121)){
+if(errors === _errs272){
+if((typeof data122 == "number") && (isFinite(data122))){
+if(data122 < 0 || isNaN(data122)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid76 = _errs269 === errors;
+var valid76 = _errs271 === errors;
 }
 else {
 var valid76 = true;
@@ -12500,44 +12513,17 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied"
 return false;
 }
 }
-var valid0 = _errs265 === errors;
+var valid0 = _errs267 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.created"] !== undefined){
-const _errs272 = errors;
+const _errs274 = errors;
 if(!(validate_type_NotificationData(data["notification.created"], {instancePath:instancePath+"/notification.created",parentData:data,parentDataProperty:"notification.created",rootData}))){
 vErrors = vErrors === null ? validate_type_NotificationData.errors : vErrors.concat(validate_type_NotificationData.errors);
 errors = vErrors.length;
-}
-var valid0 = _errs272 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["notification.read"] !== undefined){
-const _errs273 = errors;
-if(!(validate_type_NotificationData(data["notification.read"], {instancePath:instancePath+"/notification.read",parentData:data,parentDataProperty:"notification.read",rootData}))){
-vErrors = vErrors === null ? validate_type_NotificationData.errors : vErrors.concat(validate_type_NotificationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs273 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["notification.all_read"] !== undefined){
-let data124 = data["notification.all_read"];
-const _errs274 = errors;
-if(errors === _errs274){
-if(!(data124 && typeof data124 == "object" && !Array.isArray(data124))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.all_read",schemaPath:"#/properties/notification.all_read/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
 }
 var valid0 = _errs274 === errors;
 }
@@ -12545,23 +12531,50 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["notification.closed"] !== undefined){
-let data125 = data["notification.closed"];
+if(data["notification.read"] !== undefined){
+const _errs275 = errors;
+if(!(validate_type_NotificationData(data["notification.read"], {instancePath:instancePath+"/notification.read",parentData:data,parentDataProperty:"notification.read",rootData}))){
+vErrors = vErrors === null ? validate_type_NotificationData.errors : vErrors.concat(validate_type_NotificationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs275 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["notification.all_read"] !== undefined){
+let data125 = data["notification.all_read"];
 const _errs276 = errors;
 if(errors === _errs276){
-if(data125 && typeof data125 == "object" && !Array.isArray(data125)){
+if(!(data125 && typeof data125 == "object" && !Array.isArray(data125))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.all_read",schemaPath:"#/properties/notification.all_read/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs276 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["notification.closed"] !== undefined){
+let data126 = data["notification.closed"];
+const _errs278 = errors;
+if(errors === _errs278){
+if(data126 && typeof data126 == "object" && !Array.isArray(data126)){
 let missing32;
-if((data125.key === undefined) && (missing32 = "key")){
+if((data126.key === undefined) && (missing32 = "key")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
 return false;
 }
 else {
-if(data125.key !== undefined){
-let data126 = data125.key;
-const _errs278 = errors;
-if(errors === _errs278){
-if(typeof data126 === "string"){
-if(data126.length > 512 && func_0044e423799d(data126) > 512){
+if(data126.key !== undefined){
+let data127 = data126.key;
+const _errs280 = errors;
+if(errors === _errs280){
+if(typeof data127 === "string"){
+if(data127.length > 512 && func_0044e423799d(data127) > 512){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed/key",schemaPath:"#/properties/notification.closed/properties/key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
@@ -12579,32 +12592,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.c
 return false;
 }
 }
-var valid0 = _errs276 === errors;
+var valid0 = _errs278 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.process_started"] !== undefined){
-let data127 = data["session.process_started"];
-const _errs280 = errors;
-if(errors === _errs280){
-if(data127 && typeof data127 == "object" && !Array.isArray(data127)){
+let data128 = data["session.process_started"];
+const _errs282 = errors;
+if(errors === _errs282){
+if(data128 && typeof data128 == "object" && !Array.isArray(data128)){
 let missing33;
-if((data127.processId === undefined) && (missing33 = "processId")){
+if((data128.processId === undefined) && (missing33 = "processId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started",schemaPath:"#/properties/session.process_started/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
 return false;
 }
 else {
-if(data127.processId !== undefined){
-let data128 = data127.processId;
-const _errs283 = errors;
-if(typeof data128 === "string"){
-func_223810ecdb56(data128, data127, "processId");
+if(data128.processId !== undefined){
+let data129 = data128.processId;
+const _errs285 = errors;
+if(typeof data129 === "string"){
+func_223810ecdb56(data129, data128, "processId");
 }
-if(errors === _errs283){
-if(typeof data128 === "string"){
-if(!pattern_7048d6116204.test(data128)){
+if(errors === _errs285){
+if(typeof data129 === "string"){
+if(!pattern_7048d6116204.test(data129)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started/processId",schemaPath:"spec://protocol/#/$defs/ProcessId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12622,32 +12635,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.proces
 return false;
 }
 }
-var valid0 = _errs280 === errors;
+var valid0 = _errs282 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.process_removed"] !== undefined){
-let data129 = data["session.process_removed"];
-const _errs285 = errors;
-if(errors === _errs285){
-if(data129 && typeof data129 == "object" && !Array.isArray(data129)){
+let data130 = data["session.process_removed"];
+const _errs287 = errors;
+if(errors === _errs287){
+if(data130 && typeof data130 == "object" && !Array.isArray(data130)){
 let missing34;
-if((data129.processId === undefined) && (missing34 = "processId")){
+if((data130.processId === undefined) && (missing34 = "processId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed",schemaPath:"#/properties/session.process_removed/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
 return false;
 }
 else {
-if(data129.processId !== undefined){
-let data130 = data129.processId;
-const _errs288 = errors;
-if(typeof data130 === "string"){
-func_223810ecdb56(data130, data129, "processId");
+if(data130.processId !== undefined){
+let data131 = data130.processId;
+const _errs290 = errors;
+if(typeof data131 === "string"){
+func_223810ecdb56(data131, data130, "processId");
 }
-if(errors === _errs288){
-if(typeof data130 === "string"){
-if(!pattern_7048d6116204.test(data130)){
+if(errors === _errs290){
+if(typeof data131 === "string"){
+if(!pattern_7048d6116204.test(data131)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed/processId",schemaPath:"spec://protocol/#/$defs/ProcessId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12665,33 +12678,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.proces
 return false;
 }
 }
-var valid0 = _errs285 === errors;
+var valid0 = _errs287 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["repository.created"] !== undefined){
-let data131 = data["repository.created"];
-const _errs290 = errors;
-if(errors === _errs290){
-if(!(data131 && typeof data131 == "object" && !Array.isArray(data131))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.created",schemaPath:"#/properties/repository.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs290 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["repository.changed"] !== undefined){
-let data132 = data["repository.changed"];
+let data132 = data["repository.created"];
 const _errs292 = errors;
 if(errors === _errs292){
 if(!(data132 && typeof data132 == "object" && !Array.isArray(data132))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.changed",schemaPath:"#/properties/repository.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.created",schemaPath:"#/properties/repository.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -12701,12 +12699,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["repository.deleted"] !== undefined){
-let data133 = data["repository.deleted"];
+if(data["repository.changed"] !== undefined){
+let data133 = data["repository.changed"];
 const _errs294 = errors;
 if(errors === _errs294){
 if(!(data133 && typeof data133 == "object" && !Array.isArray(data133))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.deleted",schemaPath:"#/properties/repository.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.changed",schemaPath:"#/properties/repository.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -12716,26 +12714,41 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["permission_rule.created"] !== undefined){
-let data134 = data["permission_rule.created"];
+if(data["repository.deleted"] !== undefined){
+let data134 = data["repository.deleted"];
 const _errs296 = errors;
 if(errors === _errs296){
-if(data134 && typeof data134 == "object" && !Array.isArray(data134)){
+if(!(data134 && typeof data134 == "object" && !Array.isArray(data134))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.deleted",schemaPath:"#/properties/repository.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs296 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["permission_rule.created"] !== undefined){
+let data135 = data["permission_rule.created"];
+const _errs298 = errors;
+if(errors === _errs298){
+if(data135 && typeof data135 == "object" && !Array.isArray(data135)){
 let missing35;
-if((data134.ruleId === undefined) && (missing35 = "ruleId")){
+if((data135.ruleId === undefined) && (missing35 = "ruleId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created",schemaPath:"#/properties/permission_rule.created/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
 return false;
 }
 else {
-if(data134.ruleId !== undefined){
-let data135 = data134.ruleId;
-const _errs299 = errors;
-if(typeof data135 === "string"){
-func_223810ecdb56(data135, data134, "ruleId");
+if(data135.ruleId !== undefined){
+let data136 = data135.ruleId;
+const _errs301 = errors;
+if(typeof data136 === "string"){
+func_223810ecdb56(data136, data135, "ruleId");
 }
-if(errors === _errs299){
-if(typeof data135 === "string"){
-if(!pattern_7048d6116204.test(data135)){
+if(errors === _errs301){
+if(typeof data136 === "string"){
+if(!pattern_7048d6116204.test(data136)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created/ruleId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12753,33 +12766,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs296 === errors;
+var valid0 = _errs298 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.applied"] !== undefined){
-let data136 = data["permission_rule.applied"];
-const _errs301 = errors;
-if(errors === _errs301){
-if(data136 && typeof data136 == "object" && !Array.isArray(data136)){
+let data137 = data["permission_rule.applied"];
+const _errs303 = errors;
+if(errors === _errs303){
+if(data137 && typeof data137 == "object" && !Array.isArray(data137)){
 let missing36;
-if((data136.turnId === undefined) && (missing36 = "turnId")){
+if((data137.turnId === undefined) && (missing36 = "turnId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied",schemaPath:"#/properties/permission_rule.applied/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
 return false;
 }
 else {
-if(data136.turnId !== undefined){
-let data137 = data136.turnId;
-const _errs303 = errors;
-const _errs304 = errors;
-if(typeof data137 === "string"){
-func_223810ecdb56(data137, data136, "turnId");
+if(data137.turnId !== undefined){
+let data138 = data137.turnId;
+const _errs305 = errors;
+const _errs306 = errors;
+if(typeof data138 === "string"){
+func_223810ecdb56(data138, data137, "turnId");
 }
-if(errors === _errs304){
-if(typeof data137 === "string"){
-if(!pattern_7048d6116204.test(data137)){
+if(errors === _errs306){
+if(typeof data138 === "string"){
+if(!pattern_7048d6116204.test(data138)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12789,24 +12802,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid85 = _errs303 === errors;
+var valid85 = _errs305 === errors;
 }
 else {
 var valid85 = true;
 }
 if(valid85){
-if(data136.kind !== undefined){
-let data138 = data136.kind;
-const _errs306 = errors;
-if(typeof data138 !== "string"){
+if(data137.kind !== undefined){
+let data139 = data137.kind;
+const _errs308 = errors;
+if(typeof data139 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((data138 === "read") || (data138 === "edit")) || (data138 === "delete")) || (data138 === "move")) || (data138 === "search")) || (data138 === "execute")) || (data138 === "think")) || (data138 === "fetch")) || (data138 === "switch_mode")) || (data138 === "other"))){
+if(!((((((((((data139 === "read") || (data139 === "edit")) || (data139 === "delete")) || (data139 === "move")) || (data139 === "search")) || (data139 === "execute")) || (data139 === "think")) || (data139 === "fetch")) || (data139 === "switch_mode")) || (data139 === "other"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema_f6ee9c5be26c.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid85 = _errs306 === errors;
+var valid85 = _errs308 === errors;
 }
 else {
 var valid85 = true;
@@ -12819,32 +12832,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs301 === errors;
+var valid0 = _errs303 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.deleted"] !== undefined){
-let data139 = data["permission_rule.deleted"];
-const _errs309 = errors;
-if(errors === _errs309){
-if(data139 && typeof data139 == "object" && !Array.isArray(data139)){
+let data140 = data["permission_rule.deleted"];
+const _errs311 = errors;
+if(errors === _errs311){
+if(data140 && typeof data140 == "object" && !Array.isArray(data140)){
 let missing37;
-if((data139.ruleId === undefined) && (missing37 = "ruleId")){
+if((data140.ruleId === undefined) && (missing37 = "ruleId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted",schemaPath:"#/properties/permission_rule.deleted/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
 return false;
 }
 else {
-if(data139.ruleId !== undefined){
-let data140 = data139.ruleId;
-const _errs312 = errors;
-if(typeof data140 === "string"){
-func_223810ecdb56(data140, data139, "ruleId");
+if(data140.ruleId !== undefined){
+let data141 = data140.ruleId;
+const _errs314 = errors;
+if(typeof data141 === "string"){
+func_223810ecdb56(data141, data140, "ruleId");
 }
-if(errors === _errs312){
-if(typeof data140 === "string"){
-if(!pattern_7048d6116204.test(data140)){
+if(errors === _errs314){
+if(typeof data141 === "string"){
+if(!pattern_7048d6116204.test(data141)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted/ruleId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12862,75 +12875,75 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs309 === errors;
+var valid0 = _errs311 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["host_grant.created"] !== undefined){
-const _errs314 = errors;
+const _errs316 = errors;
 if(!(validate_type_HostGrantEntry(data["host_grant.created"], {instancePath:instancePath+"/host_grant.created",parentData:data,parentDataProperty:"host_grant.created",rootData}))){
 vErrors = vErrors === null ? validate_type_HostGrantEntry.errors : vErrors.concat(validate_type_HostGrantEntry.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs314 === errors;
+var valid0 = _errs316 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["host_grant.deleted"] !== undefined){
-const _errs315 = errors;
+const _errs317 = errors;
 if(!(validate_type_HostGrantEntry(data["host_grant.deleted"], {instancePath:instancePath+"/host_grant.deleted",parentData:data,parentDataProperty:"host_grant.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_HostGrantEntry.errors : vErrors.concat(validate_type_HostGrantEntry.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs315 === errors;
+var valid0 = _errs317 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.proposed"] !== undefined){
-let data143 = data["pull_request.proposed"];
-const _errs316 = errors;
-if(errors === _errs316){
-if(data143 && typeof data143 == "object" && !Array.isArray(data143)){
+let data144 = data["pull_request.proposed"];
+const _errs318 = errors;
+if(errors === _errs318){
+if(data144 && typeof data144 == "object" && !Array.isArray(data144)){
 let missing38;
-if((((((data143.number === undefined) && (missing38 = "number")) || ((data143.commit === undefined) && (missing38 = "commit"))) || ((data143.head === undefined) && (missing38 = "head"))) || ((data143.base === undefined) && (missing38 = "base"))) || ((data143.isNew === undefined) && (missing38 = "isNew"))){
+if((((((data144.number === undefined) && (missing38 = "number")) || ((data144.commit === undefined) && (missing38 = "commit"))) || ((data144.head === undefined) && (missing38 = "head"))) || ((data144.base === undefined) && (missing38 = "base"))) || ((data144.isNew === undefined) && (missing38 = "isNew"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed",schemaPath:"#/properties/pull_request.proposed/required",keyword:"required",params:{missingProperty: missing38},message:"must have required property '"+missing38+"'"}];
 return false;
 }
 else {
-if(data143.number !== undefined){
-let data144 = data143.number;
-const _errs318 = errors;
-if(!(((typeof data144 == "number") && (!(data144 % 1) && !isNaN(data144))) && (isFinite(data144)))){
+if(data144.number !== undefined){
+let data145 = data144.number;
+const _errs320 = errors;
+if(!(((typeof data145 == "number") && (!(data145 % 1) && !isNaN(data145))) && (isFinite(data145)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs318){
-if((typeof data144 == "number") && (isFinite(data144))){
-if(data144 < 1 || isNaN(data144)){
+if(errors === _errs320){
+if((typeof data145 == "number") && (isFinite(data145))){
+if(data145 < 1 || isNaN(data145)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid90 = _errs318 === errors;
+var valid90 = _errs320 === errors;
 }
 else {
 var valid90 = true;
 }
 if(valid90){
-if(data143.commit !== undefined){
-let data145 = data143.commit;
-const _errs320 = errors;
-const _errs321 = errors;
-if(errors === _errs321){
-if(typeof data145 === "string"){
-if(!pattern_1401a3e7c43e.test(data145)){
+if(data144.commit !== undefined){
+let data146 = data144.commit;
+const _errs322 = errors;
+const _errs323 = errors;
+if(errors === _errs323){
+if(typeof data146 === "string"){
+if(!pattern_1401a3e7c43e.test(data146)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -12940,29 +12953,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid90 = _errs320 === errors;
+var valid90 = _errs322 === errors;
 }
 else {
 var valid90 = true;
 }
 if(valid90){
-if(data143.head !== undefined){
-let data146 = data143.head;
-const _errs323 = errors;
-const _errs324 = errors;
-if(errors === _errs324){
-if(typeof data146 === "string"){
-if(data146.length > 250 && func_0044e423799d(data146) > 250){
+if(data144.head !== undefined){
+let data147 = data144.head;
+const _errs325 = errors;
+const _errs326 = errors;
+if(errors === _errs326){
+if(typeof data147 === "string"){
+if(data147.length > 250 && func_0044e423799d(data147) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data146.length < 1){
+if(data147.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data146)){
+if(!pattern_4ba7c4dde302.test(data147)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12974,29 +12987,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid90 = _errs323 === errors;
+var valid90 = _errs325 === errors;
 }
 else {
 var valid90 = true;
 }
 if(valid90){
-if(data143.base !== undefined){
-let data147 = data143.base;
-const _errs326 = errors;
-const _errs327 = errors;
-if(errors === _errs327){
-if(typeof data147 === "string"){
-if(data147.length > 250 && func_0044e423799d(data147) > 250){
+if(data144.base !== undefined){
+let data148 = data144.base;
+const _errs328 = errors;
+const _errs329 = errors;
+if(errors === _errs329){
+if(typeof data148 === "string"){
+if(data148.length > 250 && func_0044e423799d(data148) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data147.length < 1){
+if(data148.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data147)){
+if(!pattern_4ba7c4dde302.test(data148)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13008,19 +13021,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid90 = _errs326 === errors;
+var valid90 = _errs328 === errors;
 }
 else {
 var valid90 = true;
 }
 if(valid90){
-if(data143.isNew !== undefined){
-const _errs329 = errors;
-if(typeof data143.isNew !== "boolean"){
+if(data144.isNew !== undefined){
+const _errs331 = errors;
+if(typeof data144.isNew !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/isNew",schemaPath:"#/properties/pull_request.proposed/properties/isNew/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid90 = _errs329 === errors;
+var valid90 = _errs331 === errors;
 }
 else {
 var valid90 = true;
@@ -13036,51 +13049,51 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid0 = _errs316 === errors;
+var valid0 = _errs318 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.merged"] !== undefined){
-let data149 = data["pull_request.merged"];
-const _errs331 = errors;
-if(errors === _errs331){
-if(data149 && typeof data149 == "object" && !Array.isArray(data149)){
+let data150 = data["pull_request.merged"];
+const _errs333 = errors;
+if(errors === _errs333){
+if(data150 && typeof data150 == "object" && !Array.isArray(data150)){
 let missing39;
-if((((((data149.number === undefined) && (missing39 = "number")) || ((data149.commit === undefined) && (missing39 = "commit"))) || ((data149.base === undefined) && (missing39 = "base"))) || ((data149.method === undefined) && (missing39 = "method"))) || ((data149.isQueued === undefined) && (missing39 = "isQueued"))){
+if((((((data150.number === undefined) && (missing39 = "number")) || ((data150.commit === undefined) && (missing39 = "commit"))) || ((data150.base === undefined) && (missing39 = "base"))) || ((data150.method === undefined) && (missing39 = "method"))) || ((data150.isQueued === undefined) && (missing39 = "isQueued"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged",schemaPath:"#/properties/pull_request.merged/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
 return false;
 }
 else {
-if(data149.number !== undefined){
-let data150 = data149.number;
-const _errs333 = errors;
-if(!(((typeof data150 == "number") && (!(data150 % 1) && !isNaN(data150))) && (isFinite(data150)))){
+if(data150.number !== undefined){
+let data151 = data150.number;
+const _errs335 = errors;
+if(!(((typeof data151 == "number") && (!(data151 % 1) && !isNaN(data151))) && (isFinite(data151)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs333){
-if((typeof data150 == "number") && (isFinite(data150))){
-if(data150 < 1 || isNaN(data150)){
+if(errors === _errs335){
+if((typeof data151 == "number") && (isFinite(data151))){
+if(data151 < 1 || isNaN(data151)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid94 = _errs333 === errors;
+var valid94 = _errs335 === errors;
 }
 else {
 var valid94 = true;
 }
 if(valid94){
-if(data149.commit !== undefined){
-let data151 = data149.commit;
-const _errs335 = errors;
-const _errs336 = errors;
-if(errors === _errs336){
-if(typeof data151 === "string"){
-if(!pattern_1401a3e7c43e.test(data151)){
+if(data150.commit !== undefined){
+let data152 = data150.commit;
+const _errs337 = errors;
+const _errs338 = errors;
+if(errors === _errs338){
+if(typeof data152 === "string"){
+if(!pattern_1401a3e7c43e.test(data152)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -13090,29 +13103,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid94 = _errs335 === errors;
+var valid94 = _errs337 === errors;
 }
 else {
 var valid94 = true;
 }
 if(valid94){
-if(data149.base !== undefined){
-let data152 = data149.base;
-const _errs338 = errors;
-const _errs339 = errors;
-if(errors === _errs339){
-if(typeof data152 === "string"){
-if(data152.length > 250 && func_0044e423799d(data152) > 250){
+if(data150.base !== undefined){
+let data153 = data150.base;
+const _errs340 = errors;
+const _errs341 = errors;
+if(errors === _errs341){
+if(typeof data153 === "string"){
+if(data153.length > 250 && func_0044e423799d(data153) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data152.length < 1){
+if(data153.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data152)){
+if(!pattern_4ba7c4dde302.test(data153)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13124,36 +13137,36 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid94 = _errs338 === errors;
+var valid94 = _errs340 === errors;
 }
 else {
 var valid94 = true;
 }
 if(valid94){
-if(data149.method !== undefined){
-let data153 = data149.method;
-const _errs341 = errors;
-if(typeof data153 !== "string"){
+if(data150.method !== undefined){
+let data154 = data150.method;
+const _errs343 = errors;
+if(typeof data154 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data153 === "merge") || (data153 === "squash")) || (data153 === "rebase")) || (data153 === "fastForward"))){
+if(!((((data154 === "merge") || (data154 === "squash")) || (data154 === "rebase")) || (data154 === "fastForward"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/enum",keyword:"enum",params:{allowedValues: schema_a1c15f938a10.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid94 = _errs341 === errors;
+var valid94 = _errs343 === errors;
 }
 else {
 var valid94 = true;
 }
 if(valid94){
-if(data149.isQueued !== undefined){
-const _errs344 = errors;
-if(typeof data149.isQueued !== "boolean"){
+if(data150.isQueued !== undefined){
+const _errs346 = errors;
+if(typeof data150.isQueued !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/isQueued",schemaPath:"#/properties/pull_request.merged/properties/isQueued/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid94 = _errs344 === errors;
+var valid94 = _errs346 === errors;
 }
 else {
 var valid94 = true;
@@ -13169,39 +13182,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid0 = _errs331 === errors;
+var valid0 = _errs333 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["branch.renamed"] !== undefined){
-let data155 = data["branch.renamed"];
-const _errs346 = errors;
-if(errors === _errs346){
-if(data155 && typeof data155 == "object" && !Array.isArray(data155)){
+let data156 = data["branch.renamed"];
+const _errs348 = errors;
+if(errors === _errs348){
+if(data156 && typeof data156 == "object" && !Array.isArray(data156)){
 let missing40;
-if((data155.name === undefined) && (missing40 = "name")){
+if((data156.name === undefined) && (missing40 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed",schemaPath:"#/properties/branch.renamed/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
 return false;
 }
 else {
-if(data155.name !== undefined){
-let data156 = data155.name;
-const _errs349 = errors;
-if(errors === _errs349){
-if(typeof data156 === "string"){
-if(data156.length > 250 && func_0044e423799d(data156) > 250){
+if(data156.name !== undefined){
+let data157 = data156.name;
+const _errs351 = errors;
+if(errors === _errs351){
+if(typeof data157 === "string"){
+if(data157.length > 250 && func_0044e423799d(data157) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data156.length < 1){
+if(data157.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data156)){
+if(!pattern_4ba7c4dde302.test(data157)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13221,40 +13234,16 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed
 return false;
 }
 }
-var valid0 = _errs346 === errors;
+var valid0 = _errs348 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["comparison.created"] !== undefined){
-const _errs351 = errors;
+const _errs353 = errors;
 if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs351 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.ready"] !== undefined){
-const _errs352 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs352 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.feedback_sent"] !== undefined){
-const _errs353 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs353 === errors;
@@ -13263,9 +13252,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.retested"] !== undefined){
+if(data["comparison.ready"] !== undefined){
 const _errs354 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
+if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
@@ -13275,9 +13264,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.kept"] !== undefined){
+if(data["comparison.feedback_sent"] !== undefined){
 const _errs355 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
+if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
 vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
@@ -13287,9 +13276,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.stopped"] !== undefined){
+if(data["comparison.retested"] !== undefined){
 const _errs356 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
@@ -13299,10 +13288,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.created"] !== undefined){
+if(data["comparison.kept"] !== undefined){
 const _errs357 = errors;
-if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs357 === errors;
@@ -13311,10 +13300,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.ready"] !== undefined){
+if(data["comparison.stopped"] !== undefined){
 const _errs358 = errors;
-if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs358 === errors;
@@ -13323,9 +13312,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.failed"] !== undefined){
+if(data["review.created"] !== undefined){
 const _errs359 = errors;
-if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13335,9 +13324,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.changed"] !== undefined){
+if(data["review.ready"] !== undefined){
 const _errs360 = errors;
-if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13347,9 +13336,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.sent"] !== undefined){
+if(data["review.failed"] !== undefined){
 const _errs361 = errors;
-if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13359,9 +13348,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.retested"] !== undefined){
+if(data["review.changed"] !== undefined){
 const _errs362 = errors;
-if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13371,9 +13360,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.stopped"] !== undefined){
+if(data["review.sent"] !== undefined){
 const _errs363 = errors;
-if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13383,33 +13372,57 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["agent.changed"] !== undefined){
-let data170 = data["agent.changed"];
+if(data["review.retested"] !== undefined){
 const _errs364 = errors;
-if(errors === _errs364){
-if(data170 && typeof data170 == "object" && !Array.isArray(data170)){
+if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs364 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.stopped"] !== undefined){
+const _errs365 = errors;
+if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs365 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["agent.changed"] !== undefined){
+let data171 = data["agent.changed"];
+const _errs366 = errors;
+if(errors === _errs366){
+if(data171 && typeof data171 == "object" && !Array.isArray(data171)){
 let missing41;
-if((data170.agentType === undefined) && (missing41 = "agentType")){
+if((data171.agentType === undefined) && (missing41 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
 return false;
 }
 else {
-if(data170.agentType !== undefined){
-let data171 = data170.agentType;
-const _errs367 = errors;
-if(errors === _errs367){
-if(typeof data171 === "string"){
-if(data171.length > 64 && func_0044e423799d(data171) > 64){
+if(data171.agentType !== undefined){
+let data172 = data171.agentType;
+const _errs369 = errors;
+if(errors === _errs369){
+if(typeof data172 === "string"){
+if(data172.length > 64 && func_0044e423799d(data172) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data171.length < 1){
+if(data172.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data171)){
+if(!pattern_2cc762e757a6.test(data172)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13429,39 +13442,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed"
 return false;
 }
 }
-var valid0 = _errs364 === errors;
+var valid0 = _errs366 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["agent.deleted"] !== undefined){
-let data172 = data["agent.deleted"];
-const _errs369 = errors;
-if(errors === _errs369){
-if(data172 && typeof data172 == "object" && !Array.isArray(data172)){
+let data173 = data["agent.deleted"];
+const _errs371 = errors;
+if(errors === _errs371){
+if(data173 && typeof data173 == "object" && !Array.isArray(data173)){
 let missing42;
-if((data172.agentType === undefined) && (missing42 = "agentType")){
+if((data173.agentType === undefined) && (missing42 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
 return false;
 }
 else {
-if(data172.agentType !== undefined){
-let data173 = data172.agentType;
-const _errs372 = errors;
-if(errors === _errs372){
-if(typeof data173 === "string"){
-if(data173.length > 64 && func_0044e423799d(data173) > 64){
+if(data173.agentType !== undefined){
+let data174 = data173.agentType;
+const _errs374 = errors;
+if(errors === _errs374){
+if(typeof data174 === "string"){
+if(data174.length > 64 && func_0044e423799d(data174) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data173.length < 1){
+if(data174.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data173)){
+if(!pattern_2cc762e757a6.test(data174)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13481,39 +13494,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted"
 return false;
 }
 }
-var valid0 = _errs369 === errors;
+var valid0 = _errs371 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.changed"] !== undefined){
-let data174 = data["mcp_server.changed"];
-const _errs374 = errors;
-if(errors === _errs374){
-if(data174 && typeof data174 == "object" && !Array.isArray(data174)){
+let data175 = data["mcp_server.changed"];
+const _errs376 = errors;
+if(errors === _errs376){
+if(data175 && typeof data175 == "object" && !Array.isArray(data175)){
 let missing43;
-if((data174.name === undefined) && (missing43 = "name")){
+if((data175.name === undefined) && (missing43 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
 return false;
 }
 else {
-if(data174.name !== undefined){
-let data175 = data174.name;
-const _errs377 = errors;
-if(errors === _errs377){
-if(typeof data175 === "string"){
-if(data175.length > 64 && func_0044e423799d(data175) > 64){
+if(data175.name !== undefined){
+let data176 = data175.name;
+const _errs379 = errors;
+if(errors === _errs379){
+if(typeof data176 === "string"){
+if(data176.length > 64 && func_0044e423799d(data176) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data175.length < 1){
+if(data176.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data175)){
+if(!pattern_4557c6f7301c.test(data176)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13533,39 +13546,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.cha
 return false;
 }
 }
-var valid0 = _errs374 === errors;
+var valid0 = _errs376 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
-let data176 = data["mcp_server.deleted"];
-const _errs379 = errors;
-if(errors === _errs379){
-if(data176 && typeof data176 == "object" && !Array.isArray(data176)){
+let data177 = data["mcp_server.deleted"];
+const _errs381 = errors;
+if(errors === _errs381){
+if(data177 && typeof data177 == "object" && !Array.isArray(data177)){
 let missing44;
-if((data176.name === undefined) && (missing44 = "name")){
+if((data177.name === undefined) && (missing44 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
 return false;
 }
 else {
-if(data176.name !== undefined){
-let data177 = data176.name;
-const _errs382 = errors;
-if(errors === _errs382){
-if(typeof data177 === "string"){
-if(data177.length > 64 && func_0044e423799d(data177) > 64){
+if(data177.name !== undefined){
+let data178 = data177.name;
+const _errs384 = errors;
+if(errors === _errs384){
+if(typeof data178 === "string"){
+if(data178.length > 64 && func_0044e423799d(data178) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data177.length < 1){
+if(data178.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data177)){
+if(!pattern_4557c6f7301c.test(data178)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13585,39 +13598,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.del
 return false;
 }
 }
-var valid0 = _errs379 === errors;
+var valid0 = _errs381 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.started"] !== undefined){
-let data178 = data["mcp_connection.started"];
-const _errs384 = errors;
-if(errors === _errs384){
-if(data178 && typeof data178 == "object" && !Array.isArray(data178)){
+let data179 = data["mcp_connection.started"];
+const _errs386 = errors;
+if(errors === _errs386){
+if(data179 && typeof data179 == "object" && !Array.isArray(data179)){
 let missing45;
-if((data178.name === undefined) && (missing45 = "name")){
+if((data179.name === undefined) && (missing45 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started",schemaPath:"#/properties/mcp_connection.started/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
 return false;
 }
 else {
-if(data178.name !== undefined){
-let data179 = data178.name;
-const _errs387 = errors;
-if(errors === _errs387){
-if(typeof data179 === "string"){
-if(data179.length > 64 && func_0044e423799d(data179) > 64){
+if(data179.name !== undefined){
+let data180 = data179.name;
+const _errs389 = errors;
+if(errors === _errs389){
+if(typeof data180 === "string"){
+if(data180.length > 64 && func_0044e423799d(data180) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data179.length < 1){
+if(data180.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data179)){
+if(!pattern_4557c6f7301c.test(data180)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13637,39 +13650,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs384 === errors;
+var valid0 = _errs386 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.created"] !== undefined){
-let data180 = data["mcp_connection.created"];
-const _errs389 = errors;
-if(errors === _errs389){
-if(data180 && typeof data180 == "object" && !Array.isArray(data180)){
+let data181 = data["mcp_connection.created"];
+const _errs391 = errors;
+if(errors === _errs391){
+if(data181 && typeof data181 == "object" && !Array.isArray(data181)){
 let missing46;
-if((data180.name === undefined) && (missing46 = "name")){
+if((data181.name === undefined) && (missing46 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created",schemaPath:"#/properties/mcp_connection.created/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
 return false;
 }
 else {
-if(data180.name !== undefined){
-let data181 = data180.name;
-const _errs392 = errors;
-if(errors === _errs392){
-if(typeof data181 === "string"){
-if(data181.length > 64 && func_0044e423799d(data181) > 64){
+if(data181.name !== undefined){
+let data182 = data181.name;
+const _errs394 = errors;
+if(errors === _errs394){
+if(typeof data182 === "string"){
+if(data182.length > 64 && func_0044e423799d(data182) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data181.length < 1){
+if(data182.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data181)){
+if(!pattern_4557c6f7301c.test(data182)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13689,39 +13702,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs389 === errors;
+var valid0 = _errs391 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.deleted"] !== undefined){
-let data182 = data["mcp_connection.deleted"];
-const _errs394 = errors;
-if(errors === _errs394){
-if(data182 && typeof data182 == "object" && !Array.isArray(data182)){
+let data183 = data["mcp_connection.deleted"];
+const _errs396 = errors;
+if(errors === _errs396){
+if(data183 && typeof data183 == "object" && !Array.isArray(data183)){
 let missing47;
-if((data182.name === undefined) && (missing47 = "name")){
+if((data183.name === undefined) && (missing47 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted",schemaPath:"#/properties/mcp_connection.deleted/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
 return false;
 }
 else {
-if(data182.name !== undefined){
-let data183 = data182.name;
-const _errs397 = errors;
-if(errors === _errs397){
-if(typeof data183 === "string"){
-if(data183.length > 64 && func_0044e423799d(data183) > 64){
+if(data183.name !== undefined){
+let data184 = data183.name;
+const _errs399 = errors;
+if(errors === _errs399){
+if(typeof data184 === "string"){
+if(data184.length > 64 && func_0044e423799d(data184) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data183.length < 1){
+if(data184.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data183)){
+if(!pattern_4557c6f7301c.test(data184)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13741,32 +13754,20 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs394 === errors;
+var valid0 = _errs396 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.erased"] !== undefined){
-let data184 = data["member.erased"];
-const _errs399 = errors;
-if(errors === _errs399){
-if(!(data184 && typeof data184 == "object" && !Array.isArray(data184))){
+let data185 = data["member.erased"];
+const _errs401 = errors;
+if(errors === _errs401){
+if(!(data185 && typeof data185 == "object" && !Array.isArray(data185))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs399 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.changed"] !== undefined){
-const _errs401 = errors;
-if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs401 === errors;
 }
@@ -13774,22 +13775,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["room.deleted"] !== undefined){
-const _errs402 = errors;
-if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs402 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["visitor.revoked"] !== undefined){
+if(data["room.changed"] !== undefined){
 const _errs403 = errors;
-if(!(validate_type_RoomTokenRevocation(data["visitor.revoked"], {instancePath:instancePath+"/visitor.revoked",parentData:data,parentDataProperty:"visitor.revoked",rootData}))){
-vErrors = vErrors === null ? validate_type_RoomTokenRevocation.errors : vErrors.concat(validate_type_RoomTokenRevocation.errors);
+if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs403 === errors;
@@ -13798,14 +13787,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.created"] !== undefined){
-let data188 = data["api_key.created"];
+if(data["room.deleted"] !== undefined){
 const _errs404 = errors;
-if(errors === _errs404){
-if(!(data188 && typeof data188 == "object" && !Array.isArray(data188))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs404 === errors;
 }
@@ -13813,12 +13799,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data189 = data["api_key.changed"];
+if(data["visitor.revoked"] !== undefined){
+const _errs405 = errors;
+if(!(validate_type_RoomTokenRevocation(data["visitor.revoked"], {instancePath:instancePath+"/visitor.revoked",parentData:data,parentDataProperty:"visitor.revoked",rootData}))){
+vErrors = vErrors === null ? validate_type_RoomTokenRevocation.errors : vErrors.concat(validate_type_RoomTokenRevocation.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs405 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.created"] !== undefined){
+let data189 = data["api_key.created"];
 const _errs406 = errors;
 if(errors === _errs406){
 if(!(data189 && typeof data189 == "object" && !Array.isArray(data189))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13828,12 +13826,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data190 = data["api_key.rotated"];
+if(data["api_key.changed"] !== undefined){
+let data190 = data["api_key.changed"];
 const _errs408 = errors;
 if(errors === _errs408){
 if(!(data190 && typeof data190 == "object" && !Array.isArray(data190))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13843,12 +13841,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.deleted"] !== undefined){
-let data191 = data["api_key.deleted"];
+if(data["api_key.rotated"] !== undefined){
+let data191 = data["api_key.rotated"];
 const _errs410 = errors;
 if(errors === _errs410){
 if(!(data191 && typeof data191 == "object" && !Array.isArray(data191))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13858,12 +13856,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.created"] !== undefined){
-let data192 = data["role.created"];
+if(data["api_key.deleted"] !== undefined){
+let data192 = data["api_key.deleted"];
 const _errs412 = errors;
 if(errors === _errs412){
 if(!(data192 && typeof data192 == "object" && !Array.isArray(data192))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13873,12 +13871,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.changed"] !== undefined){
-let data193 = data["role.changed"];
+if(data["role.created"] !== undefined){
+let data193 = data["role.created"];
 const _errs414 = errors;
 if(errors === _errs414){
 if(!(data193 && typeof data193 == "object" && !Array.isArray(data193))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13888,12 +13886,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.deleted"] !== undefined){
-let data194 = data["role.deleted"];
+if(data["role.changed"] !== undefined){
+let data194 = data["role.changed"];
 const _errs416 = errors;
 if(errors === _errs416){
 if(!(data194 && typeof data194 == "object" && !Array.isArray(data194))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13903,11 +13901,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.dead"] !== undefined){
+if(data["role.deleted"] !== undefined){
+let data195 = data["role.deleted"];
 const _errs418 = errors;
-if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
+if(errors === _errs418){
+if(!(data195 && typeof data195 == "object" && !Array.isArray(data195))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs418 === errors;
 }
@@ -13915,21 +13916,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs419 = errors;
-if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs419 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.retried"] !== undefined){
+if(data["job.dead"] !== undefined){
 const _errs420 = errors;
-if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
 vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
 errors = vErrors.length;
 }
@@ -13939,14 +13928,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data198 = data["sign_in_provider.created"];
+if(data["job.cancelled"] !== undefined){
 const _errs421 = errors;
-if(errors === _errs421){
-if(!(data198 && typeof data198 == "object" && !Array.isArray(data198))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs421 === errors;
 }
@@ -13954,12 +13940,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data199 = data["sign_in_provider.changed"];
+if(data["job.retried"] !== undefined){
+const _errs422 = errors;
+if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs422 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.created"] !== undefined){
+let data199 = data["sign_in_provider.created"];
 const _errs423 = errors;
 if(errors === _errs423){
 if(!(data199 && typeof data199 == "object" && !Array.isArray(data199))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13969,12 +13967,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data200 = data["sign_in_provider.deleted"];
+if(data["sign_in_provider.changed"] !== undefined){
+let data200 = data["sign_in_provider.changed"];
 const _errs425 = errors;
 if(errors === _errs425){
 if(!(data200 && typeof data200 == "object" && !Array.isArray(data200))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13984,12 +13982,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.created"] !== undefined){
-let data201 = data["directory_user.created"];
+if(data["sign_in_provider.deleted"] !== undefined){
+let data201 = data["sign_in_provider.deleted"];
 const _errs427 = errors;
 if(errors === _errs427){
 if(!(data201 && typeof data201 == "object" && !Array.isArray(data201))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13999,12 +13997,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.changed"] !== undefined){
-let data202 = data["directory_user.changed"];
+if(data["directory_user.created"] !== undefined){
+let data202 = data["directory_user.created"];
 const _errs429 = errors;
 if(errors === _errs429){
 if(!(data202 && typeof data202 == "object" && !Array.isArray(data202))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14014,12 +14012,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.deleted"] !== undefined){
-let data203 = data["directory_user.deleted"];
+if(data["directory_user.changed"] !== undefined){
+let data203 = data["directory_user.changed"];
 const _errs431 = errors;
 if(errors === _errs431){
 if(!(data203 && typeof data203 == "object" && !Array.isArray(data203))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14029,12 +14027,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_group.created"] !== undefined){
-let data204 = data["directory_group.created"];
+if(data["directory_user.deleted"] !== undefined){
+let data204 = data["directory_user.deleted"];
 const _errs433 = errors;
 if(errors === _errs433){
 if(!(data204 && typeof data204 == "object" && !Array.isArray(data204))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14044,12 +14042,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_group.changed"] !== undefined){
-let data205 = data["directory_group.changed"];
+if(data["directory_group.created"] !== undefined){
+let data205 = data["directory_group.created"];
 const _errs435 = errors;
 if(errors === _errs435){
 if(!(data205 && typeof data205 == "object" && !Array.isArray(data205))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14059,12 +14057,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_group.deleted"] !== undefined){
-let data206 = data["directory_group.deleted"];
+if(data["directory_group.changed"] !== undefined){
+let data206 = data["directory_group.changed"];
 const _errs437 = errors;
 if(errors === _errs437){
 if(!(data206 && typeof data206 == "object" && !Array.isArray(data206))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14074,11 +14072,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["credential.changed"] !== undefined){
+if(data["directory_group.deleted"] !== undefined){
+let data207 = data["directory_group.deleted"];
 const _errs439 = errors;
-if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
+if(errors === _errs439){
+if(!(data207 && typeof data207 == "object" && !Array.isArray(data207))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs439 === errors;
 }
@@ -14086,41 +14087,53 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs441 = errors;
+if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs441 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["credential.deleted"] !== undefined){
-const _errs440 = errors;
+const _errs442 = errors;
 if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs440 === errors;
+var valid0 = _errs442 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credential.key_rotated"] !== undefined){
-let data209 = data["credential.key_rotated"];
-const _errs441 = errors;
-if(errors === _errs441){
-if(data209 && typeof data209 == "object" && !Array.isArray(data209)){
+let data210 = data["credential.key_rotated"];
+const _errs443 = errors;
+if(errors === _errs443){
+if(data210 && typeof data210 == "object" && !Array.isArray(data210)){
 let missing48;
-if(((data209.keyId === undefined) && (missing48 = "keyId")) || ((data209.count === undefined) && (missing48 = "count"))){
+if(((data210.keyId === undefined) && (missing48 = "keyId")) || ((data210.count === undefined) && (missing48 = "count"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
 return false;
 }
 else {
-if(data209.keyId !== undefined){
-let data210 = data209.keyId;
-const _errs443 = errors;
-const _errs444 = errors;
-if(errors === _errs444){
-if(typeof data210 === "string"){
-if(data210.length > 64 && func_0044e423799d(data210) > 64){
+if(data210.keyId !== undefined){
+let data211 = data210.keyId;
+const _errs445 = errors;
+const _errs446 = errors;
+if(errors === _errs446){
+if(typeof data211 === "string"){
+if(data211.length > 64 && func_0044e423799d(data211) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data210.length < 1){
+if(data211.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14131,29 +14144,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid114 = _errs443 === errors;
+var valid114 = _errs445 === errors;
 }
 else {
 var valid114 = true;
 }
 if(valid114){
-if(data209.count !== undefined){
-let data211 = data209.count;
-const _errs446 = errors;
-const _errs447 = errors;
-if(!(((typeof data211 == "number") && (!(data211 % 1) && !isNaN(data211))) && (isFinite(data211)))){
+if(data210.count !== undefined){
+let data212 = data210.count;
+const _errs448 = errors;
+const _errs449 = errors;
+if(!(((typeof data212 == "number") && (!(data212 % 1) && !isNaN(data212))) && (isFinite(data212)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs447){
-if((typeof data211 == "number") && (isFinite(data211))){
-if(data211 < 0 || isNaN(data211)){
+if(errors === _errs449){
+if((typeof data212 == "number") && (isFinite(data212))){
+if(data212 < 0 || isNaN(data212)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid114 = _errs446 === errors;
+var valid114 = _errs448 === errors;
 }
 else {
 var valid114 = true;
@@ -14166,39 +14179,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid0 = _errs441 === errors;
+var valid0 = _errs443 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
-let data212 = data["personal_credential.changed"];
-const _errs449 = errors;
-if(errors === _errs449){
-if(data212 && typeof data212 == "object" && !Array.isArray(data212)){
+let data213 = data["personal_credential.changed"];
+const _errs451 = errors;
+if(errors === _errs451){
+if(data213 && typeof data213 == "object" && !Array.isArray(data213)){
 let missing49;
-if((data212.name === undefined) && (missing49 = "name")){
+if((data213.name === undefined) && (missing49 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
 return false;
 }
 else {
-if(data212.name !== undefined){
-let data213 = data212.name;
-const _errs452 = errors;
-if(errors === _errs452){
-if(typeof data213 === "string"){
-if(data213.length > 100 && func_0044e423799d(data213) > 100){
+if(data213.name !== undefined){
+let data214 = data213.name;
+const _errs454 = errors;
+if(errors === _errs454){
+if(typeof data214 === "string"){
+if(data214.length > 100 && func_0044e423799d(data214) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data213.length < 1){
+if(data214.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data213)){
+if(!pattern_f950d5ebe423.test(data214)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -14218,39 +14231,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs449 === errors;
+var valid0 = _errs451 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
-let data214 = data["personal_credential.deleted"];
-const _errs454 = errors;
-if(errors === _errs454){
-if(data214 && typeof data214 == "object" && !Array.isArray(data214)){
+let data215 = data["personal_credential.deleted"];
+const _errs456 = errors;
+if(errors === _errs456){
+if(data215 && typeof data215 == "object" && !Array.isArray(data215)){
 let missing50;
-if((data214.name === undefined) && (missing50 = "name")){
+if((data215.name === undefined) && (missing50 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
 return false;
 }
 else {
-if(data214.name !== undefined){
-let data215 = data214.name;
-const _errs457 = errors;
-if(errors === _errs457){
-if(typeof data215 === "string"){
-if(data215.length > 100 && func_0044e423799d(data215) > 100){
+if(data215.name !== undefined){
+let data216 = data215.name;
+const _errs459 = errors;
+if(errors === _errs459){
+if(typeof data216 === "string"){
+if(data216.length > 100 && func_0044e423799d(data216) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data215.length < 1){
+if(data216.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data215)){
+if(!pattern_f950d5ebe423.test(data216)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -14270,39 +14283,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs454 === errors;
+var valid0 = _errs456 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
-let data216 = data["personal_sign_in.started"];
-const _errs459 = errors;
-if(errors === _errs459){
-if(data216 && typeof data216 == "object" && !Array.isArray(data216)){
+let data217 = data["personal_sign_in.started"];
+const _errs461 = errors;
+if(errors === _errs461){
+if(data217 && typeof data217 == "object" && !Array.isArray(data217)){
 let missing51;
-if((data216.agentType === undefined) && (missing51 = "agentType")){
+if((data217.agentType === undefined) && (missing51 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
 return false;
 }
 else {
-if(data216.agentType !== undefined){
-let data217 = data216.agentType;
-const _errs462 = errors;
-if(errors === _errs462){
-if(typeof data217 === "string"){
-if(data217.length > 64 && func_0044e423799d(data217) > 64){
+if(data217.agentType !== undefined){
+let data218 = data217.agentType;
+const _errs464 = errors;
+if(errors === _errs464){
+if(typeof data218 === "string"){
+if(data218.length > 64 && func_0044e423799d(data218) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data217.length < 1){
+if(data218.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data217)){
+if(!pattern_2cc762e757a6.test(data218)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14322,39 +14335,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs459 === errors;
+var valid0 = _errs461 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
-let data218 = data["personal_sign_in.created"];
-const _errs464 = errors;
-if(errors === _errs464){
-if(data218 && typeof data218 == "object" && !Array.isArray(data218)){
+let data219 = data["personal_sign_in.created"];
+const _errs466 = errors;
+if(errors === _errs466){
+if(data219 && typeof data219 == "object" && !Array.isArray(data219)){
 let missing52;
-if((data218.agentType === undefined) && (missing52 = "agentType")){
+if((data219.agentType === undefined) && (missing52 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
 return false;
 }
 else {
-if(data218.agentType !== undefined){
-let data219 = data218.agentType;
-const _errs467 = errors;
-if(errors === _errs467){
-if(typeof data219 === "string"){
-if(data219.length > 64 && func_0044e423799d(data219) > 64){
+if(data219.agentType !== undefined){
+let data220 = data219.agentType;
+const _errs469 = errors;
+if(errors === _errs469){
+if(typeof data220 === "string"){
+if(data220.length > 64 && func_0044e423799d(data220) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data219.length < 1){
+if(data220.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data219)){
+if(!pattern_2cc762e757a6.test(data220)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14374,39 +14387,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs464 === errors;
+var valid0 = _errs466 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
-let data220 = data["personal_sign_in.deleted"];
-const _errs469 = errors;
-if(errors === _errs469){
-if(data220 && typeof data220 == "object" && !Array.isArray(data220)){
+let data221 = data["personal_sign_in.deleted"];
+const _errs471 = errors;
+if(errors === _errs471){
+if(data221 && typeof data221 == "object" && !Array.isArray(data221)){
 let missing53;
-if((data220.agentType === undefined) && (missing53 = "agentType")){
+if((data221.agentType === undefined) && (missing53 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
 return false;
 }
 else {
-if(data220.agentType !== undefined){
-let data221 = data220.agentType;
-const _errs472 = errors;
-if(errors === _errs472){
-if(typeof data221 === "string"){
-if(data221.length > 64 && func_0044e423799d(data221) > 64){
+if(data221.agentType !== undefined){
+let data222 = data221.agentType;
+const _errs474 = errors;
+if(errors === _errs474){
+if(typeof data222 === "string"){
+if(data222.length > 64 && func_0044e423799d(data222) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data221.length < 1){
+if(data222.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data221)){
+if(!pattern_2cc762e757a6.test(data222)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14426,33 +14439,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs469 === errors;
+var valid0 = _errs471 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["integration.connected"] !== undefined){
-let data222 = data["integration.connected"];
-const _errs474 = errors;
-if(errors === _errs474){
-if(!(data222 && typeof data222 == "object" && !Array.isArray(data222))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs474 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.changed"] !== undefined){
-let data223 = data["integration.changed"];
+let data223 = data["integration.connected"];
 const _errs476 = errors;
 if(errors === _errs476){
 if(!(data223 && typeof data223 == "object" && !Array.isArray(data223))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14462,12 +14460,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["integration.disconnected"] !== undefined){
-let data224 = data["integration.disconnected"];
+if(data["integration.changed"] !== undefined){
+let data224 = data["integration.changed"];
 const _errs478 = errors;
 if(errors === _errs478){
 if(!(data224 && typeof data224 == "object" && !Array.isArray(data224))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14477,11 +14475,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["issue.created"] !== undefined){
+if(data["integration.disconnected"] !== undefined){
+let data225 = data["integration.disconnected"];
 const _errs480 = errors;
-if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
+if(errors === _errs480){
+if(!(data225 && typeof data225 == "object" && !Array.isArray(data225))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs480 === errors;
 }
@@ -14489,21 +14490,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comment.created"] !== undefined){
-const _errs481 = errors;
-if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs481 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["pull_request.created"] !== undefined){
+if(data["issue.created"] !== undefined){
 const _errs482 = errors;
-if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
 vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
 errors = vErrors.length;
 }
@@ -14513,14 +14502,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.created"] !== undefined){
-let data228 = data["webhook.created"];
+if(data["comment.created"] !== undefined){
 const _errs483 = errors;
-if(errors === _errs483){
-if(!(data228 && typeof data228 == "object" && !Array.isArray(data228))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs483 === errors;
 }
@@ -14528,12 +14514,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.changed"] !== undefined){
-let data229 = data["webhook.changed"];
+if(data["pull_request.created"] !== undefined){
+const _errs484 = errors;
+if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs484 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.created"] !== undefined){
+let data229 = data["webhook.created"];
 const _errs485 = errors;
 if(errors === _errs485){
 if(!(data229 && typeof data229 == "object" && !Array.isArray(data229))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14543,12 +14541,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.rotated"] !== undefined){
-let data230 = data["webhook.rotated"];
+if(data["webhook.changed"] !== undefined){
+let data230 = data["webhook.changed"];
 const _errs487 = errors;
 if(errors === _errs487){
 if(!(data230 && typeof data230 == "object" && !Array.isArray(data230))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14558,46 +14556,61 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.disabled"] !== undefined){
-let data231 = data["webhook.disabled"];
+if(data["webhook.rotated"] !== undefined){
+let data231 = data["webhook.rotated"];
 const _errs489 = errors;
 if(errors === _errs489){
-if(data231 && typeof data231 == "object" && !Array.isArray(data231)){
+if(!(data231 && typeof data231 == "object" && !Array.isArray(data231))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs489 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.disabled"] !== undefined){
+let data232 = data["webhook.disabled"];
+const _errs491 = errors;
+if(errors === _errs491){
+if(data232 && typeof data232 == "object" && !Array.isArray(data232)){
 let missing54;
-if(((data231.reason === undefined) && (missing54 = "reason")) || ((data231.owner === undefined) && (missing54 = "owner"))){
+if(((data232.reason === undefined) && (missing54 = "reason")) || ((data232.owner === undefined) && (missing54 = "owner"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
 return false;
 }
 else {
-if(data231.reason !== undefined){
-let data232 = data231.reason;
-const _errs491 = errors;
-if(typeof data232 !== "string"){
+if(data232.reason !== undefined){
+let data233 = data232.reason;
+const _errs493 = errors;
+if(typeof data233 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data232 === "gone") || (data232 === "failing"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_bbf6d4e4f8b2.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
+if(!((data233 === "gone") || (data233 === "failing"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_e8eabe3be669.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid127 = _errs491 === errors;
+var valid127 = _errs493 === errors;
 }
 else {
 var valid127 = true;
 }
 if(valid127){
-if(data231.owner !== undefined){
-let data233 = data231.owner;
-const _errs493 = errors;
-const _errs494 = errors;
-if(errors === _errs494){
-if(typeof data233 === "string"){
-if(data233.length > 255 && func_0044e423799d(data233) > 255){
+if(data232.owner !== undefined){
+let data234 = data232.owner;
+const _errs495 = errors;
+const _errs496 = errors;
+if(errors === _errs496){
+if(typeof data234 === "string"){
+if(data234.length > 255 && func_0044e423799d(data234) > 255){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data233.length < 1){
+if(data234.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14608,7 +14621,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid127 = _errs493 === errors;
+var valid127 = _errs495 === errors;
 }
 else {
 var valid127 = true;
@@ -14621,33 +14634,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid0 = _errs489 === errors;
+var valid0 = _errs491 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.tested"] !== undefined){
-let data234 = data["webhook.tested"];
-const _errs496 = errors;
-if(errors === _errs496){
-if(!(data234 && typeof data234 == "object" && !Array.isArray(data234))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs496 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["webhook.deleted"] !== undefined){
-let data235 = data["webhook.deleted"];
+let data235 = data["webhook.tested"];
 const _errs498 = errors;
 if(errors === _errs498){
 if(!(data235 && typeof data235 == "object" && !Array.isArray(data235))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14657,27 +14655,42 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["storage.freed"] !== undefined){
-let data236 = data["storage.freed"];
+if(data["webhook.deleted"] !== undefined){
+let data236 = data["webhook.deleted"];
 const _errs500 = errors;
 if(errors === _errs500){
-if(data236 && typeof data236 == "object" && !Array.isArray(data236)){
+if(!(data236 && typeof data236 == "object" && !Array.isArray(data236))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs500 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["storage.freed"] !== undefined){
+let data237 = data["storage.freed"];
+const _errs502 = errors;
+if(errors === _errs502){
+if(data237 && typeof data237 == "object" && !Array.isArray(data237)){
 let missing55;
-if((data236.freedBytes === undefined) && (missing55 = "freedBytes")){
+if((data237.freedBytes === undefined) && (missing55 = "freedBytes")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed",schemaPath:"#/properties/storage.freed/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
 return false;
 }
 else {
-if(data236.freedBytes !== undefined){
-let data237 = data236.freedBytes;
-const _errs503 = errors;
-if(!(((typeof data237 == "number") && (!(data237 % 1) && !isNaN(data237))) && (isFinite(data237)))){
+if(data237.freedBytes !== undefined){
+let data238 = data237.freedBytes;
+const _errs505 = errors;
+if(!(((typeof data238 == "number") && (!(data238 % 1) && !isNaN(data238))) && (isFinite(data238)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs503){
-if((typeof data237 == "number") && (isFinite(data237))){
-if(data237 < 0 || isNaN(data237)){
+if(errors === _errs505){
+if((typeof data238 == "number") && (isFinite(data238))){
+if(data238 < 0 || isNaN(data238)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
@@ -14691,29 +14704,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed"
 return false;
 }
 }
-var valid0 = _errs500 === errors;
+var valid0 = _errs502 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data238 = data["credits.granted"];
-const _errs505 = errors;
-if(errors === _errs505){
-if(data238 && typeof data238 == "object" && !Array.isArray(data238)){
+let data239 = data["credits.granted"];
+const _errs507 = errors;
+if(errors === _errs507){
+if(data239 && typeof data239 == "object" && !Array.isArray(data239)){
 let missing56;
-if((data238.amount === undefined) && (missing56 = "amount")){
+if((data239.amount === undefined) && (missing56 = "amount")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing56},message:"must have required property '"+missing56+"'"}];
 return false;
 }
 else {
-if(data238.amount !== undefined){
-let data239 = data238.amount;
-const _errs508 = errors;
-if(errors === _errs508){
-if(typeof data239 === "string"){
-if(!pattern_be135fba95f1.test(data239)){
+if(data239.amount !== undefined){
+let data240 = data239.amount;
+const _errs510 = errors;
+if(errors === _errs510){
+if(typeof data240 === "string"){
+if(!pattern_be135fba95f1.test(data240)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -14731,46 +14744,46 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.grante
 return false;
 }
 }
-var valid0 = _errs505 === errors;
+var valid0 = _errs507 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.changed"] !== undefined){
-let data240 = data["budget.changed"];
-const _errs510 = errors;
-if(errors === _errs510){
-if(!(data240 && typeof data240 == "object" && !Array.isArray(data240))){
+let data241 = data["budget.changed"];
+const _errs512 = errors;
+if(errors === _errs512){
+if(!(data241 && typeof data241 == "object" && !Array.isArray(data241))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs510 === errors;
+var valid0 = _errs512 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data241 = data["budget.exceeded"];
-const _errs512 = errors;
-if(errors === _errs512){
-if(data241 && typeof data241 == "object" && !Array.isArray(data241)){
+let data242 = data["budget.exceeded"];
+const _errs514 = errors;
+if(errors === _errs514){
+if(data242 && typeof data242 == "object" && !Array.isArray(data242)){
 let missing57;
-if((data241.period === undefined) && (missing57 = "period")){
+if((data242.period === undefined) && (missing57 = "period")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing57},message:"must have required property '"+missing57+"'"}];
 return false;
 }
 else {
-if(data241.period !== undefined){
-let data242 = data241.period;
-if(typeof data242 !== "string"){
+if(data242.period !== undefined){
+let data243 = data242.period;
+if(typeof data243 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data242 === "day") || (data242 === "month"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_bbf6d4e4f8b2.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
+if(!((data243 === "day") || (data243 === "month"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_e8eabe3be669.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 }
@@ -14781,33 +14794,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceede
 return false;
 }
 }
-var valid0 = _errs512 === errors;
+var valid0 = _errs514 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.created"] !== undefined){
-let data243 = data["automation.created"];
-const _errs516 = errors;
-if(errors === _errs516){
-if(!(data243 && typeof data243 == "object" && !Array.isArray(data243))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs516 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.changed"] !== undefined){
-let data244 = data["automation.changed"];
+let data244 = data["automation.created"];
 const _errs518 = errors;
 if(errors === _errs518){
 if(!(data244 && typeof data244 == "object" && !Array.isArray(data244))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14817,12 +14815,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.paused"] !== undefined){
-let data245 = data["automation.paused"];
+if(data["automation.changed"] !== undefined){
+let data245 = data["automation.changed"];
 const _errs520 = errors;
 if(errors === _errs520){
 if(!(data245 && typeof data245 == "object" && !Array.isArray(data245))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14832,12 +14830,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.resumed"] !== undefined){
-let data246 = data["automation.resumed"];
+if(data["automation.paused"] !== undefined){
+let data246 = data["automation.paused"];
 const _errs522 = errors;
 if(errors === _errs522){
 if(!(data246 && typeof data246 == "object" && !Array.isArray(data246))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14847,12 +14845,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.deleted"] !== undefined){
-let data247 = data["automation.deleted"];
+if(data["automation.resumed"] !== undefined){
+let data247 = data["automation.resumed"];
 const _errs524 = errors;
 if(errors === _errs524){
 if(!(data247 && typeof data247 == "object" && !Array.isArray(data247))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14862,27 +14860,42 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.created"] !== undefined){
-let data248 = data["automation_run.created"];
+if(data["automation.deleted"] !== undefined){
+let data248 = data["automation.deleted"];
 const _errs526 = errors;
 if(errors === _errs526){
-if(data248 && typeof data248 == "object" && !Array.isArray(data248)){
+if(!(data248 && typeof data248 == "object" && !Array.isArray(data248))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs526 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.created"] !== undefined){
+let data249 = data["automation_run.created"];
+const _errs528 = errors;
+if(errors === _errs528){
+if(data249 && typeof data249 == "object" && !Array.isArray(data249)){
 let missing58;
-if(((data248.runId === undefined) && (missing58 = "runId")) || ((data248.cause === undefined) && (missing58 = "cause"))){
+if(((data249.runId === undefined) && (missing58 = "runId")) || ((data249.cause === undefined) && (missing58 = "cause"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing58},message:"must have required property '"+missing58+"'"}];
 return false;
 }
 else {
-if(data248.runId !== undefined){
-let data249 = data248.runId;
-const _errs528 = errors;
-const _errs529 = errors;
-if(typeof data249 === "string"){
-func_223810ecdb56(data249, data248, "runId");
+if(data249.runId !== undefined){
+let data250 = data249.runId;
+const _errs530 = errors;
+const _errs531 = errors;
+if(typeof data250 === "string"){
+func_223810ecdb56(data250, data249, "runId");
 }
-if(errors === _errs529){
-if(typeof data249 === "string"){
-if(!pattern_7048d6116204.test(data249)){
+if(errors === _errs531){
+if(typeof data250 === "string"){
+if(!pattern_7048d6116204.test(data250)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14892,24 +14905,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid134 = _errs528 === errors;
+var valid134 = _errs530 === errors;
 }
 else {
 var valid134 = true;
 }
 if(valid134){
-if(data248.cause !== undefined){
-let data250 = data248.cause;
-const _errs531 = errors;
-if(typeof data250 !== "string"){
+if(data249.cause !== undefined){
+let data251 = data249.cause;
+const _errs533 = errors;
+if(typeof data251 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((data250 === "schedule") || (data250 === "interval")) || (data250 === "event")) || (data250 === "webhook")) || (data250 === "user"))){
+if(!(((((data251 === "schedule") || (data251 === "interval")) || (data251 === "event")) || (data251 === "webhook")) || (data251 === "user"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema_1cc7928049bb.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid134 = _errs531 === errors;
+var valid134 = _errs533 === errors;
 }
 else {
 var valid134 = true;
@@ -14922,33 +14935,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs526 === errors;
+var valid0 = _errs528 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.held"] !== undefined){
-let data251 = data["automation_run.held"];
-const _errs534 = errors;
-if(errors === _errs534){
-if(data251 && typeof data251 == "object" && !Array.isArray(data251)){
+let data252 = data["automation_run.held"];
+const _errs536 = errors;
+if(errors === _errs536){
+if(data252 && typeof data252 == "object" && !Array.isArray(data252)){
 let missing59;
-if(((data251.runId === undefined) && (missing59 = "runId")) || ((data251.heldBy === undefined) && (missing59 = "heldBy"))){
+if(((data252.runId === undefined) && (missing59 = "runId")) || ((data252.heldBy === undefined) && (missing59 = "heldBy"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing59},message:"must have required property '"+missing59+"'"}];
 return false;
 }
 else {
-if(data251.runId !== undefined){
-let data252 = data251.runId;
-const _errs536 = errors;
-const _errs537 = errors;
-if(typeof data252 === "string"){
-func_223810ecdb56(data252, data251, "runId");
+if(data252.runId !== undefined){
+let data253 = data252.runId;
+const _errs538 = errors;
+const _errs539 = errors;
+if(typeof data253 === "string"){
+func_223810ecdb56(data253, data252, "runId");
 }
-if(errors === _errs537){
-if(typeof data252 === "string"){
-if(!pattern_7048d6116204.test(data252)){
+if(errors === _errs539){
+if(typeof data253 === "string"){
+if(!pattern_7048d6116204.test(data253)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14958,24 +14971,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid137 = _errs536 === errors;
+var valid137 = _errs538 === errors;
 }
 else {
 var valid137 = true;
 }
 if(valid137){
-if(data251.heldBy !== undefined){
-let data253 = data251.heldBy;
-const _errs539 = errors;
-if(typeof data253 !== "string"){
+if(data252.heldBy !== undefined){
+let data254 = data252.heldBy;
+const _errs541 = errors;
+if(typeof data254 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data253 === "pause") || (data253 === "dailyLimit")) || (data253 === "overload"))){
+if(!(((data254 === "pause") || (data254 === "dailyLimit")) || (data254 === "overload"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/enum",keyword:"enum",params:{allowedValues: schema_d557c4e0fc15.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid137 = _errs539 === errors;
+var valid137 = _errs541 === errors;
 }
 else {
 var valid137 = true;
@@ -14988,39 +15001,15 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs534 === errors;
+var valid0 = _errs536 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.released"] !== undefined){
-const _errs542 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs542 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.started"] !== undefined){
-const _errs543 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs543 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.waiting"] !== undefined){
 const _errs544 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
+if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
@@ -15030,27 +15019,51 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.decided"] !== undefined){
-let data257 = data["automation_run.decided"];
+if(data["automation_run.started"] !== undefined){
 const _errs545 = errors;
-if(errors === _errs545){
-if(data257 && typeof data257 == "object" && !Array.isArray(data257)){
+if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs545 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.waiting"] !== undefined){
+const _errs546 = errors;
+if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs546 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.decided"] !== undefined){
+let data258 = data["automation_run.decided"];
+const _errs547 = errors;
+if(errors === _errs547){
+if(data258 && typeof data258 == "object" && !Array.isArray(data258)){
 let missing60;
-if(((data257.runId === undefined) && (missing60 = "runId")) || ((data257.approved === undefined) && (missing60 = "approved"))){
+if(((data258.runId === undefined) && (missing60 = "runId")) || ((data258.approved === undefined) && (missing60 = "approved"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing60},message:"must have required property '"+missing60+"'"}];
 return false;
 }
 else {
-if(data257.runId !== undefined){
-let data258 = data257.runId;
-const _errs547 = errors;
-const _errs548 = errors;
-if(typeof data258 === "string"){
-func_223810ecdb56(data258, data257, "runId");
+if(data258.runId !== undefined){
+let data259 = data258.runId;
+const _errs549 = errors;
+const _errs550 = errors;
+if(typeof data259 === "string"){
+func_223810ecdb56(data259, data258, "runId");
 }
-if(errors === _errs548){
-if(typeof data258 === "string"){
-if(!pattern_7048d6116204.test(data258)){
+if(errors === _errs550){
+if(typeof data259 === "string"){
+if(!pattern_7048d6116204.test(data259)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15060,19 +15073,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid140 = _errs547 === errors;
+var valid140 = _errs549 === errors;
 }
 else {
 var valid140 = true;
 }
 if(valid140){
-if(data257.approved !== undefined){
-const _errs550 = errors;
-if(typeof data257.approved !== "boolean"){
+if(data258.approved !== undefined){
+const _errs552 = errors;
+if(typeof data258.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid140 = _errs550 === errors;
+var valid140 = _errs552 === errors;
 }
 else {
 var valid140 = true;
@@ -15085,45 +15098,45 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs545 === errors;
+var valid0 = _errs547 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.succeeded"] !== undefined){
-const _errs552 = errors;
+const _errs554 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs552 === errors;
+var valid0 = _errs554 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.posted"] !== undefined){
-let data261 = data["automation_run.posted"];
-const _errs553 = errors;
-if(errors === _errs553){
-if(data261 && typeof data261 == "object" && !Array.isArray(data261)){
+let data262 = data["automation_run.posted"];
+const _errs555 = errors;
+if(errors === _errs555){
+if(data262 && typeof data262 == "object" && !Array.isArray(data262)){
 let missing61;
-if(((data261.runId === undefined) && (missing61 = "runId")) || ((data261.url === undefined) && (missing61 = "url"))){
+if(((data262.runId === undefined) && (missing61 = "runId")) || ((data262.url === undefined) && (missing61 = "url"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing61},message:"must have required property '"+missing61+"'"}];
 return false;
 }
 else {
-if(data261.runId !== undefined){
-let data262 = data261.runId;
-const _errs555 = errors;
-const _errs556 = errors;
-if(typeof data262 === "string"){
-func_223810ecdb56(data262, data261, "runId");
+if(data262.runId !== undefined){
+let data263 = data262.runId;
+const _errs557 = errors;
+const _errs558 = errors;
+if(typeof data263 === "string"){
+func_223810ecdb56(data263, data262, "runId");
 }
-if(errors === _errs556){
-if(typeof data262 === "string"){
-if(!pattern_7048d6116204.test(data262)){
+if(errors === _errs558){
+if(typeof data263 === "string"){
+if(!pattern_7048d6116204.test(data263)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15133,18 +15146,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid142 = _errs555 === errors;
+var valid142 = _errs557 === errors;
 }
 else {
 var valid142 = true;
 }
 if(valid142){
-if(data261.url !== undefined){
-let data263 = data261.url;
-const _errs558 = errors;
-if(errors === _errs558){
-if(typeof data263 === "string"){
-if(data263.length > 2000 && func_0044e423799d(data263) > 2000){
+if(data262.url !== undefined){
+let data264 = data262.url;
+const _errs560 = errors;
+if(errors === _errs560){
+if(typeof data264 === "string"){
+if(data264.length > 2000 && func_0044e423799d(data264) > 2000){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/url",schemaPath:"#/properties/automation_run.posted/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -15154,7 +15167,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid142 = _errs558 === errors;
+var valid142 = _errs560 === errors;
 }
 else {
 var valid142 = true;
@@ -15167,33 +15180,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs553 === errors;
+var valid0 = _errs555 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
-let data264 = data["automation_run.failed"];
-const _errs560 = errors;
-if(errors === _errs560){
-if(data264 && typeof data264 == "object" && !Array.isArray(data264)){
+let data265 = data["automation_run.failed"];
+const _errs562 = errors;
+if(errors === _errs562){
+if(data265 && typeof data265 == "object" && !Array.isArray(data265)){
 let missing62;
-if(((data264.runId === undefined) && (missing62 = "runId")) || ((data264.code === undefined) && (missing62 = "code"))){
+if(((data265.runId === undefined) && (missing62 = "runId")) || ((data265.code === undefined) && (missing62 = "code"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing62},message:"must have required property '"+missing62+"'"}];
 return false;
 }
 else {
-if(data264.runId !== undefined){
-let data265 = data264.runId;
-const _errs562 = errors;
-const _errs563 = errors;
-if(typeof data265 === "string"){
-func_223810ecdb56(data265, data264, "runId");
+if(data265.runId !== undefined){
+let data266 = data265.runId;
+const _errs564 = errors;
+const _errs565 = errors;
+if(typeof data266 === "string"){
+func_223810ecdb56(data266, data265, "runId");
 }
-if(errors === _errs563){
-if(typeof data265 === "string"){
-if(!pattern_7048d6116204.test(data265)){
+if(errors === _errs565){
+if(typeof data266 === "string"){
+if(!pattern_7048d6116204.test(data266)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15203,24 +15216,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid144 = _errs562 === errors;
+var valid144 = _errs564 === errors;
 }
 else {
 var valid144 = true;
 }
 if(valid144){
-if(data264.code !== undefined){
-let data266 = data264.code;
-const _errs565 = errors;
-if(typeof data266 !== "string"){
+if(data265.code !== undefined){
+let data267 = data265.code;
+const _errs567 = errors;
+if(typeof data267 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data266 === "INVALID_JSON") || (data266 === "INVALID_MESSAGE")) || (data266 === "INVALID_REQUEST")) || (data266 === "METHOD_NOT_FOUND")) || (data266 === "REQUEST_CANCELLED")) || (data266 === "MESSAGE_TOO_LARGE")) || (data266 === "UNAUTHENTICATED")) || (data266 === "AUTH_FAILED")) || (data266 === "AUTH_TIMEOUT")) || (data266 === "AUTH_RATE_LIMITED")) || (data266 === "FORBIDDEN")) || (data266 === "STEP_UP_REQUIRED")) || (data266 === "RATE_LIMITED")) || (data266 === "PROTOCOL_VERSION_MISMATCH")) || (data266 === "SESSION_NOT_FOUND")) || (data266 === "SESSION_ARCHIVED")) || (data266 === "INVALID_STATE")) || (data266 === "TURN_IN_PROGRESS")) || (data266 === "NO_ACTIVE_TURN")) || (data266 === "QUESTION_NOT_FOUND")) || (data266 === "FILE_NOT_FOUND")) || (data266 === "ITERATION_NOT_FOUND")) || (data266 === "PATH_OUTSIDE_WORKSPACE")) || (data266 === "FILE_TOO_LARGE")) || (data266 === "RANGE_NOT_SATISFIABLE")) || (data266 === "QUOTA_EXCEEDED")) || (data266 === "UNSUPPORTED_MEDIA_TYPE")) || (data266 === "OBJECTS_UNAVAILABLE")) || (data266 === "QUEUE_FULL")) || (data266 === "TURN_NOT_QUEUED")) || (data266 === "TURN_STOPPED")) || (data266 === "TURN_TIMED_OUT")) || (data266 === "OUTPUT_INVALID")) || (data266 === "AGENT_NOT_FOUND")) || (data266 === "AGENT_UNAVAILABLE")) || (data266 === "AGENT_FAILED")) || (data266 === "UPSTREAM_TIMEOUT")) || (data266 === "GATEWAY_RESTARTED")) || (data266 === "INSUFFICIENT_CREDITS")) || (data266 === "BUDGET_EXCEEDED")) || (data266 === "ROOM_NOT_FOUND")) || (data266 === "ROOM_EXISTS")) || (data266 === "ROOM_FULL")) || (data266 === "JOIN_DENIED")) || (data266 === "EVENT_NOT_ALLOWED")) || (data266 === "VALIDATION_FAILED")) || (data266 === "MEMBER_NOT_FOUND")) || (data266 === "LAST_OWNER")) || (data266 === "TENANT_SUSPENDED")) || (data266 === "TENANT_ARCHIVED")) || (data266 === "NOT_FOUND")) || (data266 === "CONFLICT")) || (data266 === "VERSION_CONFLICT")) || (data266 === "PRECONDITION_FAILED")) || (data266 === "INTEGRATION_NOT_CONNECTED")) || (data266 === "INTEGRATION_REFUSED")) || (data266 === "INTEGRATION_UNAVAILABLE")) || (data266 === "CONFIG_UNAVAILABLE")) || (data266 === "COMPACTED")) || (data266 === "SLOW_CONSUMER")) || (data266 === "SHUTTING_DOWN")) || (data266 === "OWNER_UNAVAILABLE")) || (data266 === "OUTCOME_UNKNOWN")) || (data266 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data267 === "INVALID_JSON") || (data267 === "INVALID_MESSAGE")) || (data267 === "INVALID_REQUEST")) || (data267 === "METHOD_NOT_FOUND")) || (data267 === "REQUEST_CANCELLED")) || (data267 === "MESSAGE_TOO_LARGE")) || (data267 === "UNAUTHENTICATED")) || (data267 === "AUTH_FAILED")) || (data267 === "AUTH_TIMEOUT")) || (data267 === "AUTH_RATE_LIMITED")) || (data267 === "FORBIDDEN")) || (data267 === "STEP_UP_REQUIRED")) || (data267 === "RATE_LIMITED")) || (data267 === "PROTOCOL_VERSION_MISMATCH")) || (data267 === "SESSION_NOT_FOUND")) || (data267 === "SESSION_ARCHIVED")) || (data267 === "INVALID_STATE")) || (data267 === "TURN_IN_PROGRESS")) || (data267 === "NO_ACTIVE_TURN")) || (data267 === "QUESTION_NOT_FOUND")) || (data267 === "FILE_NOT_FOUND")) || (data267 === "ITERATION_NOT_FOUND")) || (data267 === "PATH_OUTSIDE_WORKSPACE")) || (data267 === "FILE_TOO_LARGE")) || (data267 === "RANGE_NOT_SATISFIABLE")) || (data267 === "QUOTA_EXCEEDED")) || (data267 === "UNSUPPORTED_MEDIA_TYPE")) || (data267 === "OBJECTS_UNAVAILABLE")) || (data267 === "QUEUE_FULL")) || (data267 === "TURN_NOT_QUEUED")) || (data267 === "TURN_STOPPED")) || (data267 === "TURN_TIMED_OUT")) || (data267 === "OUTPUT_INVALID")) || (data267 === "AGENT_NOT_FOUND")) || (data267 === "AGENT_UNAVAILABLE")) || (data267 === "AGENT_FAILED")) || (data267 === "UPSTREAM_TIMEOUT")) || (data267 === "GATEWAY_RESTARTED")) || (data267 === "INSUFFICIENT_CREDITS")) || (data267 === "BUDGET_EXCEEDED")) || (data267 === "ROOM_NOT_FOUND")) || (data267 === "ROOM_EXISTS")) || (data267 === "ROOM_FULL")) || (data267 === "JOIN_DENIED")) || (data267 === "EVENT_NOT_ALLOWED")) || (data267 === "VALIDATION_FAILED")) || (data267 === "MEMBER_NOT_FOUND")) || (data267 === "LAST_OWNER")) || (data267 === "TENANT_SUSPENDED")) || (data267 === "TENANT_ARCHIVED")) || (data267 === "NOT_FOUND")) || (data267 === "CONFLICT")) || (data267 === "VERSION_CONFLICT")) || (data267 === "PRECONDITION_FAILED")) || (data267 === "INTEGRATION_NOT_CONNECTED")) || (data267 === "INTEGRATION_REFUSED")) || (data267 === "INTEGRATION_UNAVAILABLE")) || (data267 === "CONFIG_UNAVAILABLE")) || (data267 === "COMPACTED")) || (data267 === "SLOW_CONSUMER")) || (data267 === "SHUTTING_DOWN")) || (data267 === "OWNER_UNAVAILABLE")) || (data267 === "OUTCOME_UNKNOWN")) || (data267 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid144 = _errs565 === errors;
+var valid144 = _errs567 === errors;
 }
 else {
 var valid144 = true;
@@ -15233,40 +15246,16 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs560 === errors;
+var valid0 = _errs562 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.cancelled"] !== undefined){
-const _errs568 = errors;
+const _errs570 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs568 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.created"] !== undefined){
-const _errs569 = errors;
-if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
-vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs569 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.completed"] !== undefined){
-const _errs570 = errors;
-if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
-vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs570 === errors;
@@ -15275,14 +15264,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["export.failed"] !== undefined){
-let data270 = data["export.failed"];
+if(data["export.created"] !== undefined){
 const _errs571 = errors;
-if(errors === _errs571){
-if(!(data270 && typeof data270 == "object" && !Array.isArray(data270))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
+vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs571 === errors;
 }
@@ -15290,27 +15276,54 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["import.created"] !== undefined){
-let data271 = data["import.created"];
+if(data["export.completed"] !== undefined){
+const _errs572 = errors;
+if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
+vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs572 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["export.failed"] !== undefined){
+let data271 = data["export.failed"];
 const _errs573 = errors;
 if(errors === _errs573){
-if(data271 && typeof data271 == "object" && !Array.isArray(data271)){
+if(!(data271 && typeof data271 == "object" && !Array.isArray(data271))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs573 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["import.created"] !== undefined){
+let data272 = data["import.created"];
+const _errs575 = errors;
+if(errors === _errs575){
+if(data272 && typeof data272 == "object" && !Array.isArray(data272)){
 let missing63;
-if(((data271.fileId === undefined) && (missing63 = "fileId")) || ((data271.dryRun === undefined) && (missing63 = "dryRun"))){
+if(((data272.fileId === undefined) && (missing63 = "fileId")) || ((data272.dryRun === undefined) && (missing63 = "dryRun"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing63},message:"must have required property '"+missing63+"'"}];
 return false;
 }
 else {
-if(data271.fileId !== undefined){
-let data272 = data271.fileId;
-const _errs575 = errors;
-const _errs576 = errors;
-if(typeof data272 === "string"){
-func_223810ecdb56(data272, data271, "fileId");
+if(data272.fileId !== undefined){
+let data273 = data272.fileId;
+const _errs577 = errors;
+const _errs578 = errors;
+if(typeof data273 === "string"){
+func_223810ecdb56(data273, data272, "fileId");
 }
-if(errors === _errs576){
-if(typeof data272 === "string"){
-if(!pattern_7048d6116204.test(data272)){
+if(errors === _errs578){
+if(typeof data273 === "string"){
+if(!pattern_7048d6116204.test(data273)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15320,19 +15333,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid147 = _errs575 === errors;
+var valid147 = _errs577 === errors;
 }
 else {
 var valid147 = true;
 }
 if(valid147){
-if(data271.dryRun !== undefined){
-const _errs578 = errors;
-if(typeof data271.dryRun !== "boolean"){
+if(data272.dryRun !== undefined){
+const _errs580 = errors;
+if(typeof data272.dryRun !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid147 = _errs578 === errors;
+var valid147 = _errs580 === errors;
 }
 else {
 var valid147 = true;
@@ -15345,34 +15358,34 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid0 = _errs573 === errors;
+var valid0 = _errs575 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.completed"] !== undefined){
-const _errs580 = errors;
+const _errs582 = errors;
 if(!(validate_type_TransferEntryData(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs580 === errors;
+var valid0 = _errs582 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.failed"] !== undefined){
-let data275 = data["import.failed"];
-const _errs581 = errors;
-if(errors === _errs581){
-if(!(data275 && typeof data275 == "object" && !Array.isArray(data275))){
+let data276 = data["import.failed"];
+const _errs583 = errors;
+if(errors === _errs583){
+if(!(data276 && typeof data276 == "object" && !Array.isArray(data276))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs581 === errors;
+var valid0 = _errs583 === errors;
 }
 else {
 var valid0 = true;

@@ -205,6 +205,7 @@ import type {
   KeyRotation,
   LedgerEntry,
   LedgerPage,
+  LimitChoice,
   ListedModel,
   MarkedText,
   McpAuthorization,
@@ -438,6 +439,7 @@ import type {
   UploadedFile,
   UploadedFilePage,
   UsageItem,
+  UsageLimit,
   UsagePage,
   UsageUpdated,
   UserName,
@@ -489,6 +491,7 @@ export function serializeAck(value: Untyped<Ack>): string {
   if (value.duplicate !== undefined) json += ",\"duplicate\":" + value.duplicate;
   if (value.queued !== undefined) json += ",\"queued\":" + value.queued;
   if (value.position !== undefined) json += ",\"position\":" + jsonNumber(value.position);
+  if (value.pause !== undefined) json += ",\"pause\":" + serializeSessionPause(value.pause);
   return json + "}";
 }
 
@@ -787,7 +790,15 @@ export function serializePrivateSessionPage(value: PrivateSessionPage): string {
 }
 
 export function serializeTurnQueue(value: TurnQueue): string {
-  return "{\"items\":" + `[${value.items.map(serializeQueuedTurn).join(",")}]` + "}";
+  let json = "{\"items\":" + `[${value.items.map(serializeQueuedTurn).join(",")}]`;
+  if (value.pause !== undefined) json += ",\"pause\":" + serializeSessionPause(value.pause);
+  return json + "}";
+}
+
+export function serializeLimitChoice(value: LimitChoice): string {
+  let json = "{\"action\":\"" + value.action + "\"";
+  if (value.to !== undefined) json += ",\"to\":" + JSON.stringify(value.to);
+  return json + "}";
 }
 
 export function serializeAgentSettings(value: AgentSettings): string {
@@ -1129,6 +1140,8 @@ export function serializeAgent(value: Agent): string {
   if (value.editable !== undefined) json += ",\"editable\":" + value.editable;
   if (value.definition !== undefined) json += ",\"definition\":" + serializeAgentDefinition(value.definition);
   if (value.settings !== undefined) json += ",\"settings\":" + serializeAgentSettings(value.settings);
+  if (value.limits !== undefined) json += ",\"limits\":" + `[${value.limits.map(serializeUsageLimit).join(",")}]`;
+  if (value.limitChoice !== undefined) json += ",\"limitChoice\":" + serializeLimitChoice(value.limitChoice);
   return json + "}";
 }
 
@@ -1818,6 +1831,15 @@ export function serializeBackgroundWork(value: BackgroundWork): string {
   return "{\"kind\":\"" + value.kind + "\",\"title\":" + JSON.stringify(value.title) + ",\"startedAt\":" + jsonNumber(value.startedAt) + "}";
 }
 
+export function serializeSessionPause(value: SessionPause): string {
+  let json = "{\"reason\":\"" + value.reason + "\"";
+  if (value.resumesAt !== undefined) json += ",\"resumesAt\":\"" + value.resumesAt + "\"";
+  if (value.limit !== undefined) json += ",\"limit\":" + JSON.stringify(value.limit);
+  if (value.resetsAt !== undefined) json += ",\"resetsAt\":\"" + value.resetsAt + "\"";
+  if (value.turnId !== undefined) json += ",\"turnId\":\"" + value.turnId + "\"";
+  return json + "}";
+}
+
 export function serializeToolLocation(value: ToolLocation): string {
   let json = "{\"path\":" + JSON.stringify(value.path);
   if (value.line !== undefined) json += ",\"line\":" + jsonNumber(value.line);
@@ -1955,12 +1977,6 @@ export function serializePlanUpdated(value: Untyped<PlanUpdated>): string {
 
 export function serializeRunningTurn(value: RunningTurn): string {
   return "{\"turnId\":\"" + value.turnId + "\",\"startedAt\":" + jsonNumber(value.startedAt) + "}";
-}
-
-export function serializeSessionPause(value: SessionPause): string {
-  let json = "{\"reason\":\"" + value.reason + "\"";
-  if (value.resumesAt !== undefined) json += ",\"resumesAt\":\"" + value.resumesAt + "\"";
-  return json + "}";
 }
 
 export function serializeFailedTurn(value: FailedTurn): string {
@@ -2275,6 +2291,13 @@ export function serializeAgentDefinition(value: AgentDefinition): string {
   if (value.workerLabels !== undefined) json += ",\"workerLabels\":" + (JSON.stringify(value.workerLabels) ?? "null");
   if (value.default !== undefined) json += ",\"default\":" + value.default;
   return `{${json.slice(1)}}`;
+}
+
+export function serializeUsageLimit(value: UsageLimit): string {
+  let json = "{\"name\":" + JSON.stringify(value.name);
+  if (value.usedPercent !== undefined) json += ",\"usedPercent\":" + jsonNumber(value.usedPercent);
+  if (value.resetsAt !== undefined) json += ",\"resetsAt\":\"" + value.resetsAt + "\"";
+  return json + "}";
 }
 
 export function serializeAgentSignInMethod(value: AgentSignInMethod): string {
@@ -2879,6 +2902,7 @@ function logSessionRewound(value: LogBody<SessionRewound>, head: string): string
 function logConversationStarted(value: LogBody<ConversationStarted>, head: string): string {
   let json = "{\"type\":\"conversation.started\"" + head + ",\"agentType\":" + JSON.stringify(value.agentType) + ",\"userId\":" + JSON.stringify(value.userId);
   if (value.previousAgentType !== undefined) json += ",\"previousAgentType\":" + JSON.stringify(value.previousAgentType);
+  if (value.takesOver !== undefined) json += ",\"takesOver\":\"" + value.takesOver + "\"";
   if (value.summary !== undefined) json += ",\"summary\":" + JSON.stringify(value.summary);
   return json + "}";
 }
@@ -2897,6 +2921,8 @@ function logTurnStarted(value: LogBody<TurnStarted>, head: string): string {
   if (value.writtenBy !== undefined) json += ",\"writtenBy\":\"gateway\"";
   if (value.attachments !== undefined) json += ",\"attachments\":" + `[${value.attachments.map(serializeMedia).join(",")}]`;
   if (value.frontEnd !== undefined) json += ",\"frontEnd\":" + serializeFrontEndPrompt(value.frontEnd);
+  if (value.continues !== undefined) json += ",\"continues\":\"" + value.continues + "\"";
+  if (value.pausedSince !== undefined) json += ",\"pausedSince\":" + jsonNumber(value.pausedSince);
   if (value.withdrawn !== undefined) json += ",\"withdrawn\":" + value.withdrawn;
   return json + "}";
 }
@@ -2910,6 +2936,8 @@ function logTextDelta(value: LogBody<TextDelta>, head: string): string {
 
 function logTurnComplete(value: LogBody<TurnComplete>, head: string): string {
   let json = "{\"type\":\"turn_complete\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"finalText\":" + JSON.stringify(value.finalText) + ",\"stopReason\":\"" + value.stopReason + "\",\"usage\":" + serializeTurnUsage(value.usage);
+  if (value.emptyReason !== undefined) json += ",\"emptyReason\":" + JSON.stringify(value.emptyReason);
+  if (value.untakenGuidance !== undefined) json += ",\"untakenGuidance\":" + jsonNumber(value.untakenGuidance);
   if (value.background !== undefined) json += ",\"background\":" + `[${value.background.map(serializeBackgroundWork).join(",")}]`;
   return json + "}";
 }
@@ -2918,12 +2946,15 @@ function logTurnStopped(value: LogBody<TurnStopped>, head: string): string {
   let json = "{\"type\":\"turn_stopped\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"partialText\":" + JSON.stringify(value.partialText) + ",\"usage\":" + serializeTurnUsage(value.usage);
   if (value.userId !== undefined) json += ",\"userId\":" + JSON.stringify(value.userId);
   if (value.withdrawn !== undefined) json += ",\"withdrawn\":" + value.withdrawn;
+  if (value.untakenGuidance !== undefined) json += ",\"untakenGuidance\":" + jsonNumber(value.untakenGuidance);
   return json + "}";
 }
 
 function logTurnError(value: LogBody<TurnError>, head: string): string {
   let json = "{\"type\":\"turn_error\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"code\":\"" + value.code + "\",\"message\":" + JSON.stringify(value.message) + ",\"retryable\":" + value.retryable;
   if (value.usage !== undefined) json += ",\"usage\":" + serializeTurnUsage(value.usage);
+  if (value.pause !== undefined) json += ",\"pause\":" + serializeSessionPause(value.pause);
+  if (value.untakenGuidance !== undefined) json += ",\"untakenGuidance\":" + jsonNumber(value.untakenGuidance);
   return json + "}";
 }
 

@@ -76,7 +76,7 @@ const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
 const schema_982b36b40225 = {"type":"object","properties":{"type":{"type":"string","const":"manage_members"},"ref":{"$ref":"spec://protocol/#/$defs/Ref"},"action":{"type":"string","enum":["list","add","set_role","remove"]},"userId":{"$ref":"spec://protocol/#/$defs/UserId"},"role":{"$ref":"spec://protocol/#/$defs/Role"},"customRole":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["type","action"]};
 
-const schema_e6635a69c6f2 = {"type":"object","properties":{"type":{"type":"string","const":"run_turn"},"ref":{"$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"clientTurnId":{"$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"writtenBy":{"type":"string","const":"gateway"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["type","sessionId","text"]};
+const schema_c4a876f480c5 = {"type":"object","properties":{"type":{"type":"string","const":"run_turn"},"ref":{"$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"clientTurnId":{"$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"writtenBy":{"type":"string","const":"gateway"},"whenLimited":{"type":"string","enum":["wait","fail"]},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["type","sessionId","text"]};
 
 const schema_fe340a616086 = {"type":"string","enum":["tenant","private"]};
 
@@ -4851,7 +4851,7 @@ validate_whole_RunTurn.errors = [{instancePath:instancePath+"/whenBusy",schemaPa
 return false;
 }
 if(!(((data5 === "reject") || (data5 === "queue")) || (data5 === "interrupt"))){
-validate_whole_RunTurn.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema_e6635a69c6f2.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_RunTurn.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema_c4a876f480c5.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -4873,25 +4873,42 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.attachments !== undefined){
-let data7 = data.attachments;
+if(data.whenLimited !== undefined){
+let data7 = data.whenLimited;
 const _errs19 = errors;
-if(errors === _errs19){
-if(Array.isArray(data7)){
-if(data7.length > 20){
+if(typeof data7 !== "string"){
+validate_whole_RunTurn.errors = [{instancePath:instancePath+"/whenLimited",schemaPath:"#/properties/whenLimited/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((data7 === "wait") || (data7 === "fail"))){
+validate_whole_RunTurn.errors = [{instancePath:instancePath+"/whenLimited",schemaPath:"#/properties/whenLimited/enum",keyword:"enum",params:{allowedValues: schema_c4a876f480c5.properties.whenLimited.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs19 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.attachments !== undefined){
+let data8 = data.attachments;
+const _errs21 = errors;
+if(errors === _errs21){
+if(Array.isArray(data8)){
+if(data8.length > 20){
 validate_whole_RunTurn.errors = [{instancePath:instancePath+"/attachments",schemaPath:"#/properties/attachments/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
 var valid5 = true;
-const len0 = data7.length;
+const len0 = data8.length;
 for(let i0=0; i0<len0; i0++){
-const _errs21 = errors;
-if(!(validate_type_Attachment(data7[i0], {instancePath:instancePath+"/attachments/" + i0,parentData:data7,parentDataProperty:i0,rootData}))){
+const _errs23 = errors;
+if(!(validate_type_Attachment(data8[i0], {instancePath:instancePath+"/attachments/" + i0,parentData:data8,parentDataProperty:i0,rootData}))){
 vErrors = vErrors === null ? validate_type_Attachment.errors : vErrors.concat(validate_type_Attachment.errors);
 errors = vErrors.length;
 }
-var valid5 = _errs21 === errors;
+var valid5 = _errs23 === errors;
 if(!valid5){
 break;
 }
@@ -4903,10 +4920,11 @@ validate_whole_RunTurn.errors = [{instancePath:instancePath+"/attachments",schem
 return false;
 }
 }
-var valid0 = _errs19 === errors;
+var valid0 = _errs21 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -11,9 +11,8 @@ import { ATTEMPT_ACCESS_COLUMNS, VISIBILITY_TABLES } from "../sessions/api/shari
 import { INSTRUCTIONS_COLUMN } from "../sessions/instructions-migration.ts";
 import { MCP_SERVER_TABLES } from "../sessions/mcp/mcp-servers-migration.ts";
 import { NAME_INDEX_TABLES } from "../sessions/name-index-migration.ts";
-import { OUTCOME_COLUMNS } from "../sessions/outcome-migration.ts";
 import { RESTRICTIONS_COLUMN } from "../sessions/restrictions-migration.ts";
-import { USAGE_LIMIT_TABLE } from "../sessions/usage-limits-migration.ts";
+import { STATUS_TABLES } from "../sessions/status-migration.ts";
 import { AGENT_TABLES } from "./agents/agents-migration.ts";
 import { AUTOMATION_TABLES } from "./automations/automations-migration.ts";
 import { GITHUB_POST_COLUMN } from "./automations/github/github-posts-migration.ts";
@@ -55,7 +54,6 @@ export const MIGRATIONS = orderMigrations([
   MCP_SERVER_TABLES,
   NAME_INDEX_TABLES,
   NOTIFICATION_TABLES,
-  OUTCOME_COLUMNS,
   PERMISSION_RULE_TABLE,
   PERSONAL_CREDENTIAL_TABLES,
   QUOTA_TABLES,
@@ -65,6 +63,7 @@ export const MIGRATIONS = orderMigrations([
   REVIEW_TABLE,
   ROOM_AGENT_TABLES,
   SESSION_PUSHES_TABLE,
+  STATUS_TABLES,
   TENANT_TABLES,
   TRANSFER_TABLES,
   TRUST_COLUMNS,
@@ -72,7 +71,6 @@ export const MIGRATIONS = orderMigrations([
   UNCHARGED_TURN_TABLES,
   UNVERIFIED_EMAIL_COLUMN,
   UPLOAD_TABLES,
-  USAGE_LIMIT_TABLE,
   VISIBILITY_TABLES,
   VISITOR_USE_COLUMN,
   WEBHOOK_TABLES,

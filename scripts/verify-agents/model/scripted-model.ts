@@ -135,7 +135,10 @@ export class ScriptedModel {
     else sendJson(response, 200, whole);
   }
 
-  #nextAnswer({ model, tools, userTexts, wantsJson }: Prompt, body: string): Omit<Answer, "id" | "model"> & { afterMs: number; failure?: string } {
+  #nextAnswer(
+    { model, tools, userTexts, wantsJson }: Prompt,
+    body: string,
+  ): Omit<Answer, "id" | "model"> & { afterMs: number; failure?: string } {
     if (wantsJson || tools.length === 0) {
       // Gemini CLI waits for the choice of a model before each prompt, and asks a fast model for it.
       const afterMs = wantsJson && model.startsWith("gemini") ? this.pace.stepMs / 4 : this.pace.sideMs;

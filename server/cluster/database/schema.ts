@@ -11,7 +11,6 @@ import { firstStatistics } from "./tables/first-statistics.ts";
 import { KEY_FILE_TABLE } from "./tables/key-files.ts";
 import { MIRROR_TABLES } from "./tables/mirrors.ts";
 import { NAME_INDEX_TABLES } from "./tables/name-index.ts";
-import { OUTCOME_COLUMNS } from "./tables/outcomes.ts";
 import { PERMISSION_RULE_TABLE } from "./tables/permission-rules.ts";
 import { PLACEMENT_TABLES } from "./tables/placement.ts";
 import { PLATFORM_TABLES } from "./tables/platform.ts";
@@ -23,8 +22,8 @@ import { ROOM_TABLES, VISITOR_USE_COLUMN } from "./tables/rooms.ts";
 import { SEARCH_TABLES } from "./tables/search.ts";
 import { SESSION_FILE_TABLES } from "./tables/session-files.ts";
 import { SQLITE_FUNCTIONS } from "./tables/sqlite-functions.ts";
+import { STATUS_TABLES } from "./tables/status.ts";
 import { UPLOAD_PIECE_TABLE } from "./tables/upload-pieces.ts";
-import { USAGE_LIMIT_TABLE } from "./tables/usage-limits.ts";
 
 /**
  * Migrations of the database in PostgreSQL. Never change a released one. Gateways of the version before must work with each, because
@@ -55,8 +54,7 @@ export const MIGRATIONS: readonly string[] = [
     "\n",
   ),
   TRUST_COLUMNS,
-  OUTCOME_COLUMNS,
-  USAGE_LIMIT_TABLE,
+  STATUS_TABLES,
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

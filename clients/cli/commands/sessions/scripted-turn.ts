@@ -7,7 +7,17 @@ import {
   type TurnEnd,
   type TurnOptions,
 } from "#sdk";
-import { advance, changeOf, EMPTY_VIEW, failureOf, paragraphBreak, type RequestItem, type SessionView, separatesText, textOf } from "#sdk/view";
+import {
+  advance,
+  changeOf,
+  EMPTY_VIEW,
+  failureOf,
+  paragraphBreak,
+  type RequestItem,
+  type SessionView,
+  separatesText,
+  textOf,
+} from "#sdk/view";
 import { pauseText } from "../../../shared/pause-text.ts";
 import { failureText, lossText } from "../../../shared/turn-text.ts";
 import { UNSTORED_WARNING } from "../../../shared/unstored-text.ts";

@@ -27,6 +27,8 @@ export interface Ack {
   queued?: boolean;
   /** Position in the turn queue, starting at 1. The running turn is not counted. */
   position?: number;
+  /** The pause for which the queued turn waits. Absent if there is none. */
+  pause?: SessionPause;
 }
 
 /** Details of an error on `/acp`, sent as its `data`. */
@@ -422,6 +424,10 @@ export interface Agent {
   definition?: AgentDefinition;
   /** Modes and options of a new session. Present only if the agent has reported them to this gateway in the last ten minutes. */
   settings?: AgentSettings;
+  /** Limits of the subscription that the agent uses for the caller, as last reported in a session of the tenant. Absent if none is known. */
+  limits?: UsageLimit[];
+  /** The caller's standing choice for a usage limit of this agent. Absent if their sessions wait, which is the default. */
+  limitChoice?: LimitChoice;
 }
 
 /** Sign-in state of an agent, as the agent reports it. A provider may still reject the key of an agent that is signed in. */
@@ -2196,6 +2202,8 @@ export interface ConversationStarted {
   agentType: AgentType;
   /** Agent type of the session before this event. Absent if it is the same. */
   previousAgentType?: AgentType;
+  /** Present if the agent takes over a paused session: the reason of the pause. */
+  takesOver?: "usageLimit" | "signIn" | "credits";
   /** Summary that the agent receives. Absent if there is none. */
   summary?: ConversationSummary;
   /** User who started the conversation. */
@@ -4237,6 +4245,8 @@ export interface JournalData {
     turnId: TurnId;
     /** Reason why the agent ended the turn, as in the event `turn_complete`. */
     stopReason: "end_turn" | "max_tokens" | "max_turn_requests" | "refusal";
+    /** True if the prompt led to nothing: its `turn_complete` has an `emptyReason`. */
+    isEmpty?: boolean;
     usage: TurnUsage;
     /** True if work is pending in the background. The agent is not done then, and the end of another turn follows. */
     continues?: boolean;
@@ -4837,6 +4847,17 @@ export interface LedgerPage {
   /** Pass it as `cursor` to get the next page. Null on the last page. */
   nextCursor: Cursor | null;
 }
+
+/** A member's standing choice for the case that a usage limit of an agent pauses one of their turns. */
+export interface LimitChoice {
+  /** `wait`: continue when the limit resets. `ask`: continue only on request. `switch`: let another agent take over. */
+  action: "wait" | "ask" | "switch";
+  /** The agent that takes over. Required with `switch`, and not permitted otherwise. */
+  to?: AgentType;
+}
+
+/** Name of a limit of a subscription, as its agent reports it. */
+export type LimitName = string;
 
 /** Name of a label or a state in Linear. */
 export type LinearName = string;
@@ -5905,6 +5926,12 @@ export interface NewTurn {
    * run this one next.
    */
   whenBusy?: "reject" | "queue" | "interrupt";
+  /**
+   * Behaviour at a usage limit of the agent.
+   * - `wait` (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.
+   * - `fail`: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.
+   */
+  whenLimited?: "wait" | "fail";
   /** Files sent with the text. */
   attachments?: Attachment[];
 }
@@ -6034,6 +6061,12 @@ export interface PathMatches {
 
 /** Part of a path. A path matches if it contains these characters in this order, in upper or lower case. */
 export type PathQuery = string;
+
+/** Request body for ending a pause. */
+export interface PauseEnd {
+  /** Agent that takes over the files, with excerpts of the conversation as its summary. By default the agent stays. */
+  agentType?: AgentType;
+}
 
 /** A question or permission request that waits for an answer. */
 export type PendingRequest = QuestionRequested | PermissionRequested;
@@ -7611,7 +7644,7 @@ export type RunCause = "schedule" | "interval" | "event" | "webhook" | "user";
 export interface RunError {
   /**
    * Code of the turn's error. `UPSTREAM_TIMEOUT` if the run exceeded `timeoutMinutes`, `BUDGET_EXCEEDED` if it exceeded a cost limit,
-   * `OUTPUT_INVALID` if the `stopReason` of its `turn_complete` is not `end_turn`.
+   * `OUTPUT_INVALID` if the `stopReason` of its `turn_complete` is not `end_turn`, or that event has an `emptyReason`.
    */
   code: ErrorCode;
   message: ErrorMessage;
@@ -7669,6 +7702,12 @@ export interface RunTurn {
   whenBusy?: "reject" | "queue" | "interrupt";
   /** Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such. */
   writtenBy?: "gateway";
+  /**
+   * Behaviour at a usage limit of the agent.
+   * - `wait` (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.
+   * - `fail`: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.
+   */
+  whenLimited?: "wait" | "fail";
   /** Files to send with the prompt. */
   attachments?: Attachment[];
 }
@@ -8177,6 +8216,15 @@ export interface SessionPause {
   reason: "usageLimit" | "signIn" | "credits";
   /** Time at which the session continues by itself. Absent if it waits for a person. */
   resumesAt?: Instant;
+  /** Name of the limit that is reached, for example `5-hour limit`. Absent if the agent does not report it. */
+  limit?: LimitName;
+  /** Time at which the limit resets. Absent if the agent does not report it. */
+  resetsAt?: Instant;
+  /**
+   * Turn that will continue the interrupted work, before the queued turns. It is not listed among them, but `withdraw_turn` accepts it.
+   * Absent if no work will be continued.
+   */
+  turnId?: TurnId;
 }
 
 /** A link to a preview. */
@@ -8808,7 +8856,8 @@ export interface StateSnapshot {
 
 /**
  * Sends guidance to the agent during the running turn. An agent that cannot take guidance while it works is interrupted
- * and continues with the guidance. Fails with `NO_ACTIVE_TURN` if no turn is running.
+ * and continues with the guidance. If the turn ends before the agent has taken it, see `untakenGuidance` of the turn's last event.
+ * Fails with `NO_ACTIVE_TURN` if no turn is running.
  */
 export interface Steer {
   type: "steer";
@@ -9622,7 +9671,19 @@ export interface TurnComplete {
    * - `refusal`: the agent declined to continue.
    */
   stopReason: "end_turn" | "max_tokens" | "max_turn_requests" | "refusal";
+  /**
+   * Present if the agent ended the turn with `end_turn`, but the prompt led to no text, tool call, request or changed file, for example
+   * after an empty answer of the model, or because a hook rejected it. Includes the turn's last notice. Clients SHOULD show the turn as
+   * failed. Absent for slash commands, and for turns that the agent started.
+   */
+  emptyReason?: ErrorMessage;
   usage: TurnUsage;
+  /**
+   * Number of the turn's last `steered` events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
+   * guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
+   * `turn_stopped` with `userId`, clients SHOULD return the text to its author.
+   */
+  untakenGuidance?: Count;
   /**
    * Work that is pending in the background. If present, the agent is not done, and another turn follows: the agent starts it when the work
    * ends, or the gateway does after `backgroundWait` or when the agent exits. The first end of a turn without this field is the real end.
@@ -9648,6 +9709,14 @@ export interface TurnError {
    * credits or the budget ran out, or if it has `meteredByProxy`; all other failed turns are free.
    */
   usage?: TurnUsage;
+  /** Present if a usage limit has ended the turn, or if the session holds its queue because of the failure. */
+  pause?: SessionPause;
+  /**
+   * Number of the turn's last `steered` events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
+   * guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
+   * `turn_stopped` with `userId`, clients SHOULD return the text to its author.
+   */
+  untakenGuidance?: Count;
 }
 
 /** A file that a turn has changed. */
@@ -9666,6 +9735,8 @@ export type TurnId = string;
 export interface TurnQueue {
   /** At most `queuedTurns` turns, in the order in which they will run. */
   items: QueuedTurn[];
+  /** Absent unless the session is paused. */
+  pause?: SessionPause;
 }
 
 /**
@@ -9832,6 +9903,10 @@ export interface TurnStarted {
   attachments?: Media[];
   /** Present if the prompt comes from an AG-UI front end. */
   frontEnd?: FrontEndPrompt;
+  /** The turn whose work this one continues after a pause. The gateway has then written or repeated the prompt. */
+  continues?: TurnId;
+  /** Start of the pause for which the turn has waited, in Unix milliseconds. Absent if there was none. */
+  pausedSince?: UnixMillis;
   /** True if the turn was withdrawn from the queue. `turn_stopped` follows at once, and clients SHOULD show neither. */
   withdrawn?: boolean;
 }
@@ -9851,6 +9926,12 @@ export interface TurnStopped {
   userId?: UserId;
   /** True if the turn was withdrawn from the queue before it could run. */
   withdrawn?: boolean;
+  /**
+   * Number of the turn's last `steered` events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
+   * guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
+   * `turn_stopped` with `userId`, clients SHOULD return the text to its author.
+   */
+  untakenGuidance?: Count;
 }
 
 /** Usage of a turn as reported by the agent. */
@@ -10012,6 +10093,15 @@ export interface UsageItem {
   credits: Decimal;
   /** Price of the turns that were not charged because the tenant was never granted credits. Absent if it is 0. */
   unchargedCredits?: Decimal;
+}
+
+/** Use of one limit of a subscription. */
+export interface UsageLimit {
+  name: LimitName;
+  /** Absent if the agent does not report it. */
+  usedPercent?: number;
+  /** Absent if the agent does not report it. */
+  resetsAt?: Instant;
 }
 
 /** A page of usage: days in their order, everything else by credits, charged or not, then by tokens, the most first. */

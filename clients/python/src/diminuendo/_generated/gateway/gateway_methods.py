@@ -347,6 +347,7 @@ class GatewayMethods(ABC):
         client_turn_id: Optional[ClientTurnId] = None,
         when_busy: Optional[Literal["reject", "queue", "interrupt"]] = None,
         written_by: Optional[Literal["gateway"]] = None,
+        when_limited: Optional[Literal["wait", "fail"]] = None,
         attachments: Optional[Sequence[Attachment]] = None,
     ) -> Ack:
         """Runs a turn: sends a prompt to the session's agent and starts the agent if necessary. The reply `ack` means that the
@@ -370,6 +371,9 @@ class GatewayMethods(ABC):
           `queue` and `interrupt` fail with `QUEUE_FULL` if `queuedTurns` turns are queued; the running turn is then not
           stopped.
         - written_by: Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such.
+        - when_limited: Behaviour at a usage limit of the agent.
+          - `wait` (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.
+          - `fail`: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.
         - attachments: Files to send with the prompt.
         """
         reply: Ack = await self.request(
@@ -383,6 +387,7 @@ class GatewayMethods(ABC):
                     "clientTurnId": client_turn_id,
                     "whenBusy": when_busy,
                     "writtenBy": written_by,
+                    "whenLimited": when_limited,
                     "attachments": attachments,
                 },
             ),

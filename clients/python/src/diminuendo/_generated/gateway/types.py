@@ -44,6 +44,29 @@ SessionId: TypeAlias = str
 TurnId: TypeAlias = str
 """Turn ID, assigned by the gateway."""
 
+Instant: TypeAlias = str
+"""ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`."""
+
+LimitName: TypeAlias = str
+"""Name of a limit of a subscription, as its agent reports it."""
+
+
+class SessionPause(TypedDict):
+    """The reason why a session holds its queue."""
+
+    reason: Literal["usageLimit", "signIn", "credits"]
+    """`usageLimit`: a subscription's limit is reached. `signIn`: the agent's sign-in has failed. `credits`: the provider's credits are used up."""
+    resumesAt: NotRequired[Instant]
+    """Time at which the session continues by itself. Absent if it waits for a person."""
+    limit: NotRequired[LimitName]
+    """Name of the limit that is reached, for example `5-hour limit`. Absent if the agent does not report it."""
+    resetsAt: NotRequired[Instant]
+    """Time at which the limit resets. Absent if the agent does not report it."""
+    turnId: NotRequired[TurnId]
+    """Turn that will continue the interrupted work, before the queued turns. It is not listed among them, but `withdraw_turn` accepts it.
+    Absent if no work will be continued.
+    """
+
 
 class Ack(TypedDict):
     """Confirms that a message was accepted and its effect recorded."""
@@ -63,6 +86,8 @@ class Ack(TypedDict):
     """True if the turn waits for other turns to end, or for a change such as a commit."""
     position: NotRequired[int]
     """Position in the turn queue, starting at 1. The running turn is not counted."""
+    pause: NotRequired[SessionPause]
+    """The pause for which the queued turn waits. Absent if there is none."""
 
 
 ErrorCode: TypeAlias = Literal[
@@ -275,9 +300,6 @@ class SessionRestrictions(TypedDict):
     servers, and no stored credential except the key of its agent's model.
     """
 
-
-Instant: TypeAlias = str
-"""ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`."""
 
 UserId: TypeAlias = str
 """User ID: the claim `sub` of the access token. A REST request that names a member can have their email address in its place."""
@@ -827,15 +849,6 @@ class BackgroundWork(TypedDict):
     """Start of the work, in Unix milliseconds."""
 
 
-class SessionPause(TypedDict):
-    """The reason why a session holds its queue."""
-
-    reason: Literal["usageLimit", "signIn", "credits"]
-    """`usageLimit`: a subscription's limit is reached. `signIn`: the agent's sign-in has failed. `credits`: the provider's credits are used up."""
-    resumesAt: NotRequired[Instant]
-    """Time at which the session continues by itself. Absent if it waits for a person."""
-
-
 class SessionActivity(TypedDict):
     """State of a session, with the questions and permission requests that wait for an answer. Sent to connections that have sent
     `watch_sessions`, whenever the status of a session, its requests or the number of its queued turns change. Changes that follow each
@@ -1092,6 +1105,10 @@ class TurnStarted(TypedDict):
     """Files that were sent with the prompt."""
     frontEnd: NotRequired[FrontEndPrompt]
     """Present if the prompt comes from an AG-UI front end."""
+    continues: NotRequired[TurnId]
+    """The turn whose work this one continues after a pause. The gateway has then written or repeated the prompt."""
+    pausedSince: NotRequired[UnixMillis]
+    """Start of the pause for which the turn has waited, in Unix milliseconds. Absent if there was none."""
     withdrawn: NotRequired[bool]
     """True if the turn was withdrawn from the queue. `turn_stopped` follows at once, and clients SHOULD show neither."""
 
@@ -1181,7 +1198,17 @@ class TurnComplete(TypedDict):
     - `max_turn_requests`: the limit of model requests in one turn was reached.
     - `refusal`: the agent declined to continue.
     """
+    emptyReason: NotRequired[ErrorMessage]
+    """Present if the agent ended the turn with `end_turn`, but the prompt led to no text, tool call, request or changed file, for example
+    after an empty answer of the model, or because a hook rejected it. Includes the turn's last notice. Clients SHOULD show the turn as
+    failed. Absent for slash commands, and for turns that the agent started.
+    """
     usage: TurnUsage
+    untakenGuidance: NotRequired[Count]
+    """Number of the turn's last `steered` events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
+    guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
+    `turn_stopped` with `userId`, clients SHOULD return the text to its author.
+    """
     background: NotRequired[list[BackgroundWork]]
     """Work that is pending in the background. If present, the agent is not done, and another turn follows: the agent starts it when the work
     ends, or the gateway does after `backgroundWait` or when the agent exits. The first end of a turn without this field is the real end.
@@ -1204,6 +1231,11 @@ class TurnStopped(TypedDict):
     """User who stopped or withdrew the turn. Absent if nobody did, or if that is not known."""
     withdrawn: NotRequired[bool]
     """True if the turn was withdrawn from the queue before it could run."""
+    untakenGuidance: NotRequired[Count]
+    """Number of the turn's last `steered` events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
+    guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
+    `turn_stopped` with `userId`, clients SHOULD return the text to its author.
+    """
 
 
 class TurnError(TypedDict):
@@ -1223,6 +1255,13 @@ class TurnError(TypedDict):
     usage: NotRequired[TurnUsage]
     """Usage until the failure. Absent if the agent reported none. It has `credits` or `unchargedCredits` only if the turn ended because the
     credits or the budget ran out, or if it has `meteredByProxy`; all other failed turns are free.
+    """
+    pause: NotRequired[SessionPause]
+    """Present if a usage limit has ended the turn, or if the session holds its queue because of the failure."""
+    untakenGuidance: NotRequired[Count]
+    """Number of the turn's last `steered` events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
+    guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
+    `turn_stopped` with `userId`, clients SHOULD return the text to its author.
     """
 
 
@@ -2142,6 +2181,8 @@ class ConversationStarted(TypedDict):
     """Agent type of the session from this event on."""
     previousAgentType: NotRequired[AgentType]
     """Agent type of the session before this event. Absent if it is the same."""
+    takesOver: NotRequired[Literal["usageLimit", "signIn", "credits"]]
+    """Present if the agent takes over a paused session: the reason of the pause."""
     summary: NotRequired[ConversationSummary]
     """Summary that the agent receives. Absent if there is none."""
     userId: UserId
@@ -3066,6 +3107,25 @@ class AgentSettings(TypedDict):
     """Sign-in state. Absent if the agent reports none."""
 
 
+class UsageLimit(TypedDict):
+    """Use of one limit of a subscription."""
+
+    name: LimitName
+    usedPercent: NotRequired[int]
+    """Absent if the agent does not report it."""
+    resetsAt: NotRequired[Instant]
+    """Absent if the agent does not report it."""
+
+
+class LimitChoice(TypedDict):
+    """A member's standing choice for the case that a usage limit of an agent pauses one of their turns."""
+
+    action: Literal["wait", "ask", "switch"]
+    """`wait`: continue when the limit resets. `ask`: continue only on request. `switch`: let another agent take over."""
+    to: NotRequired[AgentType]
+    """The agent that takes over. Required with `switch`, and not permitted otherwise."""
+
+
 class Agent(TypedDict):
     """An agent that sessions can be created with."""
 
@@ -3105,6 +3165,10 @@ class Agent(TypedDict):
     """Definition of an editable agent. Present only for callers with the permission `credential:manage`."""
     settings: NotRequired[AgentSettings]
     """Modes and options of a new session. Present only if the agent has reported them to this gateway in the last ten minutes."""
+    limits: NotRequired[list[UsageLimit]]
+    """Limits of the subscription that the agent uses for the caller, as last reported in a session of the tenant. Absent if none is known."""
+    limitChoice: NotRequired[LimitChoice]
+    """The caller's standing choice for a usage limit of this agent. Absent if their sessions wait, which is the default."""
 
 
 class AgentCheck(TypedDict):
@@ -4073,7 +4137,7 @@ class RunError(TypedDict):
 
     code: ErrorCode
     """Code of the turn's error. `UPSTREAM_TIMEOUT` if the run exceeded `timeoutMinutes`, `BUDGET_EXCEEDED` if it exceeded a cost limit,
-    `OUTPUT_INVALID` if the `stopReason` of its `turn_complete` is not `end_turn`.
+    `OUTPUT_INVALID` if the `stopReason` of its `turn_complete` is not `end_turn`, or that event has an `emptyReason`.
     """
     message: ErrorMessage
 
@@ -7962,6 +8026,11 @@ class NewTurn(TypedDict):
     """Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and
     run this one next.
     """
+    whenLimited: NotRequired[Literal["wait", "fail"]]
+    """Behaviour at a usage limit of the agent.
+    - `wait` (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.
+    - `fail`: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.
+    """
     attachments: NotRequired[list[Attachment]]
     """Files sent with the text."""
 
@@ -8085,6 +8154,14 @@ class PathMatches(TypedDict):
 
 PathQuery: TypeAlias = str
 """Part of a path. A path matches if it contains these characters in this order, in upper or lower case."""
+
+
+class PauseEnd(TypedDict):
+    """Request body for ending a pause."""
+
+    agentType: NotRequired[AgentType]
+    """Agent that takes over the files, with excerpts of the conversation as its summary. By default the agent stays."""
+
 
 PermissionRuleScope: TypeAlias = Union[
     str,
@@ -9253,6 +9330,11 @@ class RunTurn(TypedDict):
     """
     writtenBy: NotRequired[Literal["gateway"]]
     """Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such."""
+    whenLimited: NotRequired[Literal["wait", "fail"]]
+    """Behaviour at a usage limit of the agent.
+    - `wait` (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.
+    - `fail`: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.
+    """
     attachments: NotRequired[list[Attachment]]
     """Files to send with the prompt."""
 
@@ -9878,7 +9960,8 @@ class StartConversation(TypedDict):
 
 class Steer(TypedDict):
     """Sends guidance to the agent during the running turn. An agent that cannot take guidance while it works is interrupted
-    and continues with the guidance. Fails with `NO_ACTIVE_TURN` if no turn is running.
+    and continues with the guidance. If the turn ends before the agent has taken it, see `untakenGuidance` of the turn's last event.
+    Fails with `NO_ACTIVE_TURN` if no turn is running.
     """
 
     type: Literal["steer"]
@@ -10269,6 +10352,8 @@ class TurnQueue(TypedDict):
 
     items: list[QueuedTurn]
     """At most `queuedTurns` turns, in the order in which they will run."""
+    pause: NotRequired[SessionPause]
+    """Absent unless the session is paused."""
 
 
 class TurnReceipt(TypedDict):

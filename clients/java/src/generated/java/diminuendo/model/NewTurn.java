@@ -13,6 +13,11 @@ import java.util.Objects;
  * @param whenBusy Behaviour if another turn is running or queued: fail with {@code TURN_IN_PROGRESS}, queue the turn, or stop the running turn and
  * run this one next.
  * <p>Values: {@code reject}, {@code queue}, {@code interrupt}. Default: {@code "reject"}. Optional.
+ * @param whenLimited Behaviour at a usage limit of the agent.
+ * <ul>
+ * <li>{@code wait} (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.
+ * <li>{@code fail}: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.
+ * </ul> Optional.
  * @param attachments Files sent with the text. Optional.
  */
 public record NewTurn(
@@ -20,6 +25,7 @@ public record NewTurn(
     String writtenBy,
     String clientTurnId,
     String whenBusy,
+    String whenLimited,
     List<Attachment> attachments) {
   public static Builder builder() { return new Builder(); }
 
@@ -28,6 +34,7 @@ public record NewTurn(
     private String writtenBy;
     private String clientTurnId;
     private String whenBusy;
+    private String whenLimited;
     private List<Attachment> attachments;
 
     private Builder() {}
@@ -44,9 +51,17 @@ public record NewTurn(
      * <p>Values: {@code reject}, {@code queue}, {@code interrupt}. Default: {@code "reject"}. Optional.
      */
     public Builder whenBusy(String value) { this.whenBusy = value; return this; }
+    /**
+     * Behaviour at a usage limit of the agent.
+     * <ul>
+     * <li>{@code wait} (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.
+     * <li>{@code fail}: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.
+     * </ul> Optional.
+     */
+    public Builder whenLimited(String value) { this.whenLimited = value; return this; }
     /** Files sent with the text. Optional. */
     public Builder attachments(List<Attachment> value) { this.attachments = value; return this; }
 
-    public NewTurn build() { return new NewTurn(Objects.requireNonNull(text, "text is required"), writtenBy, clientTurnId, whenBusy, attachments); }
+    public NewTurn build() { return new NewTurn(Objects.requireNonNull(text, "text is required"), writtenBy, clientTurnId, whenBusy, whenLimited, attachments); }
   }
 }

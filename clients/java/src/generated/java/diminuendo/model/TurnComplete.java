@@ -20,7 +20,13 @@ import java.util.List;
  * <li>{@code max_turn_requests}: the limit of model requests in one turn was reached.
  * <li>{@code refusal}: the agent declined to continue.
  * </ul>
+ * @param emptyReason Present if the agent ended the turn with {@code end_turn}, but the prompt led to no text, tool call, request or changed file, for example
+ * after an empty answer of the model, or because a hook rejected it. Includes the turn's last notice. Clients SHOULD show the turn as
+ * failed. Absent for slash commands, and for turns that the agent started. Optional.
  * @param usage Usage of a turn as reported by the agent.
+ * @param untakenGuidance Number of the turn's last {@code steered} events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
+ * guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
+ * {@code turn_stopped} with {@code userId}, clients SHOULD return the text to its author. Optional.
  * @param background Work that is pending in the background. If present, the agent is not done, and another turn follows: the agent starts it when the work
  * ends, or the gateway does after {@code backgroundWait} or when the agent exits. The first end of a turn without this field is the real end. Optional.
  */
@@ -31,7 +37,9 @@ public record TurnComplete(
     String turnId,
     String finalText,
     String stopReason,
+    String emptyReason,
     TurnUsage usage,
+    Long untakenGuidance,
     List<BackgroundWork> background) implements DurableEvent, SessionStreamEvent {
   /** Always {@code turn_complete}. */
   @JsonProperty("type") public String type() { return "turn_complete"; }

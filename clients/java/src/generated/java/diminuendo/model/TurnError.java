@@ -15,9 +15,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param retryable True if the same turn may succeed when it is run again.
  * @param usage Usage until the failure. Absent if the agent reported none. It has {@code credits} or {@code unchargedCredits} only if the turn ended because the
  * credits or the budget ran out, or if it has {@code meteredByProxy}; all other failed turns are free. Optional.
+ * @param pause Present if a usage limit has ended the turn, or if the session holds its queue because of the failure. Optional.
  * @param untakenGuidance Number of the turn's last {@code steered} events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
- * guidance as the next prompt, in the name of its author. It does not after {@code turn_stopped}: clients SHOULD then return the text to its
- * author. Optional.
+ * guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
+ * {@code turn_stopped} with {@code userId}, clients SHOULD return the text to its author. Optional.
  */
 public record TurnError(
     String sessionId,
@@ -28,6 +29,7 @@ public record TurnError(
     String message,
     boolean retryable,
     TurnUsage usage,
+    SessionPause pause,
     Long untakenGuidance) implements DurableEvent, SessionStreamEvent {
   /** Always {@code turn_error}. */
   @JsonProperty("type") public String type() { return "turn_error"; }

@@ -15,8 +15,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param userId User who stopped or withdrew the turn. Absent if nobody did, or if that is not known. Optional.
  * @param withdrawn True if the turn was withdrawn from the queue before it could run. Optional.
  * @param untakenGuidance Number of the turn's last {@code steered} events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
- * guidance as the next prompt, in the name of its author. It does not after {@code turn_stopped}: clients SHOULD then return the text to its
- * author. Optional.
+ * guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
+ * {@code turn_stopped} with {@code userId}, clients SHOULD return the text to its author. Optional.
  */
 public record TurnStopped(
     String sessionId,

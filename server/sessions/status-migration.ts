@@ -1,8 +1,11 @@
-/** Table of the usage limits of agents, in the registry of a tenant. */
-export const USAGE_LIMIT_TABLE = {
+/** The failure of a session's latest turn, as JSON, the state of its running review, and the usage limits of agents. */
+export const STATUS_TABLES = {
   database: "registry",
   version: 34,
   sql: `
+  ALTER TABLE sessions ADD COLUMN failure TEXT;
+  ALTER TABLE sessions ADD COLUMN review_state TEXT;
+
   CREATE TABLE usage_limits (
     -- Empty for the sign-in that the members share.
     user_id TEXT NOT NULL,
