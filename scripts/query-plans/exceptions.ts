@@ -18,6 +18,8 @@ export const SMALL: ReadonlySet<string> = new Set([
   ...["sqlite_autoindex_personal_credentials_2", "registry_personal_credentials_tenant_id_user_id_name_key"],
   // Read by member, who has at most `permissionRules` rows.
   "permission_rules_by_user",
+  // One row for each agent and member.
+  "usage_limits",
   // A few rows for each person.
   ...["invitations", "members", "memberships", "operator_invitations", "operators"],
   // At most `directoryUsers` and `directoryGroups` rows for each provider, with the pairs of both, and one for each person.
@@ -48,6 +50,13 @@ export const SINGLE_KEYS: ReadonlySet<string> = new Set([
 ]);
 
 export const SQLITE_EXCEPTIONS: readonly Exception[] = [
+  {
+    reason: "Runs only when a run of an automation reaches its time limit.",
+    statements: [
+      "server/sessions/api/background/background-sessions.ts: $.pausedSince",
+      "server/features/automations/limits/run-deadline.ts",
+    ],
+  },
   {
     reason: "Reads backwards, and stops at the third prompt.",
     statements: ["server/sessions/history/history.ts: ORDER BY seq DESC LIMIT 3"],

@@ -10,8 +10,8 @@ export interface RunDeadlineOptions extends Pick<ModuleContext, "storage" | "now
   readonly background: Pick<BackgroundSessions, "pauses">;
 }
 
-/** Shortest interval between two checks, in ms. */
-const CHECK_MS = 1000;
+/** Shortest interval between two checks, in ms. Each reads the logs of the run's sessions. */
+const CHECK_MS = 15_000;
 
 /**
  * Calls a function when a run exceeds its time limit. The time for which its sessions are paused does not count.
