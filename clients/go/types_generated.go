@@ -2431,7 +2431,7 @@ func (v *TurnComplete) GetSeq() int64 { return v.Seq }
 
 // BackgroundWork: A command or sub-agent that an agent has started in the background, and after which it may continue by itself.
 type BackgroundWork struct {
-	// Values: `command`, `subagent`.
+	// Whether the work is a shell command, or another agent. Values: `command`, `subagent`.
 	Kind string `json:"kind"`
 	// The command line or the agent's description of it, or the task of the sub-agent.
 	Title string `json:"title"`

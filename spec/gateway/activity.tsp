@@ -12,6 +12,7 @@ model RunningTurn {
 
 /** A command or sub-agent that an agent has started in the background, and after which it may continue by itself. */
 model BackgroundWork {
+  /** Whether the work is a shell command, or another agent. */
   kind: "command" | "subagent";
 
   /** The command line or the agent's description of it, or the task of the sub-agent. */

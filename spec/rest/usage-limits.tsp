@@ -10,6 +10,11 @@ model PauseEnd {
   agentType?: AgentType;
 }
 
+/** The pause has ended. */
+model PauseEnded {
+  @statusCode _: 204;
+}
+
 @route("/api/v1/sessions/{sessionId}/pause")
 @tag("Sessions")
 interface SessionPauses {
@@ -26,7 +31,7 @@ interface SessionPauses {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.INVALID_STATE,
     ErrorCode.TURN_IN_PROGRESS, ErrorCode.AGENT_NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE
   )
-  resume(@path sessionId: SessionId, @body body: PauseEnd): Deleted | Problem;
+  resume(@path sessionId: SessionId, @body body: PauseEnd): PauseEnded | Problem;
 
   /**
    * Ends a pause without continuing: withdraws the interrupted work and all queued turns. Fails with `INVALID_STATE` if the session is not
@@ -38,7 +43,7 @@ interface SessionPauses {
   @permission(Permission.sessionWrite)
   @sessionScoped
   @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.INVALID_STATE)
-  stop(@path sessionId: SessionId): Deleted | Problem;
+  stop(@path sessionId: SessionId): PauseEnded | Problem;
 }
 
 @route("/api/v1/agents/{agentType}/limit-choice")

@@ -2,7 +2,6 @@ import type { Check } from "../../runner/check.ts";
 import { ACCESS_CHECKS } from "./access.ts";
 import { INTEGER_CHECKS } from "./integers.ts";
 import { PAGE_CHECKS } from "./pages.ts";
-import { PAUSE_CHECKS } from "./pauses.ts";
 import { REPEAT_CHECKS } from "./repeats.ts";
 import { REPOSITORY_CHECKS } from "./repositories.ts";
 
@@ -13,5 +12,4 @@ export const REST_CHECKS: readonly Check[] = [
   ...PAGE_CHECKS,
   ...REPOSITORY_CHECKS,
   ...INTEGER_CHECKS,
-  ...PAUSE_CHECKS,
 ];

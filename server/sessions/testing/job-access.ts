@@ -26,7 +26,7 @@ export async function expectRechecksAccess(step: (stubs: JobStubs) => unknown, h
   const run = (current: () => Promise<Member | null>, visibility = "tenant", ofKey = ["session:write"]) => {
     const record = { id: "session", name: "Work", createdBy: "ada", visibility, metadata: {}, source: { repositoryId: "repository" } };
     const session = {
-      ...{ record, log: { tenantId: "acme" }, state: { active: null, queue: [] } },
+      ...{ record, log: { tenantId: "acme" }, state: { active: null, awaited: null, origin: null, queue: [] } },
       ...{ workspace: { restoreFolder: pass }, whenNoTurnRuns: async () => undefined },
     };
     const operations = new Map<string, (...call: unknown[]) => unknown>();

@@ -1333,6 +1333,7 @@ export type AutomationTriggers = AutomationTrigger[];
 
 /** A command or sub-agent that an agent has started in the background, and after which it may continue by itself. */
 export interface BackgroundWork {
+  /** Whether the work is a shell command, or another agent. */
   kind: "command" | "subagent";
   /** The command line or the agent's description of it, or the task of the sub-agent. */
   title: string;

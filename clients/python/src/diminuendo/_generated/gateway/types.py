@@ -843,6 +843,7 @@ class BackgroundWork(TypedDict):
     """A command or sub-agent that an agent has started in the background, and after which it may continue by itself."""
 
     kind: Literal["command", "subagent"]
+    """Whether the work is a shell command, or another agent."""
     title: str
     """The command line or the agent's description of it, or the task of the sub-agent."""
     startedAt: UnixMillis

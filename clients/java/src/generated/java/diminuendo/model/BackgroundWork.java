@@ -4,7 +4,7 @@ package diminuendo.model;
 
 /**
  * A command or sub-agent that an agent has started in the background, and after which it may continue by itself.
- * @param kind Values: {@code command}, {@code subagent}.
+ * @param kind Whether the work is a shell command, or another agent. Values: {@code command}, {@code subagent}.
  * @param title The command line or the agent's description of it, or the task of the sub-agent.
  * @param startedAt Start of the work, in Unix milliseconds.
  */
