@@ -51,6 +51,10 @@ export const SINGLE_KEYS: ReadonlySet<string> = new Set([
 
 export const SQLITE_EXCEPTIONS: readonly Exception[] = [
   {
+    reason: "Runs only for a repeated request, and reads the events since its first answer, which is at most a day old.",
+    statements: ["server/sessions/runtime/session-workspace.ts: type = 'files_lost'"],
+  },
+  {
     reason: "Runs only when a run of an automation reaches its time limit.",
     statements: [
       "server/sessions/api/background/background-sessions.ts: $.pausedSince",
@@ -280,6 +284,10 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
 export const SMALL_IN_POSTGRES: ReadonlySet<string> = new Set(["beats", "cluster", "commits", "config_state", "gateways", "registries"]);
 
 export const POSTGRES_EXCEPTIONS: readonly Exception[] = [
+  {
+    reason: "Reads the claims of the kind `unstored` by the prefix of their key. They exist only while the bucket fails.",
+    statements: ["server/cluster/bucket/sessions/unstored-claims.ts: array_agg", "server/cluster/placement/placement-table.ts: UNION ALL"],
+  },
   {
     reason: "Runs when a gateway starts or takes over, in a sweep, or for a command of an operator.",
     statements: [

@@ -40,11 +40,15 @@ export const BACKGROUND_CHECKS: Checks = {
 
   async "a background sub-agent is pending until its real end"(session, rig) {
     const ends = endsIn(session);
-    const subagent = [slowly({ run: "touch first" }), slowly({ run: "touch second" }), slowly({ say: "Explored." })];
+    // The sub-agent of Gemini CLI can only read.
+    const [first, second] = [session.path("first.txt"), session.path("second.txt")];
+    await Promise.all([writeFile(first, "APRICOT\n"), writeFile(second, "MEDLAR\n")]);
+    const subagent = [slowly({ read: first }), slowly({ read: second }), slowly({ say: "Explored." })];
     const before = rig.model.requests.length;
     await session.run([{ subagent }, { say: "Delegated." }, slowly({ say: "All fixed." })].slice(0, resumes(rig) ? 3 : 2));
     await realEnd(ends);
-    assert(session.has("second") && ends.length <= 2, `The work has ended early, or in ${ends.length} turns.`);
+    const hasRead = rig.model.requests.slice(before).some(({ body }) => body.includes("MEDLAR"));
+    assert(hasRead && ends.length <= 2, `The work has ended early, or in ${ends.length} turns.`);
     assertCountedOnce(ends, rig.model.requests.length - before);
   },
 };
