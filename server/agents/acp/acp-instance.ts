@@ -310,7 +310,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
   }
 
   listen(output: TurnOutput): Promise<TurnOutcome> {
-    return this.#run(output, null).then((outcome) => this.#quota.ofOwnTurn(outcome));
+    return this.#run(output, null);
   }
 
   finishSoon(isSilent = false): void {

@@ -59,7 +59,22 @@ export class AgentPrompts {
     if (this.#hasLostSession) return LOST_SESSION;
     const keyError = this.#keyError ?? (failure.isKeyRejected ? authentication.keyError() : null);
     if (keyError !== null) return { kind: "failed", ...keyError.failure, needsRestart: true };
-    const { reason } = failure;
+    return this.#notifiedFailure;
+  }
+
+  /** Returns the outcome of a turn whose last work had no prompt, and therefore no response that could report its failure. */
+  afterOwnWork(outcome: TurnOutcome): TurnOutcome {
+    const checked = this.#options.quota.ofOwnTurn(outcome);
+    return checked.kind === "complete" ? (this.#notifiedFailure ?? checked) : checked;
+  }
+
+  /** Forgets the failure that the agent has reported in a turn. It may report that of its own next turn before that turn begins. */
+  turnEnded(): void {
+    this.#options.failure.reset();
+  }
+
+  get #notifiedFailure(): TurnOutcome | null {
+    const { reason } = this.#options.failure;
     if (reason === null) return null;
     return {
       kind: "failed",
@@ -186,7 +201,7 @@ export class PromptFailure {
     return this.#reason === null ? null : this.#options.clean(this.#reason);
   }
 
-  /** Called before each prompt. */
+  /** Called before each prompt, and after each turn. */
   reset(): void {
     this.#rejections = 0;
     this.#reason = null;

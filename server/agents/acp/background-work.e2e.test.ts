@@ -8,9 +8,9 @@ import { AgentCatalogue } from "../catalogue.ts";
 import { checkLog } from "../testing/session-log.ts";
 import { testAgentEntry } from "./testing/start-test-agent.ts";
 
-/** Starts a session of the test agent, which the gateway takes for Claude Code. */
-async function stage(fields: Partial<AcpAgent> = {}) {
-  const gateway = await useGateway({ catalogue: new AgentCatalogue({ tester: testAgentEntry(["claude"], fields) }) });
+/** Starts a session of the test agent, which the gateway takes for Claude Code or another known agent. */
+async function stage(fields: Partial<AcpAgent> = {}, known = "claude") {
+  const gateway = await useGateway({ catalogue: new AgentCatalogue({ tester: testAgentEntry([known], fields) }) });
   const client = await gateway.connect();
   const sessionId = await client.createSession("tester");
   await client.join(sessionId);
@@ -50,6 +50,18 @@ test("a call returns the result of the resumed work, and answers its requests", 
   await client.next("turn_complete");
   await release();
   expect(await result).toMatchObject({ status: "completed", text: expect.stringContaining("yes"), usage: { inputTokens: 30 } });
+});
+
+test.each([
+  ["limit", { pause: { reason: "usageLimit", resumesAt: "2999-01-01T00:00:00.000Z" } }],
+  ["error", { message: "The provider refuses." }],
+])("a turn fails if the work after its response ends with: %s", async (cause, failure) => {
+  const { client, sessionId } = await stage({}, "codex-acp");
+  const end = client.runTurn(sessionId, `inquire ${cause}`);
+  const { requestId } = await client.next("permission_requested");
+  await client.next("text_delta");
+  await client.request({ type: "answer_question", sessionId, requestId, optionId: "yes" }, "ack");
+  expect(await end).toMatchObject({ type: "turn_error", ...failure });
 });
 
 test("the wait for a server ends, and a call keeps its answer", async () => {

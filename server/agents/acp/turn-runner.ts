@@ -58,6 +58,7 @@ export class TurnRunner {
       return outcome;
     } finally {
       this.#steerable = null;
+      this.#prompts.turnEnded();
       // A request that has failed had the guidance, which stays in the conversation.
       if (!turn.isCancelled) this.#steering.unread.confirmStep();
       // An agent may report the end of a command. That report must not start another turn.
@@ -107,8 +108,10 @@ export class TurnRunner {
       }
       // To answer guidance, an agent may stop waiting for its command and end the prompt. The turn lasts until that command has ended.
       const isWorking = outcome.kind === "complete" && this.#steering.wasAccepted(turn) && turn.mapper.hasOpenToolCalls;
-      await this.#waitForSilence(turn, blocks !== null && !isWorking);
+      const spoke = await this.#waitForSilence(turn, blocks !== null && !isWorking);
       await this.#steering.delivered;
+      // An agent may work again after its response, as Codex does when a question is answered.
+      if (blocks === null || spoke) outcome = this.#prompts.afterOwnWork(outcome);
       if (!turn.isGuided) return turn.isCancelled ? { kind: "cancelled" } : outcome;
       blocks = this.#wasInterrupted && this.#forgetsCancelledPrompt() ? turn.mapper.work.reminder(request) : [];
     }
@@ -149,10 +152,12 @@ export class TurnRunner {
     return this.#prompts.failure ?? promptOutcome(response);
   }
 
-  async #waitForSilence(turn: AcpTurn, isAnswered: boolean): Promise<void> {
+  /** Returns whether the agent was active meanwhile. */
+  async #waitForSilence(turn: AcpTurn, isAnswered: boolean): Promise<boolean> {
     this.#isOnItsOwn = !isAnswered;
     const spoke = await turn.whenSilent({ isAnswered, endsWithResponse: this.#endsWithResponse });
     this.#isOnItsOwn = false;
     if (isAnswered) this.#endsWithResponse = !spoke;
+    return spoke;
   }
 }

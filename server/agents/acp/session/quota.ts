@@ -61,7 +61,7 @@ export class Quota {
     return limitOf(relevant.length > 0 || poolId !== undefined ? relevant : exceeded, instantOf(data["resetsAt"]));
   }
 
-  /** Returns the outcome of a turn that the agent has started by itself. Such a turn has no response that could report a limit. */
+  /** Returns the outcome of work that the agent has done without a prompt. Such work has no response that could report a limit. */
   ofOwnTurn(outcome: TurnOutcome): TurnOutcome {
     const cause = outcome.kind === "complete" ? this.#blockingLimit() : {};
     if (cause.pause === undefined) return outcome;

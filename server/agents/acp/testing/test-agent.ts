@@ -371,6 +371,19 @@ const DEEDS: Readonly<Record<string, (scene: Scene) => Promise<PromptResponse>>>
     });
     return END;
   },
+  /** Asks without waiting, as Codex does. Its work after the answer fails with a message, and with `limit` at a usage limit. */
+  async inquire({ client, sessionId, rest, say, update }) {
+    const options = [{ optionId: "yes", name: "Yes", kind: "allow_once" as const }];
+    const asked = client.request(methods.client.session.requestPermission, { sessionId, toolCall: { toolCallId: "asked-1" }, options });
+    void asked.then(async () => {
+      const pools = [{ poolId: "codex", meters: [{ status: "exceeded", resetsAt: "2999-01-01T00:00:00.000Z" }] }];
+      if (rest === "limit") await raw(`${JSON.stringify({ jsonrpc: "2.0", method: "quota/status_update", params: { pools } })}\n`);
+      await update({ sessionUpdate: "session_info_update", _meta: { codex: { threadStatus: { type: "systemError" } } } });
+      await say("The provider refuses.");
+    });
+    await say("asked");
+    return END;
+  },
   /** Is silent for the given time in ms, between two words. */
   async pause({ say, rest }) {
     await say("before");
