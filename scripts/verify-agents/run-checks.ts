@@ -6,6 +6,7 @@ import { ALL_CHECKS } from "./checks/all-checks.ts";
 import { PLAN_CHECKS, QUESTION_CHECKS } from "./checks/questions.ts";
 import { REVIEW_SCENARIOS } from "./checks/reviews.ts";
 import { COMPARISON_SCENARIO, SHORT_SCENARIO } from "./checks/scenarios.ts";
+import { SIX_SESSIONS_SCENARIO } from "./checks/six-sessions.ts";
 import type { CheckResult } from "./expected-failures.ts";
 import { LLAMA_CHECKS } from "./llama/checks.ts";
 import { LlamaRig } from "./llama/llama-rig.ts";
@@ -42,6 +43,7 @@ async function startSuite({ target, pace, ...options }: CheckPlan): Promise<Suit
     ...SHORT_SCENARIO,
     ...COMPARISON_SCENARIO,
     ...REVIEW_SCENARIOS,
+    ...SIX_SESSIONS_SCENARIO,
     ...QUESTION_CHECKS,
     ...PLAN_CHECKS,
     ...ALL_CHECKS,

@@ -2,6 +2,7 @@ import { ALL_CHECKS } from "./checks/all-checks.ts";
 import { PLAN_CHECKS, QUESTION_CHECKS } from "./checks/questions.ts";
 import { REVIEW_SCENARIOS } from "./checks/reviews.ts";
 import { COMPARISON_SCENARIO, SHORT_SCENARIO } from "./checks/scenarios.ts";
+import { SIX_SESSIONS_SCENARIO } from "./checks/six-sessions.ts";
 import { LLAMA_CHECKS } from "./llama/checks.ts";
 import { AGENT_NAMES } from "./rig/agents.ts";
 
@@ -13,6 +14,7 @@ export type Target = (typeof TARGETS)[number];
 export function checksOf(target: Target, isShort = false): string[] {
   if (target === "llama.cpp") return isShort ? [] : Object.keys(LLAMA_CHECKS);
   const asking = target === "claude" ? { ...QUESTION_CHECKS, ...PLAN_CHECKS } : target === "codex" && QUESTION_CHECKS;
-  if (!isShort) return Object.keys({ ...ALL_CHECKS, ...asking, ...(target === "codex" && REVIEW_SCENARIOS) });
+  if (!isShort)
+    return Object.keys({ ...ALL_CHECKS, ...asking, ...(target === "codex" && { ...REVIEW_SCENARIOS, ...SIX_SESSIONS_SCENARIO }) });
   return Object.keys({ ...SHORT_SCENARIO, ...(target === "codex" && COMPARISON_SCENARIO) });
 }

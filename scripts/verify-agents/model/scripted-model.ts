@@ -50,6 +50,16 @@ export interface ModelRequest {
   readonly body: string;
 }
 
+/** A request that offers tools, and the state of its answer. */
+export interface Exchange {
+  /** The JSON text of the request. */
+  readonly body: string;
+  /** The step of a script, as the same object. Undefined if the subscription has rejected the request. */
+  readonly step: Step | undefined;
+  /** Whether the response is not complete yet. */
+  readonly isOpen: () => boolean;
+}
+
 /**
  * A language model on loopback that follows scripts.
  *
@@ -62,6 +72,8 @@ export class ScriptedModel {
   isCodeEntered = false;
   pace: Pace = INSTANT;
   readonly requests: ModelRequest[] = [];
+  /** Unlike `requests`, it includes those that a subscription has rejected. */
+  readonly exchanges: Exchange[] = [];
   /** The accounts at the providers, for example `subscriptions.anthropic.reachLimit(20)`. Gemini has none. */
   readonly subscriptions = { anthropic: new Subscription(), openai: new Subscription() };
   readonly #scripts: ((model: string) => Step | undefined)[] = [];
@@ -120,13 +132,19 @@ export class ScriptedModel {
     if (api === undefined || request.method !== "POST") return sendError(response, 404, "Not found.");
     if (this.#rejectsKeys || api.keyOf(request.headers) !== API_KEY) return sendError(response, 401, "Invalid API key.");
     const prompt = api.read(JSON.parse(body), path);
+    const isStep = !prompt.wantsJson && prompt.tools.length > 0;
+    const record = (step?: Step) =>
+      isStep && this.exchanges.push({ body, step, isOpen: () => !response.writableEnded && !response.destroyed });
     if (api !== geminiContent) {
       const provider = api === anthropicMessages ? "anthropic" : "openai";
-      const { headers, rejection } = this.subscriptions[provider].admit(provider, !prompt.wantsJson && prompt.tools.length > 0);
+      const { headers, rejection } = this.subscriptions[provider].admit(provider, isStep);
       response.setHeaders(new Map(Object.entries(headers)));
-      if (rejection !== undefined) return sendJson(response, rejection.status, rejection.body);
+      if (rejection !== undefined) {
+        record();
+        return sendJson(response, rejection.status, rejection.body);
+      }
     }
-    const { afterMs, ...answer } = this.#nextAnswer(prompt, body);
+    const { afterMs, ...answer } = this.#nextAnswer(prompt, body, record);
     const { pace } = this;
     const { events, whole } = api.write({ id: ++this.#answers, model: prompt.model, ...answer }, (text) => piecesOf(text, pace));
     await delay(afterMs, undefined, { ref: false });
@@ -138,6 +156,7 @@ export class ScriptedModel {
   #nextAnswer(
     { model, tools, userTexts, wantsJson }: Prompt,
     body: string,
+    onStep: (step: Step) => void,
   ): Omit<Answer, "id" | "model"> & { afterMs: number; failure?: string } {
     if (wantsJson || tools.length === 0) {
       // Gemini CLI waits for the choice of a model before each prompt, and asks a fast model for it.
@@ -152,6 +171,7 @@ export class ScriptedModel {
         .map(([, number]) => Number(number)),
     );
     const step: Step = this.#scripts[latest]?.(model) ?? { say: "Done." };
+    onStep(step);
     const common = { usage: USAGE, afterMs: step.afterMs ?? this.pace.stepMs };
     if ("fail" in step) return { ...common, failure: step.fail };
     if ("subagent" in step) return { ...common, call: toolCallFor({ delegate: `Explore ${this.script(step.subagent)}` }, tools) };

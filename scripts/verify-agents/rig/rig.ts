@@ -122,7 +122,9 @@ export class Rig {
     const session = await this.#join(id);
     // Checks write files before the first turn, which would create the folder.
     await mkdir(session.workspace, { recursive: true });
-    if (this.#setup.askingMode !== undefined) await this.client.setMode({ sessionId: id, modeId: this.#setup.askingMode });
+    const isClaude = agentType === SECOND_AGENT || agentType === SUBSCRIBED_CLAUDE;
+    const { askingMode } = isClaude ? AGENTS.claude(this.model.url) : this.#setup;
+    if (askingMode !== undefined) await this.client.setMode({ sessionId: id, modeId: askingMode });
     return session;
   }
 
