@@ -259,6 +259,15 @@ test("the tool call of a permission request is reported, and described with all 
   expect(mapper.toolCall({})).toBeUndefined();
 });
 
+test.each([
+  ["switch_mode", { plan: "Test it." }],
+  ["execute", undefined],
+])("a request with an empty input keeps only the plan of its call: %s", (kind, input) => {
+  const { mapper } = mapping();
+  mapper.update(change({ kind, rawInput: { plan: "Test it." } }));
+  expect(mapper.toolCall({ toolCallId: "t", kind, rawInput: {}, content: [] })?.input).toEqual(input);
+});
+
 const anyJson = fc.jsonValue({ maxDepth: 3 });
 const maybe = <T>(arbitrary: fc.Arbitrary<T>) => fc.option(fc.oneof(arbitrary, anyJson), { nil: undefined });
 const block = fc.record({ type: fc.constantFrom("text", "image", "resource", "resource_link", "audio"), text: maybe(fc.string()) });

@@ -132,7 +132,9 @@ export class ToolCalls {
     if (toolCallId === undefined || this.#ended.has(toolCallId)) return;
     const call = this.#open.get(toolCallId) ?? this.#start(toolCallId, fields);
     if (call === undefined) return;
-    this.#merge(call.known, fields);
+    // Claude Code asks with an empty input if its model has written the plan into the call, and not into a file.
+    const omitsPlan = isAsked && call.known.kind === "switch_mode" && !isKnown(fields["rawInput"]);
+    this.#merge(call.known, omitsPlan ? { ...fields, rawInput: undefined } : fields);
     const report = terminalReportOf(fields);
     trackTerminal(call, report);
     for (const terminalId of terminalsIn(call.known)) this.#terminals?.assign(terminalId, toolCallId);
