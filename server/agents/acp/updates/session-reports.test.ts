@@ -35,7 +35,7 @@ test("a usage limit is reported when it is near or reached, and not repeated", (
     _meta: { "_claude/rateLimit": { status, resetsAt, rateLimitType: "five_hour" } },
   });
   const type = "agent.notice";
-  expect(noticesOf(limit("allowed", 60), limit("allowed_warning", 60), limit("allowed_warning", 60), limit("rejected", 1e99))).toEqual([
+  expect(noticesOf(limit("allowed", 60), limit("allowed_warning", 60), limit("allowed_warning", 60), limit("rejected", 60))).toEqual([
     {
       type,
       severity: "warning",
@@ -44,6 +44,7 @@ test("a usage limit is reported when it is near or reached, and not repeated", (
     },
     { type, severity: "warning", title: "The agent's usage limit (five hour) is reached." },
   ]);
+  expect(noticesOf(limit("allowed_warning", 1e99))[0]).not.toHaveProperty("description");
 });
 
 test("a request that the agent retries is a warning without secrets", () => {

@@ -96,7 +96,8 @@ function usageLimitNoticeIn(update: Fields): Notice | undefined {
   if (status !== "allowed_warning" && status !== "rejected") return undefined;
   const kind = textField(limit, "rateLimitType")?.replaceAll("_", " ");
   const state = status === "rejected" ? "is reached" : "is nearly reached";
-  const reset = typeof resetsAt === "number" ? new Date(resetsAt * 1000).toJSON() : null;
+  // The pause names the reset of a limit that is reached, in the user's time zone.
+  const reset = typeof resetsAt === "number" && status !== "rejected" ? new Date(resetsAt * 1000).toJSON() : null;
   const description = reset === null ? undefined : `It resets at ${reset.slice(0, 16).replace("T", " ")} UTC.`;
   return notice("warning", `The agent's usage limit${kind === undefined ? "" : ` (${kind})`} ${state}.`, description);
 }
