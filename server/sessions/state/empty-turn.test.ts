@@ -4,7 +4,8 @@ import { complete, play, turn, use } from "../testing/machine-inputs.ts";
 import type { Input } from "./session-machine.ts";
 
 const EMPTY = "The agent ended the turn without an answer, and changed nothing.";
-const notice = (title: string) => use({ type: "agent.notice", turnId: "t1", severity: "warning", title, description: "No ticket" });
+const notice = (title: string, description = "No ticket") =>
+  use({ type: "agent.notice", turnId: "t1", severity: "warning", title, description });
 
 test.each<[string, string, Input[], string | undefined]>([
   ["nothing", "Fix it", [], EMPTY],
@@ -15,6 +16,12 @@ test.each<[string, string, Input[], string | undefined]>([
     EMPTY,
   ],
   ["notices", "Fix it", [notice("First"), notice("Blocked.")], `${EMPTY} Last notice: Blocked: No ticket`],
+  [
+    "a repeated prompt",
+    "Fix it",
+    [notice("Blocked:", "No ticket\n\n\nOriginal prompt: Fix it")],
+    `${EMPTY} Last notice: Blocked: No ticket`,
+  ],
   ["nothing after a path", "/src/cart.js is broken", [], EMPTY],
   ["nothing after a command", "/compact now", [], undefined],
   ["text", "Fix it", [use({ type: "text_delta", turnId: "t1", text: "Done." })], undefined],

@@ -16,6 +16,9 @@ export const ACTIONS: readonly DurableEvent["type"][] = [
   "files_skipped",
 ];
 
+/** Claude Code repeats the prompt, with all of its context, after the reason of a hook that has rejected it. */
+const REPEATED_PROMPT = "\n\nOriginal prompt: ";
+
 /** The part of a running turn, apart from its text, that decides whether it is empty. */
 export interface TurnActions {
   readonly hasActed?: boolean;
@@ -32,6 +35,7 @@ export function emptyReasonOf({
   if (hasActed || /\S/.test(text) || turn.startedBy === "agent" || slashCommandOf(turn.text) !== undefined) return undefined;
   const reason = "The agent ended the turn without an answer, and changed nothing.";
   if (lastNotice === undefined) return reason;
-  const { title, description } = lastNotice;
+  const { title } = lastNotice;
+  const description = lastNotice.description?.split(REPEATED_PROMPT)[0];
   return safeMessage(`${reason} Last notice: ${description === undefined ? title : `${title.replace(/[.:]$/, "")}: ${description}`}`);
 }
