@@ -52,7 +52,8 @@ testWith("Linux", "script")(
       let output = "";
       child.stdout.on("data", async (data) => {
         output += data;
-        if (answer !== undefined && output.endsWith("[y/N] ")) child.stdin.write(await answer());
+        const keys = output.endsWith("[y/N] ") && (await answer?.());
+        if (keys) child.stdin.write(keys);
       });
       expect(await once(child, "close"), output).toEqual([0, null]);
       return output;
@@ -62,7 +63,7 @@ testWith("Linux", "script")(
     expect(first).toMatch(SHOWN);
     expect(first).toMatch(/Open http.*\[y\/N\].*works without these files/s);
     for (const keys of ["\n", "\u0003"]) expect(await open(async () => keys)).toContain("works without these files");
-    expect(await open(() => diminuendo("repositories", "trust", ".", "--yes").then(() => "n\n"))).toContain("is trusted");
+    expect(await open(() => diminuendo("repositories", "trust", ".", "--yes").then(() => ""))).toContain("is trusted");
     expect(await open()).not.toContain("[y/N]");
     await diminuendo("repositories", "trust", ".", "--withdraw");
     const openWorktree = async (name: string) => {

@@ -102,12 +102,23 @@ async function askForTrust(url: string, agentType: string | undefined): Promise<
   const { consent } = await request<SetupProposal>(`${url}/setup?${new URLSearchParams(agentType === undefined ? {} : { agentType })}`);
   if (consent === undefined) return;
   print(`\n${trustText(consent)}`);
-  const isYes = process.stdin.isTTY && process.stdout.isTTY && (await isAnsweredYes("Accept? You can also answer in the browser."));
+  const isYes = process.stdin.isTTY && process.stdout.isTTY && (await isAcceptedHere(url));
   // No leaves an acceptance in the browser as it is.
   const { isTrusted } = await request<Repository>(url, isYes ? withJson("PATCH", consent.acceptance) : {});
   print(
     isTrusted ? "The repository is trusted." : "The agent works without these files. To accept them later: diminuendo repositories trust .",
   );
+}
+
+/** Asks for consent, and returns whether the answer is yes. The question ends when the repository is accepted in the browser. */
+async function isAcceptedHere(url: string): Promise<boolean> {
+  const elsewhere = new AbortController();
+  const check = async () => {
+    const repository = await request<Repository>(url).catch(() => undefined);
+    if (repository?.isTrusted) elsewhere.abort();
+  };
+  const timer = setInterval(check, PROGRESS_MS);
+  return isAnsweredYes("Accept? You can also answer in the browser.", elsewhere.signal).finally(() => clearInterval(timer));
 }
 
 /** Reports why a running gateway cannot work, for example because an update has replaced its files. */

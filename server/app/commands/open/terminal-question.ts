@@ -1,9 +1,9 @@
 import { createInterface } from "node:readline";
 
-/** Asks a question, and returns whether the answer is yes. The end of input and Ctrl-C mean no. */
-export async function isAnsweredYes(question: string): Promise<boolean> {
+/** Asks a question, and returns whether the answer is yes. The end of input, Ctrl-C and the signal mean no. */
+export async function isAnsweredYes(question: string, signal: AbortSignal): Promise<boolean> {
   // Raw mode would lose an end of input that has arrived before the question.
-  const input = createInterface({ input: process.stdin, terminal: false });
+  const input = createInterface({ input: process.stdin, terminal: false, signal });
   const close = () => input.close();
   process.once("SIGINT", close);
   process.stdout.write(`${question} [y/N] `);
