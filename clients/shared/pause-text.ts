@@ -1,4 +1,4 @@
-import type { SessionPause } from "#sdk";
+import type { SessionPause, TurnEnd } from "#sdk";
 
 const DAY_MS = 86_400_000;
 
@@ -15,4 +15,9 @@ export function pauseText({ reason, limit = "usage limit", resumesAt, resetsAt }
   const cause = `${agent}'s ${limit} is reached.`;
   if (resumesAt !== undefined) return `${cause} Continues at ${resetTime(resumesAt)}.`;
   return `${cause} ${resetsAt === undefined ? "The time of its reset is unknown." : `It resets at ${resetTime(resetsAt)}.`}`;
+}
+
+/** Whether a usage limit has interrupted a turn, and a later turn is to continue its work. Pure. */
+export function isPausedAtLimit(end: TurnEnd): boolean {
+  return end.type === "turn_error" && end.pause?.reason === "usageLimit" && end.pause.turnId !== undefined;
 }

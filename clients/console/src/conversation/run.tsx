@@ -1,5 +1,6 @@
 import "../styles/calls.css";
 import type { ComponentChildren, JSX } from "preact";
+import type { ToolItem } from "#sdk/view";
 import { Counts } from "../content/counts.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { counted } from "../page/format.ts";
@@ -18,13 +19,13 @@ interface RunProps {
   readonly drawWork: (parts: readonly TurnPart[], scope: CallScope, isLive: boolean) => ComponentChildren;
 }
 
-/** Tool calls that follow each other, folded into one line. Those that run, failed or were rejected stay in sight. */
+/** Tool calls that follow each other, folded into one line. Those that run, also in the background, failed or were rejected stay in sight. */
 export function Run({ steps, scope, isLive, drawWork }: RunProps): JSX.Element {
   const calls = steps.filter((step) => step.kind === "tool");
   const isGroup = calls.length > 1;
   const [isOpen, choose] = useFold(`${scope.turnId} run ${steps[0]?.key}`, false);
   const needsAttention = (call: CallPart) =>
-    isRunning(call.tool) || call.tool.status === "interrupted" || isRejected(call.permission) || callSummary(call.tool, scope).hasFailed;
+    !hasResult(call.tool) || isRejected(call.permission) || callSummary(call.tool, scope).hasFailed;
   const isShown = (step: Step) => !isGroup || isOpen || (isLive && step === steps.at(-1)) || (step.kind === "tool" && needsAttention(step));
   // The browser's search finds what is hidden in this way, and reports it.
   const onFound = { onbeforematch: () => choose(true) };
@@ -50,7 +51,7 @@ export function Run({ steps, scope, isLive, drawWork }: RunProps): JSX.Element {
 
 function RunLine({ calls, scope }: { calls: readonly CallPart[]; scope: CallScope }): JSX.Element {
   const summaries = calls.flatMap(({ tool, permission }) => (isRejected(permission) ? [] : [{ tool, ...callSummary(tool, scope) }]));
-  const done = summaries.filter(({ tool }) => !isRunning(tool) && tool.status !== "interrupted");
+  const done = summaries.filter(({ tool }) => hasResult(tool));
   const sum = (name: "added" | "removed") => done.reduce((total, summary) => total + summary[name], 0);
   return (
     <>
@@ -59,4 +60,8 @@ function RunLine({ calls, scope }: { calls: readonly CallPart[]; scope: CallScop
       <Counts added={sum("added")} removed={sum("removed")} />
     </>
   );
+}
+
+function hasResult(tool: ToolItem): boolean {
+  return !isRunning(tool) && tool.status !== "interrupted" && !tool.inBackground;
 }

@@ -8,7 +8,7 @@ import { agents, agentTitle } from "../gateway/agents.ts";
 import { client, identity, may } from "../gateway/client.ts";
 import { mayChange } from "../gateway/may-change.ts";
 import { usesMcp } from "../gateway/mcp-servers.ts";
-import { backgroundOf } from "../gateway/sessions.ts";
+import { backgroundOf, pauseOf } from "../gateway/sessions.ts";
 import { attempt } from "../page/problems.ts";
 import { open } from "../page/router.ts";
 import type { Route } from "../page/routes.ts";
@@ -140,6 +140,7 @@ function State({ sessionId, view }: { sessionId: string; view: SessionView | nul
   if (view === null) return null;
   if (view.requests.length > 0) return <span class="needs-you">Waits for you</span>;
   const { activeTurn } = view;
+  if (activeTurn === null && pauseOf(sessionId) !== undefined) return <span class="needs-you">Paused</span>;
   const background = backgroundOf(sessionId);
   if (activeTurn === null && background !== undefined) {
     return (

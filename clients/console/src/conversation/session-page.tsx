@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type ContextSize, GatewayError, type TurnStarted } from "#sdk";
-import { failureOf, type SessionView, type TurnView } from "#sdk/view";
+import type { SessionView, TurnView } from "#sdk/view";
 import { sessionChoice } from "../../../shared/sandbox-notes.ts";
 import { UNSTORED_WARNING } from "../../../shared/unstored-text.ts";
 import { comparedTurn } from "../comparisons/compared-turn.ts";
@@ -39,6 +39,7 @@ import { lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { clearing, forking, withClear } from "./continuing.ts";
+import { endingOf } from "./ending.ts";
 import { QueueList } from "./queue-list.tsx";
 import { hasRepository, preloadReview, RepositoryNotes, WorkspaceLines } from "./repository-parts.ts";
 import { RequestDock } from "./request-dock.tsx";
@@ -336,8 +337,8 @@ function useTurnAnnouncements(view: SessionView | null): void {
     if (last === undefined) return;
     if (last.end !== undefined && running.current === last.id) {
       const took = duration(last.end.ts - (last.startedAt ?? last.start?.ts ?? last.end.ts));
-      const { type } = last.end;
-      announce(failureOf(last.end) !== null ? "The turn failed" : type === "turn_stopped" ? "Stopped" : `Done in ${took}`);
+      const ending = endingOf(last.end) ?? "The turn failed";
+      announce(ending === "Done" ? `Done in ${took}` : ending);
     }
     running.current = last.end === undefined ? last.id : null;
   }, [view?.activeTurn === null, view?.turns.length]);

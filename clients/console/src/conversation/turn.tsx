@@ -1,7 +1,7 @@
 import type { AgentStarting } from "#sdk";
 import { usageCost } from "../../../shared/cost-text.ts";
 import { RETRY_REASONS } from "../../../shared/turn-text.ts";
-import { sessions } from "../gateway/sessions.ts";
+import { pauseOf } from "../gateway/sessions.ts";
 import "../styles/turn.css";
 import type { ComponentChildren, JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
@@ -28,6 +28,7 @@ import { lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
 import { memo } from "../ui/memo.ts";
 import { Dot } from "../ui/status.tsx";
+import { endingOf } from "./ending.ts";
 import { Prompt } from "./prompt.tsx";
 import { Run } from "./run.tsx";
 import type { CallScope } from "./tool.tsx";
@@ -35,13 +36,6 @@ import { TurnActions } from "./turn-actions.tsx";
 import { isQuiet, type TurnBlock, type TurnPart, turnBlocks, turnParts } from "./turn-parts.ts";
 
 const TrustOffer = lazy(async () => (await import("../repositories/trust.tsx")).TrustOffer, true);
-
-const ENDINGS = {
-  end_turn: "Done",
-  max_tokens: "Ended at the token limit",
-  max_turn_requests: "Ended at the limit of model requests",
-  refusal: "The agent declined to continue",
-};
 
 /** Errors that a personal key or sign-in can remedy. */
 const NEEDS_KEY = /\b(?:key|credential|sign)/;
@@ -174,9 +168,9 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
   if (end === undefined) return null;
   const took = startedAt === undefined ? null : duration(end.ts - startedAt);
   const written = textOf({ items });
-  const failure = failureOf(end);
-  if (failure !== null || end.type === "turn_error") {
-    const { code, message = "" } = failure ?? {};
+  const reason = endingOf(end);
+  if (reason === null) {
+    const { code, message = "" } = failureOf(end) ?? {};
     return (
       <div class="failure" role="note">
         <Icon name="alert" size={18} />
@@ -186,27 +180,21 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
             <Link to={{ page: "myKeys" }}>Use your own key or sign-in</Link>
           )}
         </p>
-        {onRepeat !== undefined && start !== undefined && start.startedBy === undefined && !sessions.value?.get(end.sessionId)?.pause && (
+        {onRepeat !== undefined && start !== undefined && start.startedBy === undefined && !pauseOf(end.sessionId) && (
           <Button onClick={() => onRepeat(start)}>Run it again</Button>
         )}
         <TurnActions turn={turn} end={end} onRewind={onRewind} />
       </div>
     );
   }
-  const { inputTokens, cachedInputTokens = 0, cacheWriteTokens = 0, outputTokens } = end.usage;
-  const reason =
-    end.type === "turn_stopped"
-      ? "Stopped"
-      : end.background && end.stopReason === "end_turn"
-        ? "Continues after background work"
-        : ENDINGS[end.stopReason];
+  const { inputTokens = 0, cachedInputTokens = 0, cacheWriteTokens = 0, outputTokens = 0 } = end.usage ?? {};
   const tokens = inputTokens + outputTokens;
   const facts = [
     reason,
     end.type === "turn_stopped" && end.untakenGuidance && "guidance not delivered",
     took,
     tokens > 0 && counted(tokens, "token"),
-    usageCost(end.usage),
+    end.usage && usageCost(end.usage),
   ];
   return (
     <footer class="turn-end">

@@ -25,6 +25,11 @@ export function backgroundOf(sessionId: string): SessionActivity["background"] {
   return sessions.value?.get(sessionId)?.background;
 }
 
+/** Returns the pause of a session; undefined if it is not paused. */
+export function pauseOf(sessionId: string): SessionActivity["pause"] {
+  return sessions.value?.get(sessionId)?.pause;
+}
+
 /** The sessions of the list, in its groups. */
 export const groups = computed(() => groupSessions([...(sessions.value?.values() ?? [])]));
 

@@ -2,6 +2,7 @@ import Lock from "lucide/dist/esm/icons/lock.mjs";
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Agent } from "#sdk";
+import { pauseText } from "../../../shared/pause-text.ts";
 import { Composer, type Message } from "../composer/composer.tsx";
 import { findInChosenRepository } from "../composer/find-files.ts";
 import { SandboxNote } from "../composer/sandbox-note.tsx";
@@ -184,6 +185,7 @@ function NewTask(): JSX.Element {
       {isComparing && chosen !== undefined && (
         <CompareTask draft={DRAFT} agentType={chosen.agentType} optionsOf={optionsOf} onClose={() => setComparing(false)} />
       )}
+      {chosen !== undefined && <ReachedLimits agent={chosen} />}
       <WorkplaceNote isSandboxed={chosen?.sandbox?.state === "active"} />
       {chosen !== undefined && <TaskSandboxNote agent={chosen} />}
       {agents.value !== null && <RepositorySetupCard agentType={chosen?.agentType} />}
@@ -204,6 +206,13 @@ function chosenAgent(): Agent | undefined {
   const real = known.filter(({ kind }) => kind !== "demo");
   const usual = real.length > 0 ? real : known;
   return known.find(({ agentType }) => agentType === preferences.value.agent) ?? usual.find(({ isDefault }) => isDefault) ?? usual[0];
+}
+
+/** Names the limits that the agent has reached, because a new task would wait for them. */
+function ReachedLimits({ agent: { title, limits = [] } }: { agent: Agent }): JSX.Element | null {
+  const reached = limits.filter(({ usedPercent }) => usedPercent === 100);
+  const texts = reached.map(({ name, resetsAt }) => pauseText({ reason: "usageLimit", limit: name, ...(resetsAt && { resetsAt }) }, title));
+  return texts.length === 0 ? null : <p class="reached-limits needs-you">{texts.join(" ")}</p>;
 }
 
 function TaskSandboxNote({ agent: { agentType } }: { agent: Agent }): JSX.Element {

@@ -6,7 +6,7 @@ import { ACTIVITIES } from "../../../../shared/delivery.ts";
 import { hasWork, nextStep, possibleWays, readWays, type Step, usualWay, type Way } from "../../../../shared/next-step.ts";
 import { mayChange } from "../../gateway/may-change.ts";
 import { rest } from "../../gateway/rest.ts";
-import { backgroundOf } from "../../gateway/sessions.ts";
+import { backgroundOf, pauseOf } from "../../gateway/sessions.ts";
 import { announce } from "../../page/announce.ts";
 import { attempt, showProblem } from "../../page/problems.ts";
 import { recoveries, useReloads, useWindowFocus } from "../../page/reloading.ts";
@@ -60,7 +60,7 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
     return [wayName(step, session), () => setDialog(step)];
   };
   // The work may be half done. It can still be delivered from the menu, because a server may be all that runs.
-  const next = backgroundOf(sessionId) === undefined ? nextStep(situation) : undefined;
+  const next = (backgroundOf(sessionId) ?? pauseOf(sessionId)) === undefined ? nextStep(situation) : undefined;
   const main = next && actionOf(next);
   const steps: Step[] = [...possibleWays(situation), "mergePullRequest"];
   const others = steps.filter((step) => step !== next).map(actionOf);

@@ -1,0 +1,18 @@
+import type { TurnEnd } from "#sdk";
+import { failureOf } from "#sdk/view";
+import { isPausedAtLimit } from "../../../shared/pause-text.ts";
+
+const ENDINGS = {
+  end_turn: "Done",
+  max_tokens: "Ended at the token limit",
+  max_turn_requests: "Ended at the limit of model requests",
+  refusal: "The agent declined to continue",
+};
+
+/** Says in a few words how a turn has ended; null if it has failed. Pure. */
+export function endingOf(end: TurnEnd): string | null {
+  if (isPausedAtLimit(end)) return "Paused at a usage limit";
+  if (end.type === "turn_error" || failureOf(end) !== null) return null;
+  if (end.type === "turn_stopped") return "Stopped";
+  return end.background && end.stopReason === "end_turn" ? "Continues after background work" : ENDINGS[end.stopReason];
+}
