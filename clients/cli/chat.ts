@@ -7,6 +7,7 @@ import { Terminal } from "./chat/terminal.ts";
 import { UsageError } from "./errors.ts";
 import { failureOf } from "./failure.ts";
 import { formatHeading } from "./format/listings.ts";
+import { activityReader } from "./format/session-status.ts";
 import { clientsOf } from "./gateway/clients.ts";
 import { connect } from "./gateway/connection.ts";
 import { guardLocalGateway, withLocalGateway } from "./gateway/local-gateway.ts";
@@ -105,7 +106,8 @@ async function talk(
   });
   const previewRewind = async (turnId: string) =>
     (await clientsOf({ url, token }).rest.sessionRewinds.preview({ sessionId: session.id, turnId })).body;
-  const conversation = new Conversation(client, session, terminal, style, previewRewind);
+  const readActivity = () => activityReader(clientsOf({ url, token }).rest);
+  const conversation = new Conversation(client, session, terminal, style, previewRewind, readActivity);
   const interrupt = () => conversation.interrupt();
   process.on("SIGINT", interrupt);
   process.once("exit", () => terminal.close());

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import type { StateSnapshot } from "#sdk";
+import type { Session, StateSnapshot } from "#sdk";
+import { idle } from "#sdk/gateway/activity-watch";
 import { testClient, until } from "#sdk/testing/test-client";
 import { delta, type ScriptedConnection, ScriptedGateway, SESSION_ID, TURN_ID } from "../../testing/scripted-gateway.ts";
 import { plain } from "../style.ts";
@@ -17,7 +18,7 @@ interface Held {
 }
 
 /** A conversation in an interactive terminal, with a scripted gateway. */
-async function converse(snapshot: Partial<StateSnapshot> = {}, { interactive = true } = {}): Promise<Held> {
+async function converse(snapshot: Partial<StateSnapshot> = {}, { interactive = true, activity = {} } = {}): Promise<Held> {
   const gateway = await ScriptedGateway.start();
   const client = testClient(gateway.url);
   void client.connect();
@@ -38,7 +39,9 @@ async function converse(snapshot: Partial<StateSnapshot> = {}, { interactive = t
       asked = label;
     },
   };
-  const conversation = new Conversation(client, await joined, screen, plain, () => Promise.reject(new Error("No preview.")));
+  const preview = () => Promise.reject(new Error("No preview."));
+  const readActivity = async () => (session: Session) => ({ ...idle(session), ...activity });
+  const conversation = new Conversation(client, await joined, screen, plain, preview, readActivity);
   conversation.start();
   return { gateway, connection, conversation, printed: () => printed, asked: () => asked, wait: until };
 }
@@ -222,4 +225,14 @@ test("a stop returns the guidance that was typed here, if the agent has not take
   connection.send(...steered, { ...delta(5), type: "turn_stopped", partialText: "", usage, userId: "u", untakenGuidance: 2 });
   await wait(() => printed().includes("[field"));
   expect(printed()).toContain("[field: mine]");
+});
+
+test("the history ends with the work that has not ended", async () => {
+  const activity = { pause: { reason: "signIn" }, background: [{ title: "npm test" }] };
+  const { connection, conversation, printed, wait } = await converse({}, { activity });
+  conversation.line("/history");
+  const { ref } = await connection.next("get_history");
+  connection.send({ type: "history", ref, sessionId: SESSION_ID, messages: [], nextBeforeSeq: null });
+  await wait(() => printed().includes("sessions resume"));
+  expect(printed()).toContain("In the background: npm test\nThe agent's sign-in has failed.");
 });

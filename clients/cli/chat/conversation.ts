@@ -6,16 +6,20 @@ import {
   type JoinedSession,
   type RewindPreview,
   type SessionItem,
+  type SessionPause,
   type StateChange,
   type Steered,
 } from "#sdk";
 import { advance, EMPTY_VIEW, failureOf, untakenGuidanceOf } from "#sdk/view";
 import { pauseText } from "../../shared/pause-text.ts";
+import { backgroundText } from "../../shared/turn-text.ts";
 import { isYes } from "../confirmation.ts";
 import { errorText } from "../failure.ts";
 import { retryLine } from "../format/format-event.ts";
 import { formatFileContent, formatFiles, formatHistory, formatSessions } from "../format/listings.ts";
 import { lastTurnOf, rewindPreview } from "../format/rewind-preview.ts";
+import type { ActivityReader } from "../format/session-status.ts";
+import { shortId } from "../session-reference.ts";
 import { harmless, type Style } from "../style.ts";
 import { HELP, type InputLine, readLine } from "./input-line.ts";
 import { type Question, questionOf } from "./question.ts";
@@ -45,6 +49,7 @@ export class Conversation {
   readonly #screen: Screen;
   readonly #style: Style;
   readonly #previewRewind: (turnId: string) => Promise<RewindPreview>;
+  readonly #readActivity: () => Promise<ActivityReader>;
   readonly #resolve: (succeeded: boolean) => void;
   readonly #lines: string[] = [];
   readonly #typed = new Set<string>();
@@ -75,8 +80,10 @@ export class Conversation {
     screen: Screen,
     style: Style,
     previewRewind: (turnId: string) => Promise<RewindPreview>,
+    readActivity: () => Promise<ActivityReader>,
   ) {
     this.#previewRewind = previewRewind;
+    this.#readActivity = readActivity;
     this.#client = client;
     this.#session = session;
     this.#screen = screen;
@@ -290,15 +297,7 @@ export class Conversation {
         this.#control(() => this.#session.steer(meaning.content));
         break;
       case "history":
-        this.#runTask(async () =>
-          this.#printLine(
-            formatHistory(
-              (await this.#client.getHistory({ sessionId, limit: HISTORY_LENGTH })).messages,
-              this.#style,
-              this.#session.snapshot.session.cwd,
-            ),
-          ),
-        );
+        this.#runTask(() => this.#showHistory());
         break;
       case "rewind":
         this.#runTask(async () => {
@@ -321,7 +320,10 @@ export class Conversation {
         );
         break;
       case "sessions":
-        this.#runTask(async () => this.#printLine(formatSessions((await this.#client.listSessions()).sessions, sessionId, this.#style)));
+        this.#runTask(async () => {
+          const [{ sessions }, activityOf] = await Promise.all([this.#client.listSessions(), this.#readActivity()]);
+          this.#printLine(formatSessions(sessions.map(activityOf), sessionId, this.#style));
+        });
         break;
     }
   }
@@ -332,13 +334,31 @@ export class Conversation {
     else this.#printLine(this.#style("dim", "Nothing was rewound."));
   }
 
+  /** Prints the latest messages, and the work that has not ended. */
+  async #showHistory(): Promise<void> {
+    const { session } = this.#session.snapshot;
+    const [{ messages }, activityOf] = await Promise.all([
+      this.#client.getHistory({ sessionId: session.id, limit: HISTORY_LENGTH }),
+      this.#readActivity(),
+    ]);
+    this.#printLine(formatHistory(messages, this.#style, session.cwd));
+    const { pause, background } = activityOf(session);
+    if (background !== undefined) this.#printLine(this.#style("cyan", harmless(backgroundText(background))));
+    if (pause !== undefined) this.#printPause(pause);
+  }
+
+  #printPause(pause: SessionPause): void {
+    const advice = `To continue now, or with another agent: diminuendo sessions resume ${shortId(this.#session.id)} [--agent TYPE]`;
+    this.#printLine(`${this.#style("yellow", harmless(pauseText(pause)))}\n${this.#style("dim", advice)}`);
+  }
+
   async #runTurn(text: string): Promise<void> {
     const clientTurnId = crypto.randomUUID();
     this.#typed.add(clientTurnId);
     // A script must not hang for hours.
     const whenLimited = this.#screen.interactive ? "wait" : "fail";
     const turn = await this.#session.runTurn(text, { clientTurnId, whenBusy: "queue", whenLimited });
-    if (turn.ack.pause) this.#printLine(this.#style("yellow", harmless(pauseText(turn.ack.pause))));
+    if (turn.ack.pause) this.#printPause(turn.ack.pause);
     if (turn.ack.queued) this.#printLine(this.#style("dim", `Queued at position ${turn.ack.position ?? "?"}.`));
     if (this.#screen.interactive) {
       if (!turn.ack.queued) await turn[Symbol.asyncIterator]().next();

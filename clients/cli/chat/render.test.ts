@@ -22,6 +22,7 @@ function printed(events: Fields[], style = plain, typed: string[] = []): string 
   return all;
 }
 
+const REACHED = "The agent's usage limit is reached. The time of its reset is unknown.\n";
 const usage = { inputTokens: 1, outputTokens: 2 };
 
 test.each<[string, Fields[], string]>([
@@ -246,6 +247,17 @@ test.each<[string, Fields[], string]>([
     "a dismissed question",
     [{ type: "question_answered", requestId: "q", dismissed: true, userId: "ann" }],
     "  answered by ann: dismissed\n",
+  ],
+  [
+    "a usage limit as a pause if the work continues, else as a failure that a repetition would not solve",
+    [{ turnId: "next" }, {}].map((more) => ({
+      type: "turn_error",
+      code: "AGENT_FAILED",
+      message: "No.",
+      retryable: true,
+      pause: { reason: "usageLimit", ...more },
+    })),
+    `${REACHED}The turn failed: No. (AGENT_FAILED)\n${REACHED}`,
   ],
   ["guidance", [{ type: "steered", content: "left", userId: "ann" }], "↪ left  ann\n"],
   [

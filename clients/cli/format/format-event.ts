@@ -18,7 +18,7 @@ import { updateText } from "../../shared/branch-text.ts";
 import { summaryOf } from "../../shared/call-summary.ts";
 import { usageCost } from "../../shared/cost-text.ts";
 import { type DiffLine, diffLines } from "../../shared/line-diff.ts";
-import { pauseText } from "../../shared/pause-text.ts";
+import { isPausedAtLimit, pauseText } from "../../shared/pause-text.ts";
 import { readableTitle, subjectOf } from "../../shared/request-subject.ts";
 import { backgroundText, failureText, lossText, RETRY_REASONS, withoutFence } from "../../shared/turn-text.ts";
 import { UNSTORED_WARNING } from "../../shared/unstored-text.ts";
@@ -144,10 +144,11 @@ function eventLines(
     case "turn_stopped":
       return [...unfinished(turn, style), `${style("yellow", "Stopped.")} ${style("dim", `— ${usage(event.usage, context)}`)}`].join("\n");
     case "turn_error": {
-      const advice = event.retryable ? " Running it again may succeed." : "";
+      const advice = event.retryable && event.pause === undefined ? " Running it again may succeed." : "";
       const reason = harmless(failureText(event.message, turn));
       const pause = event.pause === undefined ? [] : [style("yellow", harmless(pauseText(event.pause)))];
-      return [...unfinished(turn, style), style("red", `The turn failed: ${reason} (${event.code})${advice}`), ...pause].join("\n");
+      const failure = isPausedAtLimit(event) ? [] : [style("red", `The turn failed: ${reason} (${event.code})${advice}`)];
+      return [...unfinished(turn, style), ...failure, ...pause].join("\n");
     }
     case "session_state":
       return event.status === "error"

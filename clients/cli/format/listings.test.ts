@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { FileEntry, HistoryMessage, Session } from "#sdk";
+import { idle } from "#sdk/gateway/activity-watch";
 import { plain } from "../style.ts";
 import { formatFileContent, formatFiles, formatHeading, formatHistory, formatSessions } from "./listings.ts";
 
@@ -44,6 +45,7 @@ test("history tells what was said, by which tools, and how it ended where it did
     { ...common, role: "agent", text: "", stopReason: "max_tokens" },
   ];
   expect(formatHistory(messages, plain)).toBe("> hello\n  ✓ Run it\n  ✗ edit\n  ● wait\nHi.\n  (max tokens)");
+  expect(formatHistory([{ ...common, role: "agent", text: "", stopReason: "end_turn" }], plain)).toBe("  (no answer)");
   expect(formatHistory([], plain)).toBe("No messages yet.");
 });
 
@@ -63,6 +65,9 @@ test.each([
 });
 
 test("the session that one is in is marked among the others", () => {
-  const listed = formatSessions([session, { ...session, id: "id-2" }], "id-2", plain).split("\n");
+  const listed = formatSessions([{ ...idle(session), pause: { reason: "signIn" } }, idle({ ...session, id: "id-2" })], "id-2", plain).split(
+    "\n",
+  );
   expect(listed.map((line) => line.slice(0, 6))).toEqual(["  id-1", "* id-2"]);
+  expect(listed[0]).toContain("needs a sign-in");
 });

@@ -1,7 +1,8 @@
-import type { FileContent, FileEntry, HistoryMessage, Identity, Session } from "#sdk";
+import type { FileContent, FileEntry, HistoryMessage, Identity, Session, SessionActivity } from "#sdk";
 import { readableTitle } from "../../shared/request-subject.ts";
 import { shortId } from "../session-reference.ts";
 import { harmless, oneLine, type Style } from "../style.ts";
+import { statusText } from "./session-status.ts";
 
 const NAME_LENGTH = 200;
 
@@ -31,7 +32,7 @@ function formatMessage(
     style("dim", `  ${mark(status)} ${oneLine(readableTitle(title ?? toolName, [], { cwd }), NAME_LENGTH)}`),
   );
   const end = stopReason === undefined || stopReason === "end_turn" ? [] : [style("yellow", `  (${stopReason.replaceAll("_", " ")})`)];
-  return [...tools, ...(text === "" ? [] : [harmless(separatedText)]), ...end].join("\n");
+  return [...tools, ...(text === "" ? [] : [harmless(separatedText)]), ...end].join("\n") || style("dim", "  (no answer)");
 }
 
 function mark(status: "pending" | "completed" | "failed"): string {
@@ -59,11 +60,13 @@ export function formatFileContent({ content, encoding, size }: FileContent, styl
 }
 
 /** Formats a list of sessions. */
-export function formatSessions(all: readonly Session[], currentId: string, style: Style): string {
+export function formatSessions(all: readonly SessionActivity[], currentId: string, style: Style): string {
+  const width = Math.max(...all.map((activity) => statusText(activity).length));
   return all
-    .map(({ id, name, agentType, status }) => {
+    .map((activity) => {
+      const { id, name, agentType } = activity.session;
       const title = oneLine(name, NAME_LENGTH);
-      return `${id === currentId ? style("green", "*") : " "} ${shortId(id)}  ${status.padEnd(12)}  ${agentType.padEnd(14)}  ${title}`;
+      return `${id === currentId ? style("green", "*") : " "} ${shortId(id)}  ${statusText(activity).padEnd(width)}  ${agentType.padEnd(14)}  ${title}`;
     })
     .join("\n");
 }

@@ -117,7 +117,10 @@ test("a usage limit fails the command with the time of its reset", async () => {
   const { command, connection, turn } = await accepted();
   expect(turn).toMatchObject({ whenLimited: "fail" });
   connection.send(started(1, turn), limited(2, LIMIT));
-  expect(await command.result).toMatchObject({ code: 1, errors: expect.stringMatching(/5-hour limit is reached. It resets at .*\d:\d\d/) });
+  expect(await command.result).toMatchObject({
+    code: 1,
+    errors: expect.stringMatching(/5-hour limit is reached. It resets at .*\d:\d\d.\n--wait/),
+  });
 });
 
 test("with --wait, the command ends with the turn that continues the work", async () => {

@@ -119,6 +119,9 @@ export class ScriptedTurn {
       process.stderr.write(`${harmless(failureText(failure.message, this.#view.turns.at(-1)))} (${failure.code})\n`);
       if (end.type === "turn_error" && end.pause) process.stderr.write(`${harmless(pauseText(end.pause))}\n`);
     }
+    if (end.type === "turn_error" && end.pause?.reason === "usageLimit" && !this.#options.waits && !this.#options.isJson) {
+      process.stderr.write("--wait waits for the reset.\n");
+    }
     this.#exit?.();
     return exitCodeOf(end);
   }

@@ -2,12 +2,9 @@ import { createWriteStream } from "node:fs";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
-import type { RestClient, Session } from "#sdk";
-import { idle } from "#sdk/gateway/activity-watch";
+import type { Session } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
-import { collect } from "../../../shared/collect.ts";
 import { moneyText } from "../../../shared/cost-text.ts";
-import { trueStatus } from "../../../shared/true-status.ts";
 import { UNSTORED_WARNING } from "../../../shared/unstored-text.ts";
 import { command } from "../../command.ts";
 import { isConfirmed } from "../../confirmation.ts";
@@ -15,6 +12,7 @@ import { UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { formatHistory } from "../../format/listings.ts";
 import { memberNames } from "../../format/member-names.ts";
+import { type ActivityReader, activityReader, statusRows, statusText } from "../../format/session-status.ts";
 import { settingsTable } from "../../format/settings-table.ts";
 import { noteMissingSandbox, readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../../options/new-session.ts";
@@ -53,7 +51,7 @@ export const COMMANDS = [
       }
       if (found.length === 0)
         return { json: found, note: query === undefined ? "No sessions. Create one with: diminuendo chat" : "No session found." };
-      return { json: found, text: table(found, await statusReader(rest), process.stdout.columns) };
+      return { json: found, text: table(found, await activityReader(rest), process.stdout.columns) };
     },
   }),
   command({
@@ -124,8 +122,7 @@ export const COMMANDS = [
       const people = [session.createdBy, ...(session.members ?? [])];
       const nameOf = await memberNames(rest, people);
       const facts = columns([
-        ["Status", (await statusReader(rest))(session)],
-        ...(session.failure === undefined ? [] : [["Failure", harmless(session.failure.message)]]),
+        ...statusRows((await activityReader(rest))(session)),
         ["Agent", session.agentType],
         ...sourceRows(session),
         ["Created", `${session.createdAt} by ${nameOf(session.createdBy)}${session.isPersonal ? " (personal)" : ""}`],
@@ -205,19 +202,7 @@ export const COMMANDS = [
 ];
 
 /** Formats sessions, one in a line. Terminals show short IDs, and narrow ones fewer columns, so that there is room for the names. */
-/** Reads the sessions at work, and returns a function that words the status of a session. */
-async function statusReader(rest: RestClient): Promise<(session: Session) => string> {
-  // While a gateway of a cluster is unreachable, the sessions themselves are still listed.
-  const atWork = await collect(rest.activity.list({ limit: 100 }), Number.POSITIVE_INFINITY).catch(() => []);
-  return (session) => {
-    if (session.archived) return "archived";
-    const { kind, text } = trueStatus(atWork.find((entry) => entry.session.id === session.id) ?? idle(session));
-    if (kind === "idle") return session.status;
-    return kind === "running" || kind === "waiting" || kind === "failed" ? kind : text;
-  };
-}
-
-function table(sessions: readonly Session[], statusOf: (session: Session) => string, width = Number.POSITIVE_INFINITY): string {
+function table(sessions: readonly Session[], activityOf: ActivityReader, width = Number.POSITIVE_INFINITY): string {
   const rowOf = (id: string, status: string, time: string, agent: string, name: string) => [
     id,
     status,
@@ -229,7 +214,7 @@ function table(sessions: readonly Session[], statusOf: (session: Session) => str
     const { id, agentType, updatedAt, name, isPersonal, visibility } = session;
     return rowOf(
       process.stdout.isTTY ? shortId(id) : id,
-      statusOf(session),
+      statusText(activityOf(session)),
       utcMinute(updatedAt),
       agentType,
       `${visibility === "private" ? "(private) " : ""}${isPersonal ? "(personal) " : ""}${oneLine(name, NAME_LENGTH)}`,

@@ -1,0 +1,42 @@
+import type { RestClient, Session, SessionActivity } from "#sdk";
+import { idle } from "#sdk/gateway/activity-watch";
+import { collect } from "../../shared/collect.ts";
+import { counted } from "../../shared/counted.ts";
+import { pauseText } from "../../shared/pause-text.ts";
+import { trueStatus } from "../../shared/true-status.ts";
+import { harmless, oneLine } from "../style.ts";
+
+const TEXT_LENGTH = 200;
+
+/** Returns the activity of a session. */
+export type ActivityReader = (session: Session) => SessionActivity;
+
+/** Reads the sessions at work. Any other session counts as idle. */
+export async function activityReader(rest: RestClient): Promise<ActivityReader> {
+  // While a gateway of a cluster is unreachable, the sessions themselves are still listed.
+  const atWork = await collect(rest.activity.list({ limit: 100 }), Number.POSITIVE_INFINITY).catch(() => []);
+  return (session) => atWork.find((entry) => entry.session.id === session.id) ?? idle(session);
+}
+
+/** Words the status of a session for a list. */
+export function statusText(activity: SessionActivity): string {
+  if (activity.session.archived) return "archived";
+  const { kind, text } = trueStatus(activity);
+  if (kind === "idle") return activity.session.status;
+  return kind === "running" || kind === "waiting" || kind === "failed" ? kind : text;
+}
+
+/** Returns the status of a session and its reasons, each with a label. */
+export function statusRows(activity: SessionActivity): string[][] {
+  const { session, pendingRequests, background = [], pause, queuedTurns } = activity;
+  // A usage limit that pauses the session is no failure.
+  const failure = pause?.reason === "usageLimit" ? undefined : session.failure;
+  return [
+    ["Status", statusText(activity)],
+    ...pendingRequests.map((request) => ["Asks", oneLine("question" in request ? request.question : request.title, TEXT_LENGTH)]),
+    ...background.map(({ title }) => ["Pending", oneLine(title, TEXT_LENGTH)]),
+    ...(pause === undefined ? [] : [["Pause", harmless(pauseText(pause))]]),
+    ...(failure === undefined ? [] : [["Failure", harmless(failure.message)]]),
+    ...(queuedTurns === 0 ? [] : [["Queued", counted(queuedTurns, "turn")]]),
+  ];
+}
