@@ -55,6 +55,12 @@ model HistoryMessage {
    * one.
    */
   stopReason?: "end_turn" | "max_tokens" | "max_turn_requests" | "refusal" | "stopped" | "error";
+
+  /** As in `turn_complete`: present if the prompt led to nothing. */
+  emptyReason?: ErrorMessage;
+
+  /** True for guidance that the agent has not taken. It has become a later prompt, or has returned to its author. */
+  isUntaken?: boolean;
 }
 
 /** Reply to `get_history`. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { EarlierConversation } from "../history/earlier-conversation.ts";
-import { upToDateQuery } from "../history/history.ts";
+import { readHistoryBefore, upToDateQuery } from "../history/history.ts";
 import { readGuidance, readRunningTurn } from "../hosting/read-running-turn.ts";
 import { openTestSessions } from "../testing/test-sessions.ts";
 
@@ -44,6 +44,20 @@ test("after a stop, guidance that has missed its turn returns to its author, and
   expect(JSON.stringify(await new EarlierConversation(storage, session.record.id).events(0, 10_000))).not.toContain("PAPAYA");
   (await accept()).begin();
   expect((await agents.next()).input.text).toBe("go");
+});
+
+test("the history marks an empty turn and untaken guidance, which a restored agent does not get", async () => {
+  const { agents, storage, session, events, turn, steerLate } = await begin();
+  await session.turn.steer("Use GUAVA", "ada");
+  await turn.steered;
+  await steerLate("Use PAPAYA");
+  await agents.next();
+  await events();
+  const { messages } = await readHistoryBefore(await upToDateQuery(storage, session.record.id), Number.MAX_SAFE_INTEGER, 10);
+  expect(messages.map(({ isUntaken }) => isUntaken)).toEqual([undefined, undefined, true, undefined, undefined]);
+  expect(messages[3]?.emptyReason).toContain("without an answer");
+  const conversation = new EarlierConversation(storage, session.record.id);
+  expect([(await conversation.newest(10_000)).map(({ text }) => text), await conversation.count()]).toEqual([["", "Use GUAVA", "go"], 3]);
 });
 
 test("guidance that a shutdown cuts off is stored as a queued turn", async () => {

@@ -42,6 +42,9 @@ const CONVERSATION_EVENTS = `
     CASE type WHEN 'text_delta' THEN json_object('type', type, 'text', group_concat(json ->> '$.text', '' ORDER BY seq)) ELSE json END AS json
   FROM parts JOIN events USING (seq, type) GROUP BY part, type = 'text_delta' ORDER BY seq`;
 
+const UNTAKEN_PIECES = `
+  SELECT total(json ->> '$.untakenGuidance') AS pieces FROM said CROSS JOIN events USING (seq) WHERE seq > ? AND seq < ? AND type IN ${TURN_ENDS}`;
+
 /** Maximum number of tool calls of a turn whose output is read. */
 const MAX_TOOL_CALLS = 10;
 /** Maximum length of each output, in code points. */
@@ -69,7 +72,9 @@ export class EarlierConversation implements Conversation {
 
   async count(): Promise<number> {
     const query = await this.#upToDate();
-    return countMessagesBefore(query, await endOfConversation(query), await startOfConversation(query));
+    const [start, end] = [await startOfConversation(query), await endOfConversation(query)];
+    const [untaken] = await query<{ pieces: number }>(UNTAKEN_PIECES, [start, end]);
+    return (await countMessagesBefore(query, end, start)) - (untaken?.pieces ?? 0);
   }
 
   async newest(maxBytes: number): Promise<EarlierMessage[]> {
@@ -81,6 +86,7 @@ export class EarlierConversation implements Conversation {
       const { messages, nextBeforeSeq } = await readHistoryBefore(query, before, PAGE_MESSAGES);
       for (const { separatedText, ...message } of messages.reverse()) {
         if (message.seq < start) return newest;
+        if (message.isUntaken) continue;
         const text = separatedText ?? message.text;
         const hasOutput = message.toolCalls !== undefined && newest.length < MESSAGES_WITH_OUTPUT;
         newest.push({ ...(hasOutput ? await withToolOutputs(query, message) : message), text });

@@ -64,6 +64,13 @@ const REWOUND_TURN_END = `
   WHERE (SELECT state FROM turns WHERE turn_id = ?) = 'ended' AND type IN ('turn_complete', 'turn_stopped', 'turn_error')
     AND json ->> '$.turnId' = ? LIMIT 1`;
 
+/** Has a row if the guidance at an event is among the last pieces of its turn, which the agent has not taken. */
+const UNTAKEN = `
+  SELECT 1 FROM (
+    SELECT seq AS last, json ->> '$.untakenGuidance' AS untaken FROM ${CONVERSATION}
+    WHERE seq > ? AND type IN ('turn_complete', 'turn_stopped', 'turn_error') ORDER BY seq LIMIT 1)
+  WHERE untaken IS NOT NULL AND untaken >= (SELECT count(*) FROM ${CONVERSATION} WHERE seq >= ? AND seq < last AND type = 'steered')`;
+
 /** Last start or end of a turn up to an event. */
 const LAST_BOUNDARY = `
   SELECT seq, type FROM ${CONVERSATION}
@@ -249,7 +256,10 @@ async function toMessage(query: Query, event: ConversationEvent, { toolCalls, se
     const { text, attachments, writtenBy } = event;
     return { seq, turnId, role: "user", text, ts, ...omitUndefined({ attachments, writtenBy }) };
   }
-  if (event.type === "steered") return { seq, turnId, role: "user", text: event.content, ts };
+  if (event.type === "steered") {
+    const isUntaken = (await query(UNTAKEN, [seq, seq])).length > 0;
+    return { seq, turnId, role: "user", text: event.content, ts, ...(isUntaken && { isUntaken }) };
+  }
   const called = toolCalls.get(turnId);
   return {
     seq,
@@ -258,6 +268,7 @@ async function toMessage(query: Query, event: ConversationEvent, { toolCalls, se
     ...(await turnText(query, event, separated.has(turnId))),
     ts,
     stopReason: event.type === "turn_complete" ? event.stopReason : event.type === "turn_stopped" ? "stopped" : "error",
+    ...(event.type === "turn_complete" && event.emptyReason !== undefined && { emptyReason: event.emptyReason }),
     ...(called === undefined ? {} : { toolCalls: called }),
   };
 }
