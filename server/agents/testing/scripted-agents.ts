@@ -90,6 +90,19 @@ export class ScriptedAgents {
     this.context?.activityStarted();
   }
 
+  /** Completes a turn of the agent that was started last, with a command that is pending in the background. */
+  leaveWork(turn: ScriptedTurn): void {
+    this.context?.backgroundChanged?.([{ kind: "command", title: "npm test", startedAt: 1 }]);
+    turn.succeed();
+  }
+
+  /** Ends that command, and returns the turn in which the agent continues. Call it once the former turn has ended. */
+  resumeWork(): Promise<ScriptedTurn> {
+    this.context?.backgroundChanged?.([]);
+    this.becomeActive();
+    return this.next();
+  }
+
   /** Crashes the agent that was started last. */
   crash(): void {
     this.#newest?.end({ code: "AGENT_FAILED", message: "The agent crashed." });

@@ -1,6 +1,7 @@
 import type { JournalData } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { StoredEntry } from "../../core/storage/journal-entry.ts";
+import { isInterimEnd } from "../../core/storage/projections/session-entries.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { BackgroundSessions } from "../../sessions/api/background/background-sessions.ts";
@@ -38,9 +39,17 @@ const RECENT_TURNS = `
   FROM (SELECT sequence, type, actor, data FROM journal WHERE subject = ? ORDER BY sequence DESC LIMIT 1000) AS recent
   WHERE type IN ('turn.started', 'turn.completed', 'turn.stopped', 'turn.failed') ORDER BY sequence DESC`;
 
-/** Whether the data of an entry about the end of a turn says that the work continues. */
+/** Whether the data of an entry about the end of a turn says that work is pending in the background. */
 function isContinued(json: string): boolean {
   return (JSON.parse(json) as JournalData["turn.completed"]).continues === true;
+}
+
+type TurnEndData = Pick<JournalData["turn.completed"], "turnId" | "isEmpty"> & Pick<JournalData["turn.failed"], "pause">;
+
+/** Returns the notification about the end of a turn. Pure. */
+function endingText(type: keyof typeof ENDINGS, { isEmpty, pause }: TurnEndData): string {
+  if (pause === "held") return "The session is paused until you continue it.";
+  return isEmpty ? "The agent gave no answer." : ENDINGS[type];
 }
 
 /** A user to notify of the end of a turn, with the name of the session. */
@@ -92,9 +101,11 @@ export class JournalWatch {
         return reminders.answered(requestId(), time);
       case "turn.completed":
       case "turn.failed": {
-        const { turnId, isEmpty } = data as Pick<JournalData["turn.completed"], "turnId" | "isEmpty">;
-        const ending = { text: isEmpty ? "The agent gave no answer." : ENDINGS[type as keyof typeof ENDINGS], subject, key: turnId };
-        return absent === undefined || isContinued(json) ? [] : notify({ ...absent, kind: "turnEnded", ...ending });
+        const text = endingText(type as keyof typeof ENDINGS, data as TurnEndData);
+        const key = (data as TurnEndData).turnId;
+        return absent === undefined || isInterimEnd({ type, data: json })
+          ? []
+          : notify({ ...absent, kind: "turnEnded", text, subject, key });
       }
       case "budget.exceeded":
         return this.#budgetExceeded(tenantId, subject, (data as JournalData["budget.exceeded"]).period, time);

@@ -180,3 +180,18 @@ test.each([
   expect(await show("acme")).toMatch(isMember ? /^passed/ : /^NOT_FOUND/);
   expect(await show("deleted")).toMatch(/^NOT_FOUND/);
 });
+
+test.each([
+  ["timed", []],
+  ["held", ["The session is paused until you continue it."]],
+])("a pause that is %s is not told as a failure", async (pause, texts) => {
+  const { storage } = await openTestStorage();
+  await registerSession(storage, "acme", "s");
+  const [subject, data] = ["sessions/s", { turnId: "t", pause }];
+  await storage.transact(ACME, [eventEntry({ ...BY_GATEWAY, actor: "user:bob" }, stub({ type: "turn.started", subject, data }))]);
+  const settings = { read: async () => ({ settings: { channels: { turnEnded: ["inbox"] } } }) };
+  const watch = new JournalWatch(stub({ storage, settings, broadcaster: { participants: () => new Set() }, gateways: {} }));
+  await storage.transact(ACME, await watch.read("acme", [stub({ type: "turn.failed", subject, data: JSON.stringify(data) })]));
+  const jobs = await storage.query<{ input: string }>(ACME, "SELECT input FROM jobs", []);
+  expect(jobs.map(({ input }) => JSON.parse(input).text)).toEqual(texts);
+});

@@ -186,6 +186,9 @@ model SessionEntries {
   `turn.failed`: {
     turnId: TurnId;
     code: ErrorCode;
+
+    /** Present if the session is paused, and another turn will continue the work: `timed` at a known time, `held` once a person acts. */
+    pause?: "timed" | "held";
   };
 
   /** An agent asked a question. */

@@ -1,8 +1,8 @@
-import type { DurableEvent } from "../../../../generated/gateway/types.ts";
+import type { DurableEvent, JournalData } from "../../../../generated/gateway/types.ts";
 import { frameAt } from "../../../../packages/event-log/text-frame.ts";
 import { SECTION, type Section } from "../../../../packages/event-log/wal-format.ts";
 import type { AcceptedTurn } from "../accepted-turn.ts";
-import { type Actor, BY_GATEWAY, byUser, type EntryDraft, journalEntry } from "../journal-entry.ts";
+import { type Actor, BY_GATEWAY, byUser, type EntryDraft, journalEntry, type StoredEntry } from "../journal-entry.ts";
 import type { Statement } from "../requests.ts";
 import { eventTypeOf } from "./event-json.ts";
 
@@ -103,6 +103,12 @@ function eventActor(userId: string): Actor {
   return userId === BY_GATEWAY.actor ? BY_GATEWAY : byUser(userId);
 }
 
+/** Whether an entry is about the end of a turn after which the work continues without a person. Pure. */
+export function isInterimEnd({ type, data }: Pick<StoredEntry, "type" | "data">): boolean {
+  if (type === "turn.completed") return (JSON.parse(data) as JournalData["turn.completed"]).continues === true;
+  return type === "turn.failed" && (JSON.parse(data) as JournalData["turn.failed"]).pause === "timed";
+}
+
 type EventEntry = { [Draft in EntryDraft as Draft["type"]]: Omit<Draft, "subject"> & { userId?: string } }[EntryDraft["type"]];
 
 /** Returns the entry of an event; null if it has none. `userId` is the user who caused it; absent if the agent did. */
@@ -130,8 +136,11 @@ function toEventEntry(event: DurableEvent): EventEntry | null {
       const data = changed === undefined ? {} : { turnId: changed.turnId, textLength: changed.text.length };
       return { type: "session.queue_changed", data, before: {}, after: data, userId };
     }
-    case "turn_error":
-      return { type: "turn.failed", data: { turnId: event.turnId, code: event.code } };
+    case "turn_error": {
+      const { turnId, code, pause } = event;
+      if (pause?.turnId === undefined) return { type: "turn.failed", data: { turnId, code } };
+      return { type: "turn.failed", data: { turnId, code, pause: pause.resumesAt === undefined ? "held" : "timed" } };
+    }
     case "question_requested":
       return { type: "question.asked", data: { turnId: event.turnId, requestId: event.requestId } };
     case "question_answered": {

@@ -6,6 +6,7 @@ import { subscriberLookup } from "../../../core/jobs/routine-entries.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Member } from "../../../core/request/membership.ts";
 import type { StoredEntry } from "../../../core/storage/journal-entry.ts";
+import { isInterimEnd } from "../../../core/storage/projections/session-entries.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { withoutPrivate } from "../../../core/storage/session-visibility.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
@@ -37,7 +38,7 @@ export function entryReader(options: EntryReaderOptions): ReaderDefinition {
       // All who read automations see the input of a run.
       const open = automations.length === 0 ? [] : await withoutPrivate(options.storage, tenantId, entries);
       for (const automation of automations) {
-        const wanted = open.filter((entry) => isWanted(automation, entry));
+        const wanted = open.filter((entry) => isWanted(automation, entry) && !isInterimEnd(entry));
         if (wanted.length === 0) continue;
         const owner = await options.members.current(tenantId, automation.createdBy);
         for (const entry of wanted) if (owner !== null) statements.push(...(await runFor(options, automation, entry, owner)));

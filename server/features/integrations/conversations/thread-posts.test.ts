@@ -118,3 +118,15 @@ test("the same events lead to the same posts, however they are divided", () => {
 test("a prompt that led to nothing has failed", () => {
   expect(postsOf(log(STARTED, { ...COMPLETE, emptyReason: "No answer." })).progress).toBe("failed");
 });
+
+test("paused work has neither failed nor ended, until it is continued or withdrawn", () => {
+  const pause = { reason: "usageLimit", turnId: "t2", resumesAt: "2030-01-02T03:04:00.000Z" };
+  const paused = [STARTED, { type: "turn_error", code: "AGENT_FAILED", message: "Limit.", pause }];
+  const after = (turnId: string, start: object, end: object) =>
+    postsOf(log(...paused, { ...STARTED, ...start, turnId }, { ...end, turnId }));
+  const text = "The session is paused: Limit. The work continues at 2030-01-02 03:04 UTC.";
+  expect([...postsOf(log(...paused)).posts.values()]).toEqual([{ kind: "note", text }]);
+  expect(after("own", { startedBy: "agent" }, COMPLETE).progress).toBe("paused");
+  expect(after("t2", {}, COMPLETE).progress).toBe("done");
+  expect(after("t2", { withdrawn: true }, { type: "turn_stopped", withdrawn: true }).progress).toBe("idle");
+});

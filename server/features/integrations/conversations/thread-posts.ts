@@ -1,10 +1,10 @@
-import type { DurableEvent, SessionPause } from "../../../../generated/gateway/types.ts";
+import type { DurableEvent, TurnError } from "../../../../generated/gateway/types.ts";
 import { paragraphBreak } from "../../../../generated/runtime/paragraph-break.ts";
 import type { Post, RequestPost } from "./post.ts";
 import { requestPost } from "./request-post.ts";
 
 /** Progress of the conversation, for services that show a state. */
-export type Progress = "idle" | "working" | "waiting" | "done" | "failed";
+export type Progress = "idle" | "working" | "waiting" | "paused" | "done" | "failed";
 
 interface OpenTurn {
   readonly turnId: string;
@@ -33,6 +33,8 @@ export class ThreadPosts {
   readonly #requests = new Map<string, string>();
   #turn: OpenTurn | null = null;
   #progress: Progress = "idle";
+  /** ID of the turn that will continue the work after a pause. */
+  #continuation: string | undefined;
 
   /** @param isFromThread whether the prompt with this ID was written in the thread, which therefore shows it already */
   constructor(isFromThread: (clientTurnId: string | undefined) => boolean) {
@@ -66,6 +68,7 @@ export class ThreadPosts {
         const { turnId, text, userId, startedBy, writtenBy, clientTurnId } = event;
         this.#turn = { turnId, part: 0, isAfterTool: false, subagentCalls: new Set() };
         this.#progress = "working";
+        if (turnId === this.#continuation) this.#continuation = undefined;
         if (startedBy !== "agent" && !this.#isFromThread(clientTurnId))
           this.#posts.set(`${turnId}/prompt`, { kind: "prompt", userId, text, ...(writtenBy && { writtenBy }) });
         if (startedBy !== "agent") this.#setAnswer(this.#turn, "", null);
@@ -101,11 +104,19 @@ export class ThreadPosts {
       }
       case "turn_stopped":
         if (event.withdrawn !== true) this.#end(event.turnId, "Stopped.", "done");
+        else if (event.turnId === this.#continuation) this.#giveUp(event.turnId);
         return;
       case "turn_error":
-        this.#end(event.turnId, `The turn failed: ${event.message}${pauseNote(event.pause)}`, "failed");
+        this.#continuation = event.pause?.turnId ?? this.#continuation;
+        this.#end(event.turnId, errorNote(event), "failed");
         return;
     }
+  }
+
+  #giveUp(turnId: string): void {
+    this.#posts.set(`${turnId}/note`, { kind: "note", text: "The paused work will not be continued." });
+    this.#continuation = undefined;
+    this.#progress = "idle";
   }
 
   #textOf({ turnId, part }: OpenTurn): string {
@@ -172,7 +183,7 @@ export class ThreadPosts {
     if (note !== null && (text.trim() !== "" || !isShown)) this.#posts.set(`${turnId}/note`, { kind: "note", text: note });
     for (const part of [turn.part - 1, turn.part]) this.#retire(`${turnId}/${part}`);
     this.#turn = null;
-    this.#progress = progress;
+    this.#progress = this.#continuation === undefined ? progress : "paused";
   }
 }
 
@@ -183,9 +194,8 @@ function answerText(answers: Readonly<Record<string, unknown>> | undefined): str
     .join(", ");
 }
 
-/** Returns the sentence that follows the error of a turn whose work will be continued; empty for other turns. */
-function pauseNote(pause: SessionPause | undefined): string {
-  if (pause?.turnId === undefined) return "";
-  if (pause.resumesAt === undefined) return " The session is paused. Send a message to try again.";
-  return ` The work continues at ${pause.resumesAt.slice(0, 16).replace("T", " ")} UTC.`;
+function errorNote({ message, pause }: TurnError): string {
+  if (pause?.turnId === undefined) return `The turn failed: ${message}`;
+  if (pause.resumesAt === undefined) return `The session is paused: ${message} Send a message to try again.`;
+  return `The session is paused: ${message} The work continues at ${pause.resumesAt.slice(0, 16).replace("T", " ")} UTC.`;
 }

@@ -12,6 +12,7 @@ const SHOWN: Readonly<Record<Progress, string>> = {
   idle: "Idle",
   working: "The agent is working",
   waiting: "The agent waits for an answer",
+  paused: "The session is paused",
   done: "The agent has answered",
   failed: "The agent has failed",
 };
