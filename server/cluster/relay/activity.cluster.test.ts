@@ -69,7 +69,7 @@ test("another gateway lists the failure of a turn until the next one starts", as
   await direct.next("turn_error");
   await expect.poll(listed).toBe("AGENT_FAILED");
   await direct.request({ type: "run_turn", sessionId, text: "again" }, "ack");
-  (await agents.next()).complete();
+  (await agents.next()).succeed();
   await direct.next("turn_complete");
   await expect.poll(listed).toBeUndefined();
 });

@@ -70,10 +70,10 @@ test("a failure pauses the queue, another gateway repeats the run and resumes th
   (await agents.next()).end({ kind: "failed", code: "AGENT_FAILED", message: "The key has expired." });
   await expect.poll(() => ask(owner, "GET", `/automation-runs/${second}`), PATIENT).toMatchObject({ heldBy: "pause" });
   const repeated = await ask<RecordedRun>(owner, "POST", `/automation-runs/${first}/retry`);
-  (await agents.next()).complete();
+  (await agents.next()).succeed();
   await until(owner, "succeeded", repeated.id);
   await ask(owner, "POST", `/automations/${id}/resume`);
-  (await agents.next()).complete();
+  (await agents.next()).succeed();
   await until(owner, "succeeded", second);
   await expect.poll(() => ask(owner, "GET", `/sessions/${sessionId}`), PATIENT).toMatchObject({ status: "inactive" });
 });
@@ -151,8 +151,8 @@ test("a decision at one gateway wakes the workflow on another, and each planned 
   const slow = await agents.next();
   await until(owner, "waiting", runId);
   await ask(owner, "POST", `/automation-runs/${runId}/steps/decide/decide`, { approved: true });
-  (await agents.next()).complete();
-  slow.complete();
+  (await agents.next()).succeed();
+  slow.succeed();
   await until(owner, "succeeded", runId);
 
   await cluster.start({ withTokens: true, catalogue: agents.catalogue });

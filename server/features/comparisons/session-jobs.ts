@@ -4,7 +4,7 @@ import type { JobDefinition } from "../../core/jobs/job.ts";
 import { finishAll, SerialQueue } from "../../core/util/queues.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
 import { memberCall } from "../../sessions/api/background/member-call.ts";
-import { openTurnsOf, stopTurn } from "../../sessions/runtime/stop-turns.ts";
+import { stopTurns } from "../../sessions/runtime/stop-turns.ts";
 import type { ComparisonParts } from "./comparison-parts.ts";
 import { ANNOUNCE_JOB, type ComparisonInput, END_JOB, type EndInput, SHORT_JOB } from "./job-types.ts";
 import type { ComparisonKey } from "./stored-comparison.ts";
@@ -18,8 +18,7 @@ export function attemptEnds(parts: ComparisonParts): EndAttempts {
   const archiving = new SerialQueue();
   const end = sessions.owners.define<EndInput & { archives: boolean }, null>("comparison.end", async (session, input, signal) => {
     const { sessionId, comparisonId, requester, archives } = input;
-    const turns = openTurnsOf(session).filter(({ clientTurnId }) => archives || clientTurnId?.startsWith(comparisonId));
-    await Promise.all(turns.map(({ turnId }) => stopTurn(session, turnId, requester.userId)));
+    await stopTurns(session, ({ clientTurnId }) => archives || clientTurnId?.startsWith(comparisonId) === true, requester.userId);
     if (!archives) return null;
     await untilAborted(session.whenNoTurnRuns(), signal);
     const call = await memberCall(parts, session, requester, input.comparisonId);

@@ -88,8 +88,9 @@ async function startAutomatically(
   const { store, storage, repositories, checkpoints } = parts;
   const [{ tenantId, reviewId }, { record }] = [input, session];
   const settings = record.source && (await repositories.read(tenantId, record.source.repositoryId))?.autoReview;
-  // The end of a running turn adds another job, and so does the end of background work.
-  if (!settings || session.state.active !== null || session.state.awaited !== null || (await store.read(input)) !== null) return "done";
+  const { active, awaited, pause } = session.state;
+  // The end of a running turn adds another job, and so does the end of work that is in the background or paused.
+  if (!settings || active !== null || awaited !== null || pause?.turn !== undefined || (await store.read(input)) !== null) return "done";
   const origin =
     "turnId" in input ? await readTurnOrigin(await upToDateQuery(storage, record.id), input.turnId) : { ...input, clientTurnId: null };
   if (origin === undefined || isJobTurn(origin.clientTurnId)) return "done";

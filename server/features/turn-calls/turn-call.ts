@@ -91,8 +91,8 @@ export class TurnCall {
       if (corrections === maxCorrections) throw invalidOutput(corrections, checked.problems);
       const correction = { clientTurnId: `${turnId}.${corrections + 1}`, text: correctionPrompt(checked.problems, schema) };
       const earlier = await findTurn(storage, this.#session, correction.clientTurnId);
-      this.#turnId =
-        earlier ?? (await supervisor.begin(await this.#prepareCorrection(interrupted), { ...correction, writtenBy: "gateway" }));
+      const terms = { writtenBy: "gateway", whenLimited: "fail" } as const;
+      this.#turnId = earlier ?? (await supervisor.begin(await this.#prepareCorrection(interrupted), { ...correction, ...terms }));
     }
   }
 

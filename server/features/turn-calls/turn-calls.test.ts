@@ -41,6 +41,16 @@ test("one request creates a session, and returns the last message, the usage and
   expect(await run(gateway, { sessionId, text: "/plan" })).toMatchObject({ sessionId, changedFiles: [], rejectedPermissions: [] });
 });
 
+test("a usage limit in a correction fails the call, and leaves no work to continue", async () => {
+  const { agents, gateway } = await scripted();
+  const { id: sessionId } = await send(gateway, "POST", "sessions", { agentType: "scripted" });
+  const result = run(gateway, { sessionId: String(sessionId), text: "Count", outputSchema: COUNT });
+  answer(await agents.next(), "Three");
+  (await agents.next()).end({ kind: "failed", code: "AGENT_FAILED", message: "Limit.", pause: { reason: "usageLimit" } });
+  expect(await result).toMatchObject({ code: "AGENT_FAILED" });
+  expect(await send(gateway, "GET", `sessions/${sessionId}/queue`)).toEqual({ items: [] });
+});
+
 test("a call whose prompt leads to nothing fails", async () => {
   const { agents, gateway } = await scripted();
   const result = run(gateway, GO);

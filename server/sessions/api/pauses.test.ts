@@ -42,7 +42,7 @@ async function start(dataDir?: string) {
     while (texts.length < count) {
       const turn = await agents.next();
       texts.push(turn.input.text);
-      turn.complete();
+      turn.succeed();
     }
     return texts;
   };

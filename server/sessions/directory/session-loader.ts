@@ -5,8 +5,8 @@ import { StagedRestore } from "../../files/workspace/versions/staged-restore.ts"
 import { needsSlot } from "../agent/limit/agent-limit.ts";
 import { sessionNotFound } from "../errors.ts";
 import type { Query } from "../history/history.ts";
+import { readPendingWork } from "../history/pending-work.ts";
 import { readOpenTurn } from "../history/read-open-turn.ts";
-import { readContinuedEnd } from "../history/work-end.ts";
 import { isTurnWaiting, readGuidance, readRunningTurn } from "../hosting/read-running-turn.ts";
 import { readUnloggedUsage } from "../hosting/usage-record.ts";
 import { SessionLog } from "../log/session-log.ts";
@@ -71,7 +71,7 @@ export class SessionLoader {
     const runtime = this.build(record, new SessionLog(eventLog, tenantId, sessionId, lastSeq), hydrated, false);
     const wasInterrupted = running !== null || LIVE_SESSION_STATUS.has(status);
     const open = wasInterrupted ? await readOpenTurn(query) : null;
-    if (LIVE_SESSION_STATUS.has(status) && open === null) runtime.awaitBackground(await readContinuedEnd(query));
+    if (LIVE_SESSION_STATUS.has(status)) runtime.awaitBackground(await readPendingWork(query, open !== null));
     // The entry of the agent may have changed since the former gateway started it.
     const canContinue = LIVE_SESSION_STATUS.has(status) && entry !== null && !runtime.isHeld;
     if (!canContinue) {

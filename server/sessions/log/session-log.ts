@@ -74,11 +74,6 @@ export class SessionLog extends Log {
     this.keepAnswer(answer && { ...answer, headers: { ...answer.headers, [CHANGE_SEQ]: String(this.lastSeq) } });
   }
 
-  /** Records a turn that the gateway has written, together with the events that were appended since the last `await`. */
-  keepTurn(turn: AcceptedTurn): void {
-    this.attach(SECTION.turn, JSON.stringify(turn));
-  }
-
   /**
    * Records that the session is deleted. Nothing may be appended afterwards.
    *

@@ -61,16 +61,15 @@ export class PauseWatch implements PauseContext {
     else if (input.kind === "finished" && active?.turn.turnId === input.turnId) this.#ended(active, input.outcome);
   }
 
-  /** Call it after the events of a step were appended, before the next `await`. */
-  follow(before: SessionState, { pause, closing }: SessionState): void {
-    if (pause?.turn !== undefined && pause.turn !== before.pause?.turn) this.#options.log.keepTurn(pause.turn);
+  /** Runs the clock while the session is paused. Call it after each step. */
+  follow({ pause, closing }: SessionState): void {
     if (pause !== null && closing === null) this.#timer ??= setInterval(() => this.#tick(), CLOCK_MS).unref();
     else this.#stopClock();
   }
 
-  #ended({ turn, startedAt }: ActiveTurn, outcome: TurnOutcome): void {
+  #ended(active: ActiveTurn, outcome: TurnOutcome): void {
     const { usageLimits, now } = this.#options.services;
-    if (provesAccess(turn, outcome)) usageLimits.accepted(this.#signIn, startedAt);
+    if (provesAccess(active, outcome)) usageLimits.accepted(this.#signIn, active.startedAt);
     if (outcome.kind !== "failed" || !outcome.limitsSignIn || outcome.pause?.resetsAt === undefined) return;
     const { limit, resetsAt } = outcome.pause;
     usageLimits.reach(this.#signIn, { ...omitUndefined({ limit }), since: now(), resetsAt: Date.parse(resetsAt) });

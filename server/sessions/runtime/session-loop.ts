@@ -50,7 +50,7 @@ export class SessionLoop {
 
   /** Forgets the turn and the start of its agent. Appends no event. */
   abandon(): void {
-    this.#state = { ...this.#state, status: "inactive", active: null, closing: "shutdown" };
+    this.#state = { ...this.#state, status: "inactive", active: null, awaited: null, origin: null, closing: "shutdown" };
     for (const resolve of [...this.#statusListeners.splice(0), ...this.#answerListeners.splice(0)]) resolve(null);
   }
 
@@ -79,7 +79,7 @@ export class SessionLoop {
         for (const resolve of this.#answerListeners.splice(0)) resolve(answer);
       }
     }
-    this.#options.pauses.follow(before, state);
+    this.#options.pauses.follow(state);
     if (changesActivity(before, state, events)) onActivity();
     onEffects(effects);
   }

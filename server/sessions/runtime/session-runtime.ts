@@ -1,7 +1,7 @@
 import type { McpServer } from "@agentclientprotocol/sdk";
 import type { RunTurnReceived } from "../../../generated/gateway/handlers.ts";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
-import type { AgentCommand, StateSnapshot, TurnComplete, TurnUsage } from "../../../generated/gateway/types.ts";
+import type { AgentCommand, StateSnapshot, TurnUsage } from "../../../generated/gateway/types.ts";
 import { withTimeout } from "../../../packages/async/timeout.ts";
 import type { DrivenAgent } from "../../agents/driven-agent.ts";
 import type { BackgroundResult, ConfigAnswer, McpToken, McpTokenRequest } from "../../agents/runtime/agent-runtime.ts";
@@ -19,6 +19,7 @@ import { TurnHosts } from "../agent/turn-hosts.ts";
 import { CredentialScopeGuard } from "../credential-scope.ts";
 import { assertPlaced, sessionArchived, sessionChanging, sessionNotFound, turnInProgress } from "../errors.ts";
 import { CheckpointFiles } from "../git/checkpoint-files.ts";
+import type { PendingWork } from "../history/pending-work.ts";
 import type { FormerAgent } from "../hosting/agent-hosts.ts";
 import { type ContinuedTurn, continuedState, passOn } from "../hosting/continue-session.ts";
 import type { Subscriber } from "../log/broadcaster.ts";
@@ -340,9 +341,9 @@ export class SessionRuntime {
     return this.#charges.priced(turnId, usage);
   }
 
-  /** Restores the background work with which the last turn has completed. Call it before `recover` or `continue`. */
-  awaitBackground(end: TurnComplete | null): void {
-    if (end !== null) this.#loop.continueFrom({ ...this.#loop.state, background: end.background ?? [], awaited: end.turnId });
+  /** Restores the work that the agent continues by itself. Call it before `recover` or `continue`. */
+  awaitBackground(work: PendingWork | null): void {
+    if (work !== null) this.#loop.continueFrom({ ...this.#loop.state, ...work });
   }
 
   /** Ends the turn that a restart of the gateway interrupted. */
@@ -558,9 +559,9 @@ export class SessionRuntime {
     await this.#change;
   }
 
-  /** Resolves when no turn is running. */
+  /** Resolves when no turn is running, and none has to follow for work in the background. */
   async whenNoTurnRuns(): Promise<void> {
-    while (this.#loop.state.active !== null) await this.nextAnswer();
+    while (this.#loop.state.active !== null || this.#loop.state.awaited !== null) await this.nextAnswer();
   }
 
   /** Reopens a closed session, for example after it was unarchived. */

@@ -1,7 +1,6 @@
 import { maySee, type SessionAccess } from "../../core/request/session-access.ts";
-import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { SYSTEM_USER } from "../state/session-state.ts";
+import { SYSTEM_USER, type WorkOrigin } from "../state/session-state.ts";
 
 /** Whether a user was removed from a tenant, and has not joined again. */
 export async function hasLeft(storage: Pick<Storage, "query">, tenantId: string, userId: string): Promise<boolean> {
@@ -11,12 +10,12 @@ export async function hasLeft(storage: Pick<Storage, "query">, tenantId: string,
 }
 
 /** Returns the user in whose name a turn runs, also if the agent has started it. */
-export function userOfTurn({ chargedTo, userId }: AcceptedTurn): string {
+export function userOfTurn({ chargedTo, userId }: WorkOrigin): string {
   return chargedTo ?? userId;
 }
 
 /** Whether a turn runs in the name of somebody who cannot see its session any longer. */
-export function hasLostAccess(turn: AcceptedTurn, session: SessionAccess): boolean {
+export function hasLostAccess(turn: WorkOrigin, session: SessionAccess): boolean {
   const userId = userOfTurn(turn);
   return userId !== SYSTEM_USER && !maySee(userId, session);
 }

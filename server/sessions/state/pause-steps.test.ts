@@ -103,11 +103,14 @@ test("a turn that does not wait passes a pause, starts none, and ends one by its
   s.send(urgent("u1"));
   s.fail(LIMIT);
   expect(s.state.pause?.shown.turnId).toBe("c1");
-  s.send(urgent("u2"));
+  s.send(urgent("rejected by a hook"));
+  s.finish();
+  expect(s.state.pause?.shown.turnId).toBe("c1");
+  s.send(urgent("u2"), use({ type: "text_delta", turnId: "u2", text: "Done." }));
   s.finish();
   s.send(urgent("u3"));
   s.fail(LIMIT);
-  expect([s.prompts.length, s.state.pause]).toEqual([4, null]);
+  expect([s.prompts.length, s.state.pause]).toEqual([5, null]);
 });
 
 test("a turn that a user has stopped starts no pause, and the agent of a paused session can be shut down", () => {
@@ -125,4 +128,39 @@ test("a turn that has waited for a limit says so, even if the gateway was down a
   const context = { agentType: "a", reached: { since: 5, resetsAt: RESET }, asks: () => false, newTurnId: () => "" };
   const { events } = resume(initialState("inactive", [turn("t1", 10)]), 2 * RESET, context);
   expect(events[0]).toMatchObject({ type: "turn_started", pausedSince: 10 });
+});
+
+test.each([
+  [{ clientTurnId: "job.1" }, { userId: "ada", clientTurnId: "job.1.0.1", text: CONTINUE }],
+  [{ skipsPause: true }, undefined],
+])("a limit in resumed work follows the terms of its prompt: %j", (terms, continuation) => {
+  const s = session();
+  s.finish();
+  s.send({ kind: "accepted", turn: { ...turn("t2", 2), ...terms } });
+  s.send({ kind: "background", work: [{ kind: "command", title: "npm test", startedAt: 1 }] });
+  s.finish();
+  s.send({ kind: "unprompted_activity", turnId: "own" });
+  s.fail(LIMIT);
+  expect(s.state.pause?.turn).toEqual(continuation && expect.objectContaining(continuation));
+});
+
+test("a turn of the agent that fails during a pause reports that pause", () => {
+  const s = session();
+  s.fail(LIMIT);
+  s.send({ kind: "unprompted_activity", turnId: "own" });
+  const outcome = { kind: "failed", code: "AGENT_FAILED", message: "No.", pause: LIMIT } as const;
+  expect(step(s.state, { kind: "finished", turnId: "own", outcome }, 2000).events[0]).toMatchObject({ pause: s.state.pause?.shown });
+});
+
+test.each<[SessionPause, string]>([
+  [LIMIT, CONTINUE],
+  [{ reason: "signIn" }, "text of t1"],
+])("untaken guidance waits for the pause %j, and follows the continued work", (pause, first) => {
+  const s = session();
+  const outcome = { kind: "failed", code: "AGENT_FAILED", message: "No.", pause } as const;
+  s.send({ kind: "steer", content: "Use PAPAYA", userId: "ada" }, { kind: "finished", turnId: "t1", outcome, takenGuidance: 0 });
+  expect(s.prompts).toHaveLength(1);
+  s.send({ kind: "end_pause" });
+  s.finish();
+  expect(s.prompts.slice(1)).toEqual([first, "Use PAPAYA"]);
 });

@@ -3,9 +3,11 @@ import type { SessionPause } from "../../../generated/gateway/types.ts";
 import type { TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
 import type { AcceptedTurn, Resumption } from "../../core/storage/accepted-turn.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
+import { emptyReasonOf } from "./empty-turn.ts";
+import { untakenField } from "./guidance.ts";
 import { isBeforeReset, type Pause, type PauseContext, pauseOf, waitFor } from "./pause.ts";
 import { withdrawTurn } from "./queue-steps.ts";
-import { type ActiveTurn, type StepBuilder, SYSTEM_USER } from "./session-state.ts";
+import { type ActiveTurn, type StepBuilder, SYSTEM_USER, type WorkOrigin } from "./session-state.ts";
 
 /*
  * Steps of the state machine for pauses. The turn that continues the work is recorded together with the failure, like a queued turn. So it
@@ -25,13 +27,20 @@ export function pauseAfter<Failure extends TurnFailure>(
   context: PauseContext,
   now: number,
 ): Failure {
-  const { active, queue, pause, closing } = builder.state;
+  const { active, queue, pause, closing, origin } = builder.state;
   const { pause: cause, ...plain } = failure;
   if (cause === undefined || active === null || active.phase === "stopping" || closing !== null) return failure;
   const isLimit = cause.reason === "usageLimit";
-  const isWanted = queue.some(waits) || (isLimit && !active.turn.skipsPause) || active.turn.resumption !== undefined;
+  // The agent has tried by itself during a pause, whose work will still be continued.
+  if (pause?.turn !== undefined && active.turn.startedBy === "agent") return { ...failure, pause: pause.shown };
+  const terms = origin ?? active.turn;
+  // Untaken guidance joins the queue at the end of the turn.
+  const hasQueue = queue.some(waits) || untakenField(active.guidance).untakenGuidance !== undefined;
+  const isWanted = hasQueue || (isLimit && !terms.skipsPause) || active.turn.resumption !== undefined;
   if (!isWanted || pause?.turn !== undefined) return isLimit ? failure : (plain as Failure);
-  const next = pauseOf(continuation(active, cause, context, now));
+  const turn = continuation(active, terms, cause, context, now);
+  const next = pauseOf(turn);
+  builder.effect({ kind: "record", turn });
   builder.set({ pause: next });
   return { ...failure, pause: next?.shown };
 }
@@ -40,15 +49,16 @@ export function pauseAfter<Failure extends TurnFailure>(
 export function pauseAtEnd(builder: StepBuilder, outcome: TurnOutcome, context: PauseContext, now: number): TurnOutcome {
   if (outcome.kind === "failed") return pauseAfter(builder, outcome, context, now);
   const { active, queue } = builder.state;
-  if (active === null || !provesAccess(active.turn, outcome)) return outcome;
+  if (active === null || !provesAccess(active, outcome)) return outcome;
   if (queue.length === 0) dropContinuation(builder, SYSTEM_USER);
   else endPause(builder);
   return outcome;
 }
 
-/** Whether the end of a turn shows that the provider accepts requests. A command may need none. */
-export function provesAccess({ startedBy, text }: AcceptedTurn, { kind }: TurnOutcome): boolean {
-  return kind === "complete" && startedBy !== "agent" && !text.startsWith("/");
+/** Whether the end of a turn shows that the provider accepts requests. A command, or a prompt that a hook rejects, may need none. */
+export function provesAccess(active: ActiveTurn, { kind }: TurnOutcome): boolean {
+  const { startedBy, text } = active.turn;
+  return kind === "complete" && startedBy !== "agent" && !text.startsWith("/") && emptyReasonOf(active) === undefined;
 }
 
 /** Applies a new turn to the pause. Unless a reset is ahead, a prompt counts as a request to try again. */
@@ -119,9 +129,16 @@ function hasOtherAgent({ turn }: Pause, { agentType }: PauseContext): boolean {
 }
 
 /** Returns the turn that continues the work of a failed one. */
-function continuation({ turn, hasCalledTool }: ActiveTurn, cause: SessionPause, context: PauseContext, now: number): AcceptedTurn {
-  const { turnId, text, attachments, shown, writtenBy, clientTurnId, resumption: earlier } = turn;
-  const userId = turn.chargedTo ?? turn.userId;
+function continuation(
+  { turn, hasCalledTool }: ActiveTurn,
+  terms: WorkOrigin,
+  cause: SessionPause,
+  context: PauseContext,
+  now: number,
+): AcceptedTurn {
+  const { turnId, text, attachments, shown, writtenBy, resumption: earlier } = turn;
+  const { clientTurnId } = terms;
+  const userId = terms.chargedTo ?? terms.userId;
   const prompt = { ...(text === "" ? CONTINUE : { text }), ...omitUndefined({ attachments, shown, writtenBy }) };
   const task = earlier?.task ?? { ...prompt, ...omitUndefined({ clientTurnId }) };
   const failures = earlier === undefined || hasCalledTool ? 0 : earlier.failures + 1;

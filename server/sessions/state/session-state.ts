@@ -64,6 +64,9 @@ interface WithdrawnTurn extends AcceptedTurn {
   readonly withdrawnBy?: string;
 }
 
+/** The terms of a prompt that also hold for the turns in which its agent continues by itself. */
+export type WorkOrigin = Pick<AcceptedTurn, "userId" | "chargedTo" | "clientTurnId" | "skipsPause">;
+
 /** Tokens of a request to a model that has ended after its turn. */
 export interface LateUsage {
   readonly turnId: string;
@@ -107,6 +110,8 @@ export interface SessionState {
   readonly background: readonly BackgroundWork[];
   /** ID of the last turn if it has completed with such work, so that another turn has to follow; otherwise null. */
   readonly awaited: string | null;
+  /** The prompt whose work is awaited, or continues in the running turn of the agent; otherwise null. */
+  readonly origin: WorkOrigin | null;
   /** Notices of the sandbox of an agent that has exited, which wait for the next turn. */
   readonly heldEvents: readonly AgentEvent[];
 }
@@ -178,6 +183,7 @@ export function initialState(
     commands: [],
     background: [],
     awaited: null,
+    origin: null,
     heldEvents: [],
   };
 }
@@ -250,6 +256,7 @@ export class StepBuilder {
       ...(turn.resumption === undefined ? {} : { continues: turn.resumption.turnId }),
       ...(turn.pausedSince === undefined ? {} : { pausedSince: turn.pausedSince }),
     });
+    if (startedBy !== "agent") this.set({ origin: null });
     this.set({ awaited: null, active: { turn, phase: "starting", startedAt: now, text: "", work: NO_WORK, usage: NO_USAGE } });
     this.emitHeld();
   }
@@ -286,7 +293,7 @@ export class StepBuilder {
     const isCalledOff = ending.kind === "cancelled" && (active.phase !== "prompted" || this.state.closing !== null);
     if (!isCalledOff && stoppedBy === undefined) queueGuidance(this, turnId, guidance);
     this.effect({ kind: "settle", turn, isWithdrawn: false });
-    this.set({ active: null });
+    this.set({ active: null, origin: this.state.awaited === null ? null : (this.state.origin ?? turn) });
   }
 
   /**

@@ -184,7 +184,7 @@ async function applySwitch(dataDir: string, env: Env, flag: SandboxSwitch | unde
   const isWanted = await wouldIsolate(settings, env, flag === "auto" && !env["SANDBOX"]);
   if (running !== null && isWanted !== isolates(sandboxStates(await listAll<Agent>(`${running.url}/api/v1/agents`)))) {
     const activity = await listAll<SessionActivity>(`${running.url}/api/v1/activity`);
-    if (activity.some(({ activeTurn, queuedTurns }) => activeTurn !== null || queuedTurns > 0)) {
+    if (activity.some(({ activeTurn, queuedTurns, background = [] }) => activeTurn !== null || queuedTurns + background.length > 0)) {
       const state = isWanted ? "without a sandbox" : "in a sandbox";
       throw new CommandFailure(`Agents are working ${state}. Run the command again when they have finished, or after: diminuendo stop`);
     }

@@ -3,7 +3,7 @@ import type { Room } from "../../../../packages/rooms/src/core/room.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { nullIfDeleted } from "../../../sessions/api/background/background-sessions.ts";
 import type { OwnerCalls, SessionOperation } from "../../../sessions/directory/owner-calls.ts";
-import { openTurnsOf, stopTurn } from "../../../sessions/runtime/stop-turns.ts";
+import { stopTurns } from "../../../sessions/runtime/stop-turns.ts";
 import type { ConfigStore } from "../../settings/config-store.ts";
 import { roomsNamespace } from "../../settings/namespaces.ts";
 import { defineOwnerCall, type OwnerCall } from "../owner-call.ts";
@@ -46,8 +46,7 @@ export class RoomAgents implements PlacedAgents {
       return null;
     });
     this.#stopTurn = options.sessions.define("rooms.stop-turn", async (session, { jobId, userId }) => {
-      const turn = openTurnsOf(session).find((each) => each.clientTurnId?.startsWith(jobId));
-      if (turn !== undefined) await stopTurn(session, turn.turnId, userId);
+      await stopTurns(session, ({ clientTurnId }) => clientTurnId?.startsWith(jobId) === true, userId);
       return null;
     });
   }

@@ -87,7 +87,7 @@ export class TurnSupervisor implements Subscriber {
   /** Starts or queues a turn, unless it exists, and returns its ID. @param onAccepted runs before the turn begins */
   async begin(
     call: SessionCall,
-    turn: Prompt & { readonly clientTurnId: string },
+    turn: Prompt & Pick<NewTurn, "whenLimited"> & { readonly clientTurnId: string },
     onAccepted?: (turnId: string) => Promise<unknown>,
   ): Promise<string> {
     const message = { type: "run_turn", sessionId: this.#session.record.id, whenBusy: "queue", ...turn } as const;
