@@ -2120,6 +2120,10 @@ type HistoryMessage struct {
 	//
 	// Values: `end_turn`, `max_tokens`, `max_turn_requests`, `refusal`, `stopped`, `error`.
 	StopReason *string `json:"stopReason,omitzero"`
+	// As in `turn_complete`: present if the prompt led to nothing.
+	EmptyReason *string `json:"emptyReason,omitzero"`
+	// True for guidance that the agent has not taken. It has become a later prompt, or has returned to its author.
+	IsUntaken *bool `json:"isUntaken,omitzero"`
 }
 
 // Media: An image, a sound or another file that an agent shows or a user sends. The content is in `data` or, if it is too

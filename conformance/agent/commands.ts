@@ -211,13 +211,14 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     setTimeout(() => void COMMANDS[word]?.(context, more), Number(ms));
     return undefined;
   },
-  /** Waits until the turn is cancelled. */
-  async wait({ cancelled }) {
+  /** Waits until the turn is cancelled, and may then run a command: `wait crash`. */
+  async wait(context, rest) {
+    const { cancelled } = context;
     await new Promise<void>((resolve) => {
       if (cancelled.aborted) resolve();
       cancelled.addEventListener("abort", () => resolve());
     });
-    return undefined;
+    return COMMANDS[rest]?.(context, "");
   },
   /** Never answers, and ignores cancellation. */
   async hang() {

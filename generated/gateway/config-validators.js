@@ -75,6 +75,8 @@ const schema_1cc7928049bb = {"type":"string","enum":["schedule","interval","even
 
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
+const schema_37908d9ca86c = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.files_lost":{"type":"object","properties":{"afterSeq":{"$ref":"spec://protocol/#/$defs/Count"},"lostEvents":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterSeq"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"isEmpty":{"type":"boolean"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"},"continues":{"type":"boolean"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"},"pause":{"type":"string","enum":["timed","held"]}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.started":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.created":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"visitor.revoked":{"$ref":"spec://protocol/#/$defs/RoomTokenRevocation"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.files_lost","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","mcp_connection.started","mcp_connection.created","mcp_connection.deleted","member.erased","room.changed","room.deleted","visitor.revoked","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
+
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
 const schema_5696378187a1 = {"type":"string","enum":["INVALID_JSON","INVALID_MESSAGE","INVALID_REQUEST","METHOD_NOT_FOUND","REQUEST_CANCELLED","MESSAGE_TOO_LARGE","UNAUTHENTICATED","AUTH_FAILED","AUTH_TIMEOUT","AUTH_RATE_LIMITED","FORBIDDEN","STEP_UP_REQUIRED","RATE_LIMITED","PROTOCOL_VERSION_MISMATCH","SESSION_NOT_FOUND","SESSION_ARCHIVED","INVALID_STATE","TURN_IN_PROGRESS","NO_ACTIVE_TURN","QUESTION_NOT_FOUND","FILE_NOT_FOUND","ITERATION_NOT_FOUND","PATH_OUTSIDE_WORKSPACE","FILE_TOO_LARGE","RANGE_NOT_SATISFIABLE","QUOTA_EXCEEDED","UNSUPPORTED_MEDIA_TYPE","OBJECTS_UNAVAILABLE","QUEUE_FULL","TURN_NOT_QUEUED","TURN_STOPPED","TURN_TIMED_OUT","OUTPUT_INVALID","AGENT_NOT_FOUND","AGENT_UNAVAILABLE","AGENT_FAILED","UPSTREAM_TIMEOUT","GATEWAY_RESTARTED","INSUFFICIENT_CREDITS","BUDGET_EXCEEDED","ROOM_NOT_FOUND","ROOM_EXISTS","ROOM_FULL","JOIN_DENIED","EVENT_NOT_ALLOWED","VALIDATION_FAILED","MEMBER_NOT_FOUND","LAST_OWNER","TENANT_SUSPENDED","TENANT_ARCHIVED","NOT_FOUND","CONFLICT","VERSION_CONFLICT","PRECONDITION_FAILED","INTEGRATION_NOT_CONNECTED","INTEGRATION_REFUSED","INTEGRATION_UNAVAILABLE","CONFIG_UNAVAILABLE","COMPACTED","SLOW_CONSUMER","SHUTTING_DOWN","OWNER_UNAVAILABLE","OUTCOME_UNKNOWN","INTERNAL"]};
@@ -100,8 +102,6 @@ const schema_cf79766e88d7 = {"type":"object","properties":{"kind":{"type":"strin
 const schema_d557c4e0fc15 = {"type":"string","enum":["pause","dailyLimit","overload"]};
 
 const schema_e0d26e3e3751 = {"type":"object","properties":{"clientTurnId":{"$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"}},"required":[]};
-
-const schema_e8eabe3be669 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.files_lost":{"type":"object","properties":{"afterSeq":{"$ref":"spec://protocol/#/$defs/Count"},"lostEvents":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterSeq"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"isEmpty":{"type":"boolean"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"},"continues":{"type":"boolean"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.started":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.created":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"visitor.revoked":{"$ref":"spec://protocol/#/$defs/RoomTokenRevocation"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.files_lost","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","mcp_connection.started","mcp_connection.created","mcp_connection.deleted","member.erased","room.changed","room.deleted","visitor.revoked","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
 
 const schema_ef139361792c = {"type":"object","properties":{"epoch":{"$ref":"spec://protocol/#/$defs/Epoch"},"lastSeq":{"$ref":"spec://protocol/#/$defs/Count"},"resume":{"type":"string","enum":["live","continued","reset"]},"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["epoch","lastSeq","agentType"]};
 
@@ -10860,7 +10860,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delive
 return false;
 }
 if(!((((data35 === "branch") || (data35 === "merge")) || (data35 === "apply")) || (data35 === "push"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_e8eabe3be669.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_37908d9ca86c.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid30 = _errs88 === errors;
@@ -11147,7 +11147,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 if(!((((data48 === "end_turn") || (data48 === "max_tokens")) || (data48 === "max_turn_requests")) || (data48 === "refusal"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_e8eabe3be669.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_37908d9ca86c.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid41 = _errs121 === errors;
@@ -11364,6 +11364,24 @@ var valid47 = _errs144 === errors;
 else {
 var valid47 = true;
 }
+if(valid47){
+if(data57.pause !== undefined){
+let data60 = data57.pause;
+const _errs147 = errors;
+if(typeof data60 !== "string"){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/pause",schemaPath:"#/properties/turn.failed/properties/pause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((data60 === "timed") || (data60 === "held"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/pause",schemaPath:"#/properties/turn.failed/properties/pause/enum",keyword:"enum",params:{allowedValues: schema_37908d9ca86c.properties["turn.failed"].properties.pause.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid47 = _errs147 === errors;
+}
+else {
+var valid47 = true;
+}
+}
 }
 }
 }
@@ -11379,38 +11397,38 @@ var valid0 = true;
 }
 if(valid0){
 if(data["question.asked"] !== undefined){
-const _errs147 = errors;
+const _errs149 = errors;
 if(!(validate_type_RequestData(data["question.asked"], {instancePath:instancePath+"/question.asked",parentData:data,parentDataProperty:"question.asked",rootData}))){
 vErrors = vErrors === null ? validate_type_RequestData.errors : vErrors.concat(validate_type_RequestData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs147 === errors;
+var valid0 = _errs149 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["question.answered"] !== undefined){
-let data61 = data["question.answered"];
-const _errs148 = errors;
-if(errors === _errs148){
-if(data61 && typeof data61 == "object" && !Array.isArray(data61)){
+let data62 = data["question.answered"];
+const _errs150 = errors;
+if(errors === _errs150){
+if(data62 && typeof data62 == "object" && !Array.isArray(data62)){
 let missing21;
-if((((data61.turnId === undefined) && (missing21 = "turnId")) || ((data61.requestId === undefined) && (missing21 = "requestId"))) || ((data61.dismissed === undefined) && (missing21 = "dismissed"))){
+if((((data62.turnId === undefined) && (missing21 = "turnId")) || ((data62.requestId === undefined) && (missing21 = "requestId"))) || ((data62.dismissed === undefined) && (missing21 = "dismissed"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
 return false;
 }
 else {
-if(data61.turnId !== undefined){
-let data62 = data61.turnId;
-const _errs150 = errors;
-const _errs151 = errors;
-if(typeof data62 === "string"){
-func_223810ecdb56(data62, data61, "turnId");
+if(data62.turnId !== undefined){
+let data63 = data62.turnId;
+const _errs152 = errors;
+const _errs153 = errors;
+if(typeof data63 === "string"){
+func_223810ecdb56(data63, data62, "turnId");
 }
-if(errors === _errs151){
-if(typeof data62 === "string"){
-if(!pattern_7048d6116204.test(data62)){
+if(errors === _errs153){
+if(typeof data63 === "string"){
+if(!pattern_7048d6116204.test(data63)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11420,24 +11438,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid50 = _errs150 === errors;
+var valid50 = _errs152 === errors;
 }
 else {
 var valid50 = true;
 }
 if(valid50){
-if(data61.requestId !== undefined){
-let data63 = data61.requestId;
-const _errs153 = errors;
-const _errs154 = errors;
-if(errors === _errs154){
-if(typeof data63 === "string"){
-if(data63.length > 128 && func_0044e423799d(data63) > 128){
+if(data62.requestId !== undefined){
+let data64 = data62.requestId;
+const _errs155 = errors;
+const _errs156 = errors;
+if(errors === _errs156){
+if(typeof data64 === "string"){
+if(data64.length > 128 && func_0044e423799d(data64) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data63.length < 1){
+if(data64.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -11448,19 +11466,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid50 = _errs153 === errors;
+var valid50 = _errs155 === errors;
 }
 else {
 var valid50 = true;
 }
 if(valid50){
-if(data61.dismissed !== undefined){
-const _errs156 = errors;
-if(typeof data61.dismissed !== "boolean"){
+if(data62.dismissed !== undefined){
+const _errs158 = errors;
+if(typeof data62.dismissed !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/dismissed",schemaPath:"#/properties/question.answered/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid50 = _errs156 === errors;
+var valid50 = _errs158 === errors;
 }
 else {
 var valid50 = true;
@@ -11474,33 +11492,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid0 = _errs148 === errors;
+var valid0 = _errs150 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission.asked"] !== undefined){
-let data65 = data["permission.asked"];
-const _errs158 = errors;
-if(errors === _errs158){
-if(data65 && typeof data65 == "object" && !Array.isArray(data65)){
+let data66 = data["permission.asked"];
+const _errs160 = errors;
+if(errors === _errs160){
+if(data66 && typeof data66 == "object" && !Array.isArray(data66)){
 let missing22;
-if(((data65.turnId === undefined) && (missing22 = "turnId")) || ((data65.requestId === undefined) && (missing22 = "requestId"))){
+if(((data66.turnId === undefined) && (missing22 = "turnId")) || ((data66.requestId === undefined) && (missing22 = "requestId"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
 return false;
 }
 else {
-if(data65.turnId !== undefined){
-let data66 = data65.turnId;
-const _errs160 = errors;
-const _errs161 = errors;
-if(typeof data66 === "string"){
-func_223810ecdb56(data66, data65, "turnId");
+if(data66.turnId !== undefined){
+let data67 = data66.turnId;
+const _errs162 = errors;
+const _errs163 = errors;
+if(typeof data67 === "string"){
+func_223810ecdb56(data67, data66, "turnId");
 }
-if(errors === _errs161){
-if(typeof data66 === "string"){
-if(!pattern_7048d6116204.test(data66)){
+if(errors === _errs163){
+if(typeof data67 === "string"){
+if(!pattern_7048d6116204.test(data67)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11510,24 +11528,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid53 = _errs160 === errors;
+var valid53 = _errs162 === errors;
 }
 else {
 var valid53 = true;
 }
 if(valid53){
-if(data65.requestId !== undefined){
-let data67 = data65.requestId;
-const _errs163 = errors;
-const _errs164 = errors;
-if(errors === _errs164){
-if(typeof data67 === "string"){
-if(data67.length > 128 && func_0044e423799d(data67) > 128){
+if(data66.requestId !== undefined){
+let data68 = data66.requestId;
+const _errs165 = errors;
+const _errs166 = errors;
+if(errors === _errs166){
+if(typeof data68 === "string"){
+if(data68.length > 128 && func_0044e423799d(data68) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data67.length < 1){
+if(data68.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -11538,24 +11556,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid53 = _errs163 === errors;
+var valid53 = _errs165 === errors;
 }
 else {
 var valid53 = true;
 }
 if(valid53){
-if(data65.kind !== undefined){
-let data68 = data65.kind;
-const _errs166 = errors;
-if(typeof data68 !== "string"){
+if(data66.kind !== undefined){
+let data69 = data66.kind;
+const _errs168 = errors;
+if(typeof data69 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((data68 === "read") || (data68 === "edit")) || (data68 === "delete")) || (data68 === "move")) || (data68 === "search")) || (data68 === "execute")) || (data68 === "think")) || (data68 === "fetch")) || (data68 === "switch_mode")) || (data68 === "other"))){
+if(!((((((((((data69 === "read") || (data69 === "edit")) || (data69 === "delete")) || (data69 === "move")) || (data69 === "search")) || (data69 === "execute")) || (data69 === "think")) || (data69 === "fetch")) || (data69 === "switch_mode")) || (data69 === "other"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema_f6ee9c5be26c.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid53 = _errs166 === errors;
+var valid53 = _errs168 === errors;
 }
 else {
 var valid53 = true;
@@ -11569,33 +11587,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid0 = _errs158 === errors;
+var valid0 = _errs160 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission.answered"] !== undefined){
-let data69 = data["permission.answered"];
-const _errs169 = errors;
-if(errors === _errs169){
-if(data69 && typeof data69 == "object" && !Array.isArray(data69)){
+let data70 = data["permission.answered"];
+const _errs171 = errors;
+if(errors === _errs171){
+if(data70 && typeof data70 == "object" && !Array.isArray(data70)){
 let missing23;
-if((((data69.turnId === undefined) && (missing23 = "turnId")) || ((data69.requestId === undefined) && (missing23 = "requestId"))) || ((data69.approved === undefined) && (missing23 = "approved"))){
+if((((data70.turnId === undefined) && (missing23 = "turnId")) || ((data70.requestId === undefined) && (missing23 = "requestId"))) || ((data70.approved === undefined) && (missing23 = "approved"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
 return false;
 }
 else {
-if(data69.turnId !== undefined){
-let data70 = data69.turnId;
-const _errs171 = errors;
-const _errs172 = errors;
-if(typeof data70 === "string"){
-func_223810ecdb56(data70, data69, "turnId");
+if(data70.turnId !== undefined){
+let data71 = data70.turnId;
+const _errs173 = errors;
+const _errs174 = errors;
+if(typeof data71 === "string"){
+func_223810ecdb56(data71, data70, "turnId");
 }
-if(errors === _errs172){
-if(typeof data70 === "string"){
-if(!pattern_7048d6116204.test(data70)){
+if(errors === _errs174){
+if(typeof data71 === "string"){
+if(!pattern_7048d6116204.test(data71)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11605,24 +11623,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid57 = _errs171 === errors;
+var valid57 = _errs173 === errors;
 }
 else {
 var valid57 = true;
 }
 if(valid57){
-if(data69.requestId !== undefined){
-let data71 = data69.requestId;
-const _errs174 = errors;
-const _errs175 = errors;
-if(errors === _errs175){
-if(typeof data71 === "string"){
-if(data71.length > 128 && func_0044e423799d(data71) > 128){
+if(data70.requestId !== undefined){
+let data72 = data70.requestId;
+const _errs176 = errors;
+const _errs177 = errors;
+if(errors === _errs177){
+if(typeof data72 === "string"){
+if(data72.length > 128 && func_0044e423799d(data72) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data71.length < 1){
+if(data72.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -11633,19 +11651,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid57 = _errs174 === errors;
+var valid57 = _errs176 === errors;
 }
 else {
 var valid57 = true;
 }
 if(valid57){
-if(data69.approved !== undefined){
-const _errs177 = errors;
-if(typeof data69.approved !== "boolean"){
+if(data70.approved !== undefined){
+const _errs179 = errors;
+if(typeof data70.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/approved",schemaPath:"#/properties/permission.answered/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid57 = _errs177 === errors;
+var valid57 = _errs179 === errors;
 }
 else {
 var valid57 = true;
@@ -11659,39 +11677,15 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid0 = _errs169 === errors;
+var valid0 = _errs171 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.joined"] !== undefined){
-const _errs179 = errors;
-if(!(validate_type_MemberData(data["member.joined"], {instancePath:instancePath+"/member.joined",parentData:data,parentDataProperty:"member.joined",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs179 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.added"] !== undefined){
-const _errs180 = errors;
-if(!(validate_type_MemberData(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs180 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.role_changed"] !== undefined){
 const _errs181 = errors;
-if(!(validate_type_MemberData(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
+if(!(validate_type_MemberData(data["member.joined"], {instancePath:instancePath+"/member.joined",parentData:data,parentDataProperty:"member.joined",rootData}))){
 vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
 errors = vErrors.length;
 }
@@ -11701,14 +11695,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.email_changed"] !== undefined){
-let data76 = data["member.email_changed"];
+if(data["member.added"] !== undefined){
 const _errs182 = errors;
-if(errors === _errs182){
-if(!(data76 && typeof data76 == "object" && !Array.isArray(data76))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_MemberData(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs182 === errors;
 }
@@ -11716,12 +11707,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.removed"] !== undefined){
-let data77 = data["member.removed"];
+if(data["member.role_changed"] !== undefined){
+const _errs183 = errors;
+if(!(validate_type_MemberData(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs183 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.email_changed"] !== undefined){
+let data77 = data["member.email_changed"];
 const _errs184 = errors;
 if(errors === _errs184){
 if(!(data77 && typeof data77 == "object" && !Array.isArray(data77))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -11731,23 +11734,38 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.signed_in"] !== undefined){
-let data78 = data["member.signed_in"];
+if(data["member.removed"] !== undefined){
+let data78 = data["member.removed"];
 const _errs186 = errors;
 if(errors === _errs186){
-if(data78 && typeof data78 == "object" && !Array.isArray(data78)){
+if(!(data78 && typeof data78 == "object" && !Array.isArray(data78))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs186 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.signed_in"] !== undefined){
+let data79 = data["member.signed_in"];
+const _errs188 = errors;
+if(errors === _errs188){
+if(data79 && typeof data79 == "object" && !Array.isArray(data79)){
 let missing24;
-if(((data78.signInId === undefined) && (missing24 = "signInId")) || ((data78.secondFactor === undefined) && (missing24 = "secondFactor"))){
+if(((data79.signInId === undefined) && (missing24 = "signInId")) || ((data79.secondFactor === undefined) && (missing24 = "secondFactor"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
 return false;
 }
 else {
-if(data78.signInId !== undefined){
-let data79 = data78.signInId;
-const _errs188 = errors;
-if(errors === _errs188){
-if(typeof data79 === "string"){
-if(data79.length > 64 && func_0044e423799d(data79) > 64){
+if(data79.signInId !== undefined){
+let data80 = data79.signInId;
+const _errs190 = errors;
+if(errors === _errs190){
+if(typeof data80 === "string"){
+if(data80.length > 64 && func_0044e423799d(data80) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/signInId",schemaPath:"#/properties/member.signed_in/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11757,31 +11775,31 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid60 = _errs188 === errors;
-}
-else {
-var valid60 = true;
-}
-if(valid60){
-if(data78.secondFactor !== undefined){
-const _errs190 = errors;
-if(typeof data78.secondFactor !== "boolean"){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/secondFactor",schemaPath:"#/properties/member.signed_in/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
 var valid60 = _errs190 === errors;
 }
 else {
 var valid60 = true;
 }
 if(valid60){
-if(data78.method !== undefined){
-let data81 = data78.method;
+if(data79.secondFactor !== undefined){
 const _errs192 = errors;
-const _errs193 = errors;
-if(errors === _errs193){
-if(typeof data81 === "string"){
-if(data81.length > 64 && func_0044e423799d(data81) > 64){
+if(typeof data79.secondFactor !== "boolean"){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/secondFactor",schemaPath:"#/properties/member.signed_in/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid60 = _errs192 === errors;
+}
+else {
+var valid60 = true;
+}
+if(valid60){
+if(data79.method !== undefined){
+let data82 = data79.method;
+const _errs194 = errors;
+const _errs195 = errors;
+if(errors === _errs195){
+if(typeof data82 === "string"){
+if(data82.length > 64 && func_0044e423799d(data82) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/method",schemaPath:"spec://protocol/#/$defs/SignInMethod/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11791,18 +11809,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid60 = _errs192 === errors;
+var valid60 = _errs194 === errors;
 }
 else {
 var valid60 = true;
 }
 if(valid60){
-if(data78.provider !== undefined){
-let data82 = data78.provider;
-const _errs195 = errors;
-if(errors === _errs195){
-if(typeof data82 === "string"){
-if(data82.length > 64 && func_0044e423799d(data82) > 64){
+if(data79.provider !== undefined){
+let data83 = data79.provider;
+const _errs197 = errors;
+if(errors === _errs197){
+if(typeof data83 === "string"){
+if(data83.length > 64 && func_0044e423799d(data83) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/provider",schemaPath:"#/properties/member.signed_in/properties/provider/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11812,7 +11830,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid60 = _errs195 === errors;
+var valid60 = _errs197 === errors;
 }
 else {
 var valid60 = true;
@@ -11827,30 +11845,30 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid0 = _errs186 === errors;
+var valid0 = _errs188 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.signed_out"] !== undefined){
-let data83 = data["member.signed_out"];
-const _errs197 = errors;
-const _errs198 = errors;
-if(errors === _errs198){
-if(data83 && typeof data83 == "object" && !Array.isArray(data83)){
+let data84 = data["member.signed_out"];
+const _errs199 = errors;
+const _errs200 = errors;
+if(errors === _errs200){
+if(data84 && typeof data84 == "object" && !Array.isArray(data84)){
 let missing25;
-if((data83.signInId === undefined) && (missing25 = "signInId")){
+if((data84.signInId === undefined) && (missing25 = "signInId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
 return false;
 }
 else {
-if(data83.signInId !== undefined){
-let data84 = data83.signInId;
-const _errs200 = errors;
-if(errors === _errs200){
-if(typeof data84 === "string"){
-if(data84.length > 64 && func_0044e423799d(data84) > 64){
+if(data84.signInId !== undefined){
+let data85 = data84.signInId;
+const _errs202 = errors;
+if(errors === _errs202){
+if(typeof data85 === "string"){
+if(data85.length > 64 && func_0044e423799d(data85) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out/signInId",schemaPath:"spec://protocol/#/$defs/SignInData/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11868,25 +11886,25 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid0 = _errs197 === errors;
+var valid0 = _errs199 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.sign_in_failed"] !== undefined){
-let data85 = data["member.sign_in_failed"];
-const _errs202 = errors;
-if(errors === _errs202){
-if(data85 && typeof data85 == "object" && !Array.isArray(data85)){
+let data86 = data["member.sign_in_failed"];
+const _errs204 = errors;
+if(errors === _errs204){
+if(data86 && typeof data86 == "object" && !Array.isArray(data86)){
 let missing26;
-if((data85.secondFactor === undefined) && (missing26 = "secondFactor")){
+if((data86.secondFactor === undefined) && (missing26 = "secondFactor")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
 return false;
 }
 else {
-if(data85.secondFactor !== undefined){
-if(typeof data85.secondFactor !== "boolean"){
+if(data86.secondFactor !== undefined){
+if(typeof data86.secondFactor !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed/secondFactor",schemaPath:"#/properties/member.sign_in_failed/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
@@ -11898,33 +11916,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in
 return false;
 }
 }
-var valid0 = _errs202 === errors;
+var valid0 = _errs204 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.password_changed"] !== undefined){
-let data87 = data["member.password_changed"];
-const _errs206 = errors;
-if(errors === _errs206){
-if(!(data87 && typeof data87 == "object" && !Array.isArray(data87))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.password_changed",schemaPath:"#/properties/member.password_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs206 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.passkey_added"] !== undefined){
-let data88 = data["member.passkey_added"];
+let data88 = data["member.password_changed"];
 const _errs208 = errors;
 if(errors === _errs208){
 if(!(data88 && typeof data88 == "object" && !Array.isArray(data88))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_added",schemaPath:"#/properties/member.passkey_added/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.password_changed",schemaPath:"#/properties/member.password_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -11934,12 +11937,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.passkey_removed"] !== undefined){
-let data89 = data["member.passkey_removed"];
+if(data["member.passkey_added"] !== undefined){
+let data89 = data["member.passkey_added"];
 const _errs210 = errors;
 if(errors === _errs210){
 if(!(data89 && typeof data89 == "object" && !Array.isArray(data89))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_removed",schemaPath:"#/properties/member.passkey_removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_added",schemaPath:"#/properties/member.passkey_added/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -11949,12 +11952,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.two_factor_enabled"] !== undefined){
-let data90 = data["member.two_factor_enabled"];
+if(data["member.passkey_removed"] !== undefined){
+let data90 = data["member.passkey_removed"];
 const _errs212 = errors;
 if(errors === _errs212){
 if(!(data90 && typeof data90 == "object" && !Array.isArray(data90))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_enabled",schemaPath:"#/properties/member.two_factor_enabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_removed",schemaPath:"#/properties/member.passkey_removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -11964,12 +11967,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.two_factor_disabled"] !== undefined){
-let data91 = data["member.two_factor_disabled"];
+if(data["member.two_factor_enabled"] !== undefined){
+let data91 = data["member.two_factor_enabled"];
 const _errs214 = errors;
 if(errors === _errs214){
 if(!(data91 && typeof data91 == "object" && !Array.isArray(data91))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_enabled",schemaPath:"#/properties/member.two_factor_enabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -11979,11 +11982,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["invitation.created"] !== undefined){
+if(data["member.two_factor_disabled"] !== undefined){
+let data92 = data["member.two_factor_disabled"];
 const _errs216 = errors;
-if(!(validate_type_MemberData(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
+if(errors === _errs216){
+if(!(data92 && typeof data92 == "object" && !Array.isArray(data92))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs216 === errors;
 }
@@ -11991,26 +11997,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["invitation.accepted"] !== undefined){
-const _errs217 = errors;
-if(!(validate_type_InvitationAcceptedData(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
-vErrors = vErrors === null ? validate_type_InvitationAcceptedData.errors : vErrors.concat(validate_type_InvitationAcceptedData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs217 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["invitation.deleted"] !== undefined){
-let data94 = data["invitation.deleted"];
+if(data["invitation.created"] !== undefined){
 const _errs218 = errors;
-if(errors === _errs218){
-if(!(data94 && typeof data94 == "object" && !Array.isArray(data94))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_MemberData(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs218 === errors;
 }
@@ -12018,11 +12009,26 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["setting.changed"] !== undefined){
-const _errs220 = errors;
-if(!(validate_type_ConfigurationData(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+if(data["invitation.accepted"] !== undefined){
+const _errs219 = errors;
+if(!(validate_type_InvitationAcceptedData(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
+vErrors = vErrors === null ? validate_type_InvitationAcceptedData.errors : vErrors.concat(validate_type_InvitationAcceptedData.errors);
 errors = vErrors.length;
+}
+var valid0 = _errs219 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["invitation.deleted"] !== undefined){
+let data95 = data["invitation.deleted"];
+const _errs220 = errors;
+if(errors === _errs220){
+if(!(data95 && typeof data95 == "object" && !Array.isArray(data95))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs220 === errors;
 }
@@ -12030,21 +12036,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["setting.deleted"] !== undefined){
-const _errs221 = errors;
-if(!(validate_type_ConfigurationData(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs221 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["project.changed"] !== undefined){
+if(data["setting.changed"] !== undefined){
 const _errs222 = errors;
-if(!(validate_type_ConfigurationData(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
+if(!(validate_type_ConfigurationData(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12054,9 +12048,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["project.deleted"] !== undefined){
+if(data["setting.deleted"] !== undefined){
 const _errs223 = errors;
-if(!(validate_type_ConfigurationData(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12066,9 +12060,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["skill.changed"] !== undefined){
+if(data["project.changed"] !== undefined){
 const _errs224 = errors;
-if(!(validate_type_ConfigurationData(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
+if(!(validate_type_ConfigurationData(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12078,9 +12072,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["skill.deleted"] !== undefined){
+if(data["project.deleted"] !== undefined){
 const _errs225 = errors;
-if(!(validate_type_ConfigurationData(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12090,9 +12084,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.changed"] !== undefined){
+if(data["skill.changed"] !== undefined){
 const _errs226 = errors;
-if(!(validate_type_ConfigurationData(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
+if(!(validate_type_ConfigurationData(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12102,9 +12096,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.deleted"] !== undefined){
+if(data["skill.deleted"] !== undefined){
 const _errs227 = errors;
-if(!(validate_type_ConfigurationData(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12114,9 +12108,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.changed"] !== undefined){
+if(data["device.changed"] !== undefined){
 const _errs228 = errors;
-if(!(validate_type_ConfigurationData(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+if(!(validate_type_ConfigurationData(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12126,9 +12120,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.deleted"] !== undefined){
+if(data["device.deleted"] !== undefined){
 const _errs229 = errors;
-if(!(validate_type_ConfigurationData(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12138,56 +12132,80 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.skipped"] !== undefined){
-let data105 = data["configuration.skipped"];
+if(data["configuration.changed"] !== undefined){
 const _errs230 = errors;
-if(errors === _errs230){
-if(data105 && typeof data105 == "object" && !Array.isArray(data105)){
+if(!(validate_type_ConfigurationData(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs230 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.deleted"] !== undefined){
+const _errs231 = errors;
+if(!(validate_type_ConfigurationData(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs231 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.skipped"] !== undefined){
+let data106 = data["configuration.skipped"];
+const _errs232 = errors;
+if(errors === _errs232){
+if(data106 && typeof data106 == "object" && !Array.isArray(data106)){
 let missing27;
-if(((data105.afterRevision === undefined) && (missing27 = "afterRevision")) || ((data105.untilRevision === undefined) && (missing27 = "untilRevision"))){
+if(((data106.afterRevision === undefined) && (missing27 = "afterRevision")) || ((data106.untilRevision === undefined) && (missing27 = "untilRevision"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
 return false;
 }
 else {
-if(data105.afterRevision !== undefined){
-let data106 = data105.afterRevision;
-const _errs232 = errors;
-const _errs233 = errors;
-if(!(((typeof data106 == "number") && (!(data106 % 1) && !isNaN(data106))) && (isFinite(data106)))){
+if(data106.afterRevision !== undefined){
+let data107 = data106.afterRevision;
+const _errs234 = errors;
+const _errs235 = errors;
+if(!(((typeof data107 == "number") && (!(data107 % 1) && !isNaN(data107))) && (isFinite(data107)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs233){
-if((typeof data106 == "number") && (isFinite(data106))){
-if(data106 < 0 || isNaN(data106)){
+if(errors === _errs235){
+if((typeof data107 == "number") && (isFinite(data107))){
+if(data107 < 0 || isNaN(data107)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid65 = _errs232 === errors;
+var valid65 = _errs234 === errors;
 }
 else {
 var valid65 = true;
 }
 if(valid65){
-if(data105.untilRevision !== undefined){
-let data107 = data105.untilRevision;
-const _errs235 = errors;
-const _errs236 = errors;
-if(!(((typeof data107 == "number") && (!(data107 % 1) && !isNaN(data107))) && (isFinite(data107)))){
+if(data106.untilRevision !== undefined){
+let data108 = data106.untilRevision;
+const _errs237 = errors;
+const _errs238 = errors;
+if(!(((typeof data108 == "number") && (!(data108 % 1) && !isNaN(data108))) && (isFinite(data108)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs236){
-if((typeof data107 == "number") && (isFinite(data107))){
-if(data107 < 0 || isNaN(data107)){
+if(errors === _errs238){
+if((typeof data108 == "number") && (isFinite(data108))){
+if(data108 < 0 || isNaN(data108)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid65 = _errs235 === errors;
+var valid65 = _errs237 === errors;
 }
 else {
 var valid65 = true;
@@ -12200,29 +12218,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.
 return false;
 }
 }
-var valid0 = _errs230 === errors;
+var valid0 = _errs232 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.uploaded"] !== undefined){
-let data108 = data["file.uploaded"];
-const _errs238 = errors;
-if(errors === _errs238){
-if(data108 && typeof data108 == "object" && !Array.isArray(data108)){
+let data109 = data["file.uploaded"];
+const _errs240 = errors;
+if(errors === _errs240){
+if(data109 && typeof data109 == "object" && !Array.isArray(data109)){
 let missing28;
-if((((data108.mimeType === undefined) && (missing28 = "mimeType")) || ((data108.size === undefined) && (missing28 = "size"))) || ((data108.hash === undefined) && (missing28 = "hash"))){
+if((((data109.mimeType === undefined) && (missing28 = "mimeType")) || ((data109.size === undefined) && (missing28 = "size"))) || ((data109.hash === undefined) && (missing28 = "hash"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
 return false;
 }
 else {
-if(data108.mimeType !== undefined){
-let data109 = data108.mimeType;
-const _errs240 = errors;
-if(errors === _errs240){
-if(typeof data109 === "string"){
-if(data109.length > 127 && func_0044e423799d(data109) > 127){
+if(data109.mimeType !== undefined){
+let data110 = data109.mimeType;
+const _errs242 = errors;
+if(errors === _errs242){
+if(typeof data110 === "string"){
+if(data110.length > 127 && func_0044e423799d(data110) > 127){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/mimeType",schemaPath:"#/properties/file.uploaded/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
 return false;
 }
@@ -12232,41 +12250,41 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/
 return false;
 }
 }
-var valid68 = _errs240 === errors;
-}
-else {
-var valid68 = true;
-}
-if(valid68){
-if(data108.size !== undefined){
-let data110 = data108.size;
-const _errs242 = errors;
-const _errs243 = errors;
-if(!(((typeof data110 == "number") && (!(data110 % 1) && !isNaN(data110))) && (isFinite(data110)))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs243){
-if((typeof data110 == "number") && (isFinite(data110))){
-if(data110 < 0 || isNaN(data110)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
-}
-}
-}
 var valid68 = _errs242 === errors;
 }
 else {
 var valid68 = true;
 }
 if(valid68){
-if(data108.hash !== undefined){
-let data111 = data108.hash;
+if(data109.size !== undefined){
+let data111 = data109.size;
+const _errs244 = errors;
 const _errs245 = errors;
-const _errs246 = errors;
-if(errors === _errs246){
-if(typeof data111 === "string"){
-if(!pattern_c55edb89f249.test(data111)){
+if(!(((typeof data111 == "number") && (!(data111 % 1) && !isNaN(data111))) && (isFinite(data111)))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs245){
+if((typeof data111 == "number") && (isFinite(data111))){
+if(data111 < 0 || isNaN(data111)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid68 = _errs244 === errors;
+}
+else {
+var valid68 = true;
+}
+if(valid68){
+if(data109.hash !== undefined){
+let data112 = data109.hash;
+const _errs247 = errors;
+const _errs248 = errors;
+if(errors === _errs248){
+if(typeof data112 === "string"){
+if(!pattern_c55edb89f249.test(data112)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/hash",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{64}$\""}];
 return false;
 }
@@ -12276,7 +12294,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/
 return false;
 }
 }
-var valid68 = _errs245 === errors;
+var valid68 = _errs247 === errors;
 }
 else {
 var valid68 = true;
@@ -12290,33 +12308,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded"
 return false;
 }
 }
-var valid0 = _errs238 === errors;
+var valid0 = _errs240 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.deleted"] !== undefined){
-let data112 = data["file.deleted"];
-const _errs248 = errors;
-if(errors === _errs248){
-if(!(data112 && typeof data112 == "object" && !Array.isArray(data112))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.deleted",schemaPath:"#/properties/file.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs248 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["file.restored"] !== undefined){
-let data113 = data["file.restored"];
+let data113 = data["file.deleted"];
 const _errs250 = errors;
 if(errors === _errs250){
 if(!(data113 && typeof data113 == "object" && !Array.isArray(data113))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.restored",schemaPath:"#/properties/file.restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.deleted",schemaPath:"#/properties/file.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -12326,12 +12329,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["file.purged"] !== undefined){
-let data114 = data["file.purged"];
+if(data["file.restored"] !== undefined){
+let data114 = data["file.restored"];
 const _errs252 = errors;
 if(errors === _errs252){
 if(!(data114 && typeof data114 == "object" && !Array.isArray(data114))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.purged",schemaPath:"#/properties/file.purged/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.restored",schemaPath:"#/properties/file.restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -12341,23 +12344,38 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["file.signed"] !== undefined){
-let data115 = data["file.signed"];
+if(data["file.purged"] !== undefined){
+let data115 = data["file.purged"];
 const _errs254 = errors;
 if(errors === _errs254){
-if(data115 && typeof data115 == "object" && !Array.isArray(data115)){
+if(!(data115 && typeof data115 == "object" && !Array.isArray(data115))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.purged",schemaPath:"#/properties/file.purged/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs254 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["file.signed"] !== undefined){
+let data116 = data["file.signed"];
+const _errs256 = errors;
+if(errors === _errs256){
+if(data116 && typeof data116 == "object" && !Array.isArray(data116)){
 let missing29;
-if((data115.expiresAt === undefined) && (missing29 = "expiresAt")){
+if((data116.expiresAt === undefined) && (missing29 = "expiresAt")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
 return false;
 }
 else {
-if(data115.expiresAt !== undefined){
-let data116 = data115.expiresAt;
-const _errs257 = errors;
-if(errors === _errs257){
-if(typeof data116 === "string"){
-if(!pattern_f1b6aacfe57f.test(data116)){
+if(data116.expiresAt !== undefined){
+let data117 = data116.expiresAt;
+const _errs259 = errors;
+if(errors === _errs259){
+if(typeof data117 === "string"){
+if(!pattern_f1b6aacfe57f.test(data117)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -12375,33 +12393,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",s
 return false;
 }
 }
-var valid0 = _errs254 === errors;
+var valid0 = _errs256 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.spent"] !== undefined){
-let data117 = data["credits.spent"];
-const _errs259 = errors;
-if(errors === _errs259){
-if(data117 && typeof data117 == "object" && !Array.isArray(data117)){
+let data118 = data["credits.spent"];
+const _errs261 = errors;
+if(errors === _errs261){
+if(data118 && typeof data118 == "object" && !Array.isArray(data118)){
 let missing30;
-if(((data117.turnId === undefined) && (missing30 = "turnId")) || ((data117.amount === undefined) && (missing30 = "amount"))){
+if(((data118.turnId === undefined) && (missing30 = "turnId")) || ((data118.amount === undefined) && (missing30 = "amount"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
 return false;
 }
 else {
-if(data117.turnId !== undefined){
-let data118 = data117.turnId;
-const _errs261 = errors;
-const _errs262 = errors;
-if(typeof data118 === "string"){
-func_223810ecdb56(data118, data117, "turnId");
+if(data118.turnId !== undefined){
+let data119 = data118.turnId;
+const _errs263 = errors;
+const _errs264 = errors;
+if(typeof data119 === "string"){
+func_223810ecdb56(data119, data118, "turnId");
 }
-if(errors === _errs262){
-if(typeof data118 === "string"){
-if(!pattern_7048d6116204.test(data118)){
+if(errors === _errs264){
+if(typeof data119 === "string"){
+if(!pattern_7048d6116204.test(data119)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12411,19 +12429,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/
 return false;
 }
 }
-var valid73 = _errs261 === errors;
+var valid73 = _errs263 === errors;
 }
 else {
 var valid73 = true;
 }
 if(valid73){
-if(data117.amount !== undefined){
-let data119 = data117.amount;
-const _errs264 = errors;
-const _errs265 = errors;
-if(errors === _errs265){
-if(typeof data119 === "string"){
-if(!pattern_be135fba95f1.test(data119)){
+if(data118.amount !== undefined){
+let data120 = data118.amount;
+const _errs266 = errors;
+const _errs267 = errors;
+if(errors === _errs267){
+if(typeof data120 === "string"){
+if(!pattern_be135fba95f1.test(data120)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -12433,7 +12451,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/
 return false;
 }
 }
-var valid73 = _errs264 === errors;
+var valid73 = _errs266 === errors;
 }
 else {
 var valid73 = true;
@@ -12446,29 +12464,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent"
 return false;
 }
 }
-var valid0 = _errs259 === errors;
+var valid0 = _errs261 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["access.denied"] !== undefined){
-let data120 = data["access.denied"];
-const _errs267 = errors;
-if(errors === _errs267){
-if(data120 && typeof data120 == "object" && !Array.isArray(data120)){
+let data121 = data["access.denied"];
+const _errs269 = errors;
+if(errors === _errs269){
+if(data121 && typeof data121 == "object" && !Array.isArray(data121)){
 let missing31;
-if(((data120.action === undefined) && (missing31 = "action")) || ((data120.count === undefined) && (missing31 = "count"))){
+if(((data121.action === undefined) && (missing31 = "action")) || ((data121.count === undefined) && (missing31 = "count"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
 return false;
 }
 else {
-if(data120.action !== undefined){
-let data121 = data120.action;
-const _errs269 = errors;
-if(errors === _errs269){
-if(typeof data121 === "string"){
-if(data121.length > 128 && func_0044e423799d(data121) > 128){
+if(data121.action !== undefined){
+let data122 = data121.action;
+const _errs271 = errors;
+if(errors === _errs271){
+if(typeof data122 === "string"){
+if(data122.length > 128 && func_0044e423799d(data122) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/action",schemaPath:"#/properties/access.denied/properties/action/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -12478,29 +12496,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/
 return false;
 }
 }
-var valid76 = _errs269 === errors;
+var valid76 = _errs271 === errors;
 }
 else {
 var valid76 = true;
 }
 if(valid76){
-if(data120.count !== undefined){
-let data122 = data120.count;
-const _errs271 = errors;
-const _errs272 = errors;
-if(!(((typeof data122 == "number") && (!(data122 % 1) && !isNaN(data122))) && (isFinite(data122)))){
+if(data121.count !== undefined){
+let data123 = data121.count;
+const _errs273 = errors;
+const _errs274 = errors;
+if(!(((typeof data123 == "number") && (!(data123 % 1) && !isNaN(data123))) && (isFinite(data123)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs272){
-if((typeof data122 == "number") && (isFinite(data122))){
-if(data122 < 0 || isNaN(data122)){
+if(errors === _errs274){
+if((typeof data123 == "number") && (isFinite(data123))){
+if(data123 < 0 || isNaN(data123)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid76 = _errs271 === errors;
+var valid76 = _errs273 === errors;
 }
 else {
 var valid76 = true;
@@ -12513,44 +12531,17 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied"
 return false;
 }
 }
-var valid0 = _errs267 === errors;
+var valid0 = _errs269 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.created"] !== undefined){
-const _errs274 = errors;
+const _errs276 = errors;
 if(!(validate_type_NotificationData(data["notification.created"], {instancePath:instancePath+"/notification.created",parentData:data,parentDataProperty:"notification.created",rootData}))){
 vErrors = vErrors === null ? validate_type_NotificationData.errors : vErrors.concat(validate_type_NotificationData.errors);
 errors = vErrors.length;
-}
-var valid0 = _errs274 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["notification.read"] !== undefined){
-const _errs275 = errors;
-if(!(validate_type_NotificationData(data["notification.read"], {instancePath:instancePath+"/notification.read",parentData:data,parentDataProperty:"notification.read",rootData}))){
-vErrors = vErrors === null ? validate_type_NotificationData.errors : vErrors.concat(validate_type_NotificationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs275 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["notification.all_read"] !== undefined){
-let data125 = data["notification.all_read"];
-const _errs276 = errors;
-if(errors === _errs276){
-if(!(data125 && typeof data125 == "object" && !Array.isArray(data125))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.all_read",schemaPath:"#/properties/notification.all_read/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
 }
 var valid0 = _errs276 === errors;
 }
@@ -12558,23 +12549,50 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["notification.closed"] !== undefined){
-let data126 = data["notification.closed"];
+if(data["notification.read"] !== undefined){
+const _errs277 = errors;
+if(!(validate_type_NotificationData(data["notification.read"], {instancePath:instancePath+"/notification.read",parentData:data,parentDataProperty:"notification.read",rootData}))){
+vErrors = vErrors === null ? validate_type_NotificationData.errors : vErrors.concat(validate_type_NotificationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs277 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["notification.all_read"] !== undefined){
+let data126 = data["notification.all_read"];
 const _errs278 = errors;
 if(errors === _errs278){
-if(data126 && typeof data126 == "object" && !Array.isArray(data126)){
+if(!(data126 && typeof data126 == "object" && !Array.isArray(data126))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.all_read",schemaPath:"#/properties/notification.all_read/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs278 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["notification.closed"] !== undefined){
+let data127 = data["notification.closed"];
+const _errs280 = errors;
+if(errors === _errs280){
+if(data127 && typeof data127 == "object" && !Array.isArray(data127)){
 let missing32;
-if((data126.key === undefined) && (missing32 = "key")){
+if((data127.key === undefined) && (missing32 = "key")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
 return false;
 }
 else {
-if(data126.key !== undefined){
-let data127 = data126.key;
-const _errs280 = errors;
-if(errors === _errs280){
-if(typeof data127 === "string"){
-if(data127.length > 512 && func_0044e423799d(data127) > 512){
+if(data127.key !== undefined){
+let data128 = data127.key;
+const _errs282 = errors;
+if(errors === _errs282){
+if(typeof data128 === "string"){
+if(data128.length > 512 && func_0044e423799d(data128) > 512){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed/key",schemaPath:"#/properties/notification.closed/properties/key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
@@ -12592,32 +12610,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.c
 return false;
 }
 }
-var valid0 = _errs278 === errors;
+var valid0 = _errs280 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.process_started"] !== undefined){
-let data128 = data["session.process_started"];
-const _errs282 = errors;
-if(errors === _errs282){
-if(data128 && typeof data128 == "object" && !Array.isArray(data128)){
+let data129 = data["session.process_started"];
+const _errs284 = errors;
+if(errors === _errs284){
+if(data129 && typeof data129 == "object" && !Array.isArray(data129)){
 let missing33;
-if((data128.processId === undefined) && (missing33 = "processId")){
+if((data129.processId === undefined) && (missing33 = "processId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started",schemaPath:"#/properties/session.process_started/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
 return false;
 }
 else {
-if(data128.processId !== undefined){
-let data129 = data128.processId;
-const _errs285 = errors;
-if(typeof data129 === "string"){
-func_223810ecdb56(data129, data128, "processId");
+if(data129.processId !== undefined){
+let data130 = data129.processId;
+const _errs287 = errors;
+if(typeof data130 === "string"){
+func_223810ecdb56(data130, data129, "processId");
 }
-if(errors === _errs285){
-if(typeof data129 === "string"){
-if(!pattern_7048d6116204.test(data129)){
+if(errors === _errs287){
+if(typeof data130 === "string"){
+if(!pattern_7048d6116204.test(data130)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started/processId",schemaPath:"spec://protocol/#/$defs/ProcessId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12635,32 +12653,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.proces
 return false;
 }
 }
-var valid0 = _errs282 === errors;
+var valid0 = _errs284 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.process_removed"] !== undefined){
-let data130 = data["session.process_removed"];
-const _errs287 = errors;
-if(errors === _errs287){
-if(data130 && typeof data130 == "object" && !Array.isArray(data130)){
+let data131 = data["session.process_removed"];
+const _errs289 = errors;
+if(errors === _errs289){
+if(data131 && typeof data131 == "object" && !Array.isArray(data131)){
 let missing34;
-if((data130.processId === undefined) && (missing34 = "processId")){
+if((data131.processId === undefined) && (missing34 = "processId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed",schemaPath:"#/properties/session.process_removed/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
 return false;
 }
 else {
-if(data130.processId !== undefined){
-let data131 = data130.processId;
-const _errs290 = errors;
-if(typeof data131 === "string"){
-func_223810ecdb56(data131, data130, "processId");
+if(data131.processId !== undefined){
+let data132 = data131.processId;
+const _errs292 = errors;
+if(typeof data132 === "string"){
+func_223810ecdb56(data132, data131, "processId");
 }
-if(errors === _errs290){
-if(typeof data131 === "string"){
-if(!pattern_7048d6116204.test(data131)){
+if(errors === _errs292){
+if(typeof data132 === "string"){
+if(!pattern_7048d6116204.test(data132)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed/processId",schemaPath:"spec://protocol/#/$defs/ProcessId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12678,33 +12696,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.proces
 return false;
 }
 }
-var valid0 = _errs287 === errors;
+var valid0 = _errs289 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["repository.created"] !== undefined){
-let data132 = data["repository.created"];
-const _errs292 = errors;
-if(errors === _errs292){
-if(!(data132 && typeof data132 == "object" && !Array.isArray(data132))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.created",schemaPath:"#/properties/repository.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs292 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["repository.changed"] !== undefined){
-let data133 = data["repository.changed"];
+let data133 = data["repository.created"];
 const _errs294 = errors;
 if(errors === _errs294){
 if(!(data133 && typeof data133 == "object" && !Array.isArray(data133))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.changed",schemaPath:"#/properties/repository.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.created",schemaPath:"#/properties/repository.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -12714,12 +12717,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["repository.deleted"] !== undefined){
-let data134 = data["repository.deleted"];
+if(data["repository.changed"] !== undefined){
+let data134 = data["repository.changed"];
 const _errs296 = errors;
 if(errors === _errs296){
 if(!(data134 && typeof data134 == "object" && !Array.isArray(data134))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.deleted",schemaPath:"#/properties/repository.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.changed",schemaPath:"#/properties/repository.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -12729,26 +12732,41 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["permission_rule.created"] !== undefined){
-let data135 = data["permission_rule.created"];
+if(data["repository.deleted"] !== undefined){
+let data135 = data["repository.deleted"];
 const _errs298 = errors;
 if(errors === _errs298){
-if(data135 && typeof data135 == "object" && !Array.isArray(data135)){
+if(!(data135 && typeof data135 == "object" && !Array.isArray(data135))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.deleted",schemaPath:"#/properties/repository.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs298 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["permission_rule.created"] !== undefined){
+let data136 = data["permission_rule.created"];
+const _errs300 = errors;
+if(errors === _errs300){
+if(data136 && typeof data136 == "object" && !Array.isArray(data136)){
 let missing35;
-if((data135.ruleId === undefined) && (missing35 = "ruleId")){
+if((data136.ruleId === undefined) && (missing35 = "ruleId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created",schemaPath:"#/properties/permission_rule.created/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
 return false;
 }
 else {
-if(data135.ruleId !== undefined){
-let data136 = data135.ruleId;
-const _errs301 = errors;
-if(typeof data136 === "string"){
-func_223810ecdb56(data136, data135, "ruleId");
+if(data136.ruleId !== undefined){
+let data137 = data136.ruleId;
+const _errs303 = errors;
+if(typeof data137 === "string"){
+func_223810ecdb56(data137, data136, "ruleId");
 }
-if(errors === _errs301){
-if(typeof data136 === "string"){
-if(!pattern_7048d6116204.test(data136)){
+if(errors === _errs303){
+if(typeof data137 === "string"){
+if(!pattern_7048d6116204.test(data137)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created/ruleId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12766,33 +12784,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs298 === errors;
+var valid0 = _errs300 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.applied"] !== undefined){
-let data137 = data["permission_rule.applied"];
-const _errs303 = errors;
-if(errors === _errs303){
-if(data137 && typeof data137 == "object" && !Array.isArray(data137)){
+let data138 = data["permission_rule.applied"];
+const _errs305 = errors;
+if(errors === _errs305){
+if(data138 && typeof data138 == "object" && !Array.isArray(data138)){
 let missing36;
-if((data137.turnId === undefined) && (missing36 = "turnId")){
+if((data138.turnId === undefined) && (missing36 = "turnId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied",schemaPath:"#/properties/permission_rule.applied/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
 return false;
 }
 else {
-if(data137.turnId !== undefined){
-let data138 = data137.turnId;
-const _errs305 = errors;
-const _errs306 = errors;
-if(typeof data138 === "string"){
-func_223810ecdb56(data138, data137, "turnId");
+if(data138.turnId !== undefined){
+let data139 = data138.turnId;
+const _errs307 = errors;
+const _errs308 = errors;
+if(typeof data139 === "string"){
+func_223810ecdb56(data139, data138, "turnId");
 }
-if(errors === _errs306){
-if(typeof data138 === "string"){
-if(!pattern_7048d6116204.test(data138)){
+if(errors === _errs308){
+if(typeof data139 === "string"){
+if(!pattern_7048d6116204.test(data139)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12802,24 +12820,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid85 = _errs305 === errors;
+var valid85 = _errs307 === errors;
 }
 else {
 var valid85 = true;
 }
 if(valid85){
-if(data137.kind !== undefined){
-let data139 = data137.kind;
-const _errs308 = errors;
-if(typeof data139 !== "string"){
+if(data138.kind !== undefined){
+let data140 = data138.kind;
+const _errs310 = errors;
+if(typeof data140 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((data139 === "read") || (data139 === "edit")) || (data139 === "delete")) || (data139 === "move")) || (data139 === "search")) || (data139 === "execute")) || (data139 === "think")) || (data139 === "fetch")) || (data139 === "switch_mode")) || (data139 === "other"))){
+if(!((((((((((data140 === "read") || (data140 === "edit")) || (data140 === "delete")) || (data140 === "move")) || (data140 === "search")) || (data140 === "execute")) || (data140 === "think")) || (data140 === "fetch")) || (data140 === "switch_mode")) || (data140 === "other"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema_f6ee9c5be26c.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid85 = _errs308 === errors;
+var valid85 = _errs310 === errors;
 }
 else {
 var valid85 = true;
@@ -12832,32 +12850,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs303 === errors;
+var valid0 = _errs305 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.deleted"] !== undefined){
-let data140 = data["permission_rule.deleted"];
-const _errs311 = errors;
-if(errors === _errs311){
-if(data140 && typeof data140 == "object" && !Array.isArray(data140)){
+let data141 = data["permission_rule.deleted"];
+const _errs313 = errors;
+if(errors === _errs313){
+if(data141 && typeof data141 == "object" && !Array.isArray(data141)){
 let missing37;
-if((data140.ruleId === undefined) && (missing37 = "ruleId")){
+if((data141.ruleId === undefined) && (missing37 = "ruleId")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted",schemaPath:"#/properties/permission_rule.deleted/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
 return false;
 }
 else {
-if(data140.ruleId !== undefined){
-let data141 = data140.ruleId;
-const _errs314 = errors;
-if(typeof data141 === "string"){
-func_223810ecdb56(data141, data140, "ruleId");
+if(data141.ruleId !== undefined){
+let data142 = data141.ruleId;
+const _errs316 = errors;
+if(typeof data142 === "string"){
+func_223810ecdb56(data142, data141, "ruleId");
 }
-if(errors === _errs314){
-if(typeof data141 === "string"){
-if(!pattern_7048d6116204.test(data141)){
+if(errors === _errs316){
+if(typeof data142 === "string"){
+if(!pattern_7048d6116204.test(data142)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted/ruleId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12875,75 +12893,75 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs311 === errors;
+var valid0 = _errs313 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["host_grant.created"] !== undefined){
-const _errs316 = errors;
+const _errs318 = errors;
 if(!(validate_type_HostGrantEntry(data["host_grant.created"], {instancePath:instancePath+"/host_grant.created",parentData:data,parentDataProperty:"host_grant.created",rootData}))){
 vErrors = vErrors === null ? validate_type_HostGrantEntry.errors : vErrors.concat(validate_type_HostGrantEntry.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs316 === errors;
+var valid0 = _errs318 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["host_grant.deleted"] !== undefined){
-const _errs317 = errors;
+const _errs319 = errors;
 if(!(validate_type_HostGrantEntry(data["host_grant.deleted"], {instancePath:instancePath+"/host_grant.deleted",parentData:data,parentDataProperty:"host_grant.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_HostGrantEntry.errors : vErrors.concat(validate_type_HostGrantEntry.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs317 === errors;
+var valid0 = _errs319 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.proposed"] !== undefined){
-let data144 = data["pull_request.proposed"];
-const _errs318 = errors;
-if(errors === _errs318){
-if(data144 && typeof data144 == "object" && !Array.isArray(data144)){
+let data145 = data["pull_request.proposed"];
+const _errs320 = errors;
+if(errors === _errs320){
+if(data145 && typeof data145 == "object" && !Array.isArray(data145)){
 let missing38;
-if((((((data144.number === undefined) && (missing38 = "number")) || ((data144.commit === undefined) && (missing38 = "commit"))) || ((data144.head === undefined) && (missing38 = "head"))) || ((data144.base === undefined) && (missing38 = "base"))) || ((data144.isNew === undefined) && (missing38 = "isNew"))){
+if((((((data145.number === undefined) && (missing38 = "number")) || ((data145.commit === undefined) && (missing38 = "commit"))) || ((data145.head === undefined) && (missing38 = "head"))) || ((data145.base === undefined) && (missing38 = "base"))) || ((data145.isNew === undefined) && (missing38 = "isNew"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed",schemaPath:"#/properties/pull_request.proposed/required",keyword:"required",params:{missingProperty: missing38},message:"must have required property '"+missing38+"'"}];
 return false;
 }
 else {
-if(data144.number !== undefined){
-let data145 = data144.number;
-const _errs320 = errors;
-if(!(((typeof data145 == "number") && (!(data145 % 1) && !isNaN(data145))) && (isFinite(data145)))){
+if(data145.number !== undefined){
+let data146 = data145.number;
+const _errs322 = errors;
+if(!(((typeof data146 == "number") && (!(data146 % 1) && !isNaN(data146))) && (isFinite(data146)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs320){
-if((typeof data145 == "number") && (isFinite(data145))){
-if(data145 < 1 || isNaN(data145)){
+if(errors === _errs322){
+if((typeof data146 == "number") && (isFinite(data146))){
+if(data146 < 1 || isNaN(data146)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid90 = _errs320 === errors;
+var valid90 = _errs322 === errors;
 }
 else {
 var valid90 = true;
 }
 if(valid90){
-if(data144.commit !== undefined){
-let data146 = data144.commit;
-const _errs322 = errors;
-const _errs323 = errors;
-if(errors === _errs323){
-if(typeof data146 === "string"){
-if(!pattern_1401a3e7c43e.test(data146)){
+if(data145.commit !== undefined){
+let data147 = data145.commit;
+const _errs324 = errors;
+const _errs325 = errors;
+if(errors === _errs325){
+if(typeof data147 === "string"){
+if(!pattern_1401a3e7c43e.test(data147)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -12953,29 +12971,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid90 = _errs322 === errors;
+var valid90 = _errs324 === errors;
 }
 else {
 var valid90 = true;
 }
 if(valid90){
-if(data144.head !== undefined){
-let data147 = data144.head;
-const _errs325 = errors;
-const _errs326 = errors;
-if(errors === _errs326){
-if(typeof data147 === "string"){
-if(data147.length > 250 && func_0044e423799d(data147) > 250){
+if(data145.head !== undefined){
+let data148 = data145.head;
+const _errs327 = errors;
+const _errs328 = errors;
+if(errors === _errs328){
+if(typeof data148 === "string"){
+if(data148.length > 250 && func_0044e423799d(data148) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data147.length < 1){
+if(data148.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data147)){
+if(!pattern_4ba7c4dde302.test(data148)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12987,29 +13005,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid90 = _errs325 === errors;
+var valid90 = _errs327 === errors;
 }
 else {
 var valid90 = true;
 }
 if(valid90){
-if(data144.base !== undefined){
-let data148 = data144.base;
-const _errs328 = errors;
-const _errs329 = errors;
-if(errors === _errs329){
-if(typeof data148 === "string"){
-if(data148.length > 250 && func_0044e423799d(data148) > 250){
+if(data145.base !== undefined){
+let data149 = data145.base;
+const _errs330 = errors;
+const _errs331 = errors;
+if(errors === _errs331){
+if(typeof data149 === "string"){
+if(data149.length > 250 && func_0044e423799d(data149) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data148.length < 1){
+if(data149.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data148)){
+if(!pattern_4ba7c4dde302.test(data149)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13021,19 +13039,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid90 = _errs328 === errors;
+var valid90 = _errs330 === errors;
 }
 else {
 var valid90 = true;
 }
 if(valid90){
-if(data144.isNew !== undefined){
-const _errs331 = errors;
-if(typeof data144.isNew !== "boolean"){
+if(data145.isNew !== undefined){
+const _errs333 = errors;
+if(typeof data145.isNew !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/isNew",schemaPath:"#/properties/pull_request.proposed/properties/isNew/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid90 = _errs331 === errors;
+var valid90 = _errs333 === errors;
 }
 else {
 var valid90 = true;
@@ -13049,51 +13067,51 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid0 = _errs318 === errors;
+var valid0 = _errs320 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.merged"] !== undefined){
-let data150 = data["pull_request.merged"];
-const _errs333 = errors;
-if(errors === _errs333){
-if(data150 && typeof data150 == "object" && !Array.isArray(data150)){
+let data151 = data["pull_request.merged"];
+const _errs335 = errors;
+if(errors === _errs335){
+if(data151 && typeof data151 == "object" && !Array.isArray(data151)){
 let missing39;
-if((((((data150.number === undefined) && (missing39 = "number")) || ((data150.commit === undefined) && (missing39 = "commit"))) || ((data150.base === undefined) && (missing39 = "base"))) || ((data150.method === undefined) && (missing39 = "method"))) || ((data150.isQueued === undefined) && (missing39 = "isQueued"))){
+if((((((data151.number === undefined) && (missing39 = "number")) || ((data151.commit === undefined) && (missing39 = "commit"))) || ((data151.base === undefined) && (missing39 = "base"))) || ((data151.method === undefined) && (missing39 = "method"))) || ((data151.isQueued === undefined) && (missing39 = "isQueued"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged",schemaPath:"#/properties/pull_request.merged/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
 return false;
 }
 else {
-if(data150.number !== undefined){
-let data151 = data150.number;
-const _errs335 = errors;
-if(!(((typeof data151 == "number") && (!(data151 % 1) && !isNaN(data151))) && (isFinite(data151)))){
+if(data151.number !== undefined){
+let data152 = data151.number;
+const _errs337 = errors;
+if(!(((typeof data152 == "number") && (!(data152 % 1) && !isNaN(data152))) && (isFinite(data152)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs335){
-if((typeof data151 == "number") && (isFinite(data151))){
-if(data151 < 1 || isNaN(data151)){
+if(errors === _errs337){
+if((typeof data152 == "number") && (isFinite(data152))){
+if(data152 < 1 || isNaN(data152)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid94 = _errs335 === errors;
+var valid94 = _errs337 === errors;
 }
 else {
 var valid94 = true;
 }
 if(valid94){
-if(data150.commit !== undefined){
-let data152 = data150.commit;
-const _errs337 = errors;
-const _errs338 = errors;
-if(errors === _errs338){
-if(typeof data152 === "string"){
-if(!pattern_1401a3e7c43e.test(data152)){
+if(data151.commit !== undefined){
+let data153 = data151.commit;
+const _errs339 = errors;
+const _errs340 = errors;
+if(errors === _errs340){
+if(typeof data153 === "string"){
+if(!pattern_1401a3e7c43e.test(data153)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -13103,29 +13121,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid94 = _errs337 === errors;
+var valid94 = _errs339 === errors;
 }
 else {
 var valid94 = true;
 }
 if(valid94){
-if(data150.base !== undefined){
-let data153 = data150.base;
-const _errs340 = errors;
-const _errs341 = errors;
-if(errors === _errs341){
-if(typeof data153 === "string"){
-if(data153.length > 250 && func_0044e423799d(data153) > 250){
+if(data151.base !== undefined){
+let data154 = data151.base;
+const _errs342 = errors;
+const _errs343 = errors;
+if(errors === _errs343){
+if(typeof data154 === "string"){
+if(data154.length > 250 && func_0044e423799d(data154) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data153.length < 1){
+if(data154.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data153)){
+if(!pattern_4ba7c4dde302.test(data154)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13137,36 +13155,36 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid94 = _errs340 === errors;
+var valid94 = _errs342 === errors;
 }
 else {
 var valid94 = true;
 }
 if(valid94){
-if(data150.method !== undefined){
-let data154 = data150.method;
-const _errs343 = errors;
-if(typeof data154 !== "string"){
+if(data151.method !== undefined){
+let data155 = data151.method;
+const _errs345 = errors;
+if(typeof data155 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data154 === "merge") || (data154 === "squash")) || (data154 === "rebase")) || (data154 === "fastForward"))){
+if(!((((data155 === "merge") || (data155 === "squash")) || (data155 === "rebase")) || (data155 === "fastForward"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/enum",keyword:"enum",params:{allowedValues: schema_a1c15f938a10.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid94 = _errs343 === errors;
+var valid94 = _errs345 === errors;
 }
 else {
 var valid94 = true;
 }
 if(valid94){
-if(data150.isQueued !== undefined){
-const _errs346 = errors;
-if(typeof data150.isQueued !== "boolean"){
+if(data151.isQueued !== undefined){
+const _errs348 = errors;
+if(typeof data151.isQueued !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/isQueued",schemaPath:"#/properties/pull_request.merged/properties/isQueued/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid94 = _errs346 === errors;
+var valid94 = _errs348 === errors;
 }
 else {
 var valid94 = true;
@@ -13182,39 +13200,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid0 = _errs333 === errors;
+var valid0 = _errs335 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["branch.renamed"] !== undefined){
-let data156 = data["branch.renamed"];
-const _errs348 = errors;
-if(errors === _errs348){
-if(data156 && typeof data156 == "object" && !Array.isArray(data156)){
+let data157 = data["branch.renamed"];
+const _errs350 = errors;
+if(errors === _errs350){
+if(data157 && typeof data157 == "object" && !Array.isArray(data157)){
 let missing40;
-if((data156.name === undefined) && (missing40 = "name")){
+if((data157.name === undefined) && (missing40 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed",schemaPath:"#/properties/branch.renamed/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
 return false;
 }
 else {
-if(data156.name !== undefined){
-let data157 = data156.name;
-const _errs351 = errors;
-if(errors === _errs351){
-if(typeof data157 === "string"){
-if(data157.length > 250 && func_0044e423799d(data157) > 250){
+if(data157.name !== undefined){
+let data158 = data157.name;
+const _errs353 = errors;
+if(errors === _errs353){
+if(typeof data158 === "string"){
+if(data158.length > 250 && func_0044e423799d(data158) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data157.length < 1){
+if(data158.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data157)){
+if(!pattern_4ba7c4dde302.test(data158)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13234,40 +13252,16 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed
 return false;
 }
 }
-var valid0 = _errs348 === errors;
+var valid0 = _errs350 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["comparison.created"] !== undefined){
-const _errs353 = errors;
+const _errs355 = errors;
 if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs353 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.ready"] !== undefined){
-const _errs354 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs354 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.feedback_sent"] !== undefined){
-const _errs355 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs355 === errors;
@@ -13276,9 +13270,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.retested"] !== undefined){
+if(data["comparison.ready"] !== undefined){
 const _errs356 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
+if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
@@ -13288,9 +13282,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.kept"] !== undefined){
+if(data["comparison.feedback_sent"] !== undefined){
 const _errs357 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
+if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
 vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
@@ -13300,9 +13294,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.stopped"] !== undefined){
+if(data["comparison.retested"] !== undefined){
 const _errs358 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
@@ -13312,10 +13306,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.created"] !== undefined){
+if(data["comparison.kept"] !== undefined){
 const _errs359 = errors;
-if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs359 === errors;
@@ -13324,10 +13318,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.ready"] !== undefined){
+if(data["comparison.stopped"] !== undefined){
 const _errs360 = errors;
-if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs360 === errors;
@@ -13336,9 +13330,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.failed"] !== undefined){
+if(data["review.created"] !== undefined){
 const _errs361 = errors;
-if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13348,9 +13342,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.changed"] !== undefined){
+if(data["review.ready"] !== undefined){
 const _errs362 = errors;
-if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13360,9 +13354,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.sent"] !== undefined){
+if(data["review.failed"] !== undefined){
 const _errs363 = errors;
-if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13372,9 +13366,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.retested"] !== undefined){
+if(data["review.changed"] !== undefined){
 const _errs364 = errors;
-if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13384,9 +13378,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.stopped"] !== undefined){
+if(data["review.sent"] !== undefined){
 const _errs365 = errors;
-if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13396,33 +13390,57 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["agent.changed"] !== undefined){
-let data171 = data["agent.changed"];
+if(data["review.retested"] !== undefined){
 const _errs366 = errors;
-if(errors === _errs366){
-if(data171 && typeof data171 == "object" && !Array.isArray(data171)){
+if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs366 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.stopped"] !== undefined){
+const _errs367 = errors;
+if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs367 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["agent.changed"] !== undefined){
+let data172 = data["agent.changed"];
+const _errs368 = errors;
+if(errors === _errs368){
+if(data172 && typeof data172 == "object" && !Array.isArray(data172)){
 let missing41;
-if((data171.agentType === undefined) && (missing41 = "agentType")){
+if((data172.agentType === undefined) && (missing41 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
 return false;
 }
 else {
-if(data171.agentType !== undefined){
-let data172 = data171.agentType;
-const _errs369 = errors;
-if(errors === _errs369){
-if(typeof data172 === "string"){
-if(data172.length > 64 && func_0044e423799d(data172) > 64){
+if(data172.agentType !== undefined){
+let data173 = data172.agentType;
+const _errs371 = errors;
+if(errors === _errs371){
+if(typeof data173 === "string"){
+if(data173.length > 64 && func_0044e423799d(data173) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data172.length < 1){
+if(data173.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data172)){
+if(!pattern_2cc762e757a6.test(data173)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13442,39 +13460,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed"
 return false;
 }
 }
-var valid0 = _errs366 === errors;
+var valid0 = _errs368 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["agent.deleted"] !== undefined){
-let data173 = data["agent.deleted"];
-const _errs371 = errors;
-if(errors === _errs371){
-if(data173 && typeof data173 == "object" && !Array.isArray(data173)){
+let data174 = data["agent.deleted"];
+const _errs373 = errors;
+if(errors === _errs373){
+if(data174 && typeof data174 == "object" && !Array.isArray(data174)){
 let missing42;
-if((data173.agentType === undefined) && (missing42 = "agentType")){
+if((data174.agentType === undefined) && (missing42 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
 return false;
 }
 else {
-if(data173.agentType !== undefined){
-let data174 = data173.agentType;
-const _errs374 = errors;
-if(errors === _errs374){
-if(typeof data174 === "string"){
-if(data174.length > 64 && func_0044e423799d(data174) > 64){
+if(data174.agentType !== undefined){
+let data175 = data174.agentType;
+const _errs376 = errors;
+if(errors === _errs376){
+if(typeof data175 === "string"){
+if(data175.length > 64 && func_0044e423799d(data175) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data174.length < 1){
+if(data175.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data174)){
+if(!pattern_2cc762e757a6.test(data175)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13494,39 +13512,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted"
 return false;
 }
 }
-var valid0 = _errs371 === errors;
+var valid0 = _errs373 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.changed"] !== undefined){
-let data175 = data["mcp_server.changed"];
-const _errs376 = errors;
-if(errors === _errs376){
-if(data175 && typeof data175 == "object" && !Array.isArray(data175)){
+let data176 = data["mcp_server.changed"];
+const _errs378 = errors;
+if(errors === _errs378){
+if(data176 && typeof data176 == "object" && !Array.isArray(data176)){
 let missing43;
-if((data175.name === undefined) && (missing43 = "name")){
+if((data176.name === undefined) && (missing43 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
 return false;
 }
 else {
-if(data175.name !== undefined){
-let data176 = data175.name;
-const _errs379 = errors;
-if(errors === _errs379){
-if(typeof data176 === "string"){
-if(data176.length > 64 && func_0044e423799d(data176) > 64){
+if(data176.name !== undefined){
+let data177 = data176.name;
+const _errs381 = errors;
+if(errors === _errs381){
+if(typeof data177 === "string"){
+if(data177.length > 64 && func_0044e423799d(data177) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data176.length < 1){
+if(data177.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data176)){
+if(!pattern_4557c6f7301c.test(data177)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13546,39 +13564,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.cha
 return false;
 }
 }
-var valid0 = _errs376 === errors;
+var valid0 = _errs378 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
-let data177 = data["mcp_server.deleted"];
-const _errs381 = errors;
-if(errors === _errs381){
-if(data177 && typeof data177 == "object" && !Array.isArray(data177)){
+let data178 = data["mcp_server.deleted"];
+const _errs383 = errors;
+if(errors === _errs383){
+if(data178 && typeof data178 == "object" && !Array.isArray(data178)){
 let missing44;
-if((data177.name === undefined) && (missing44 = "name")){
+if((data178.name === undefined) && (missing44 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
 return false;
 }
 else {
-if(data177.name !== undefined){
-let data178 = data177.name;
-const _errs384 = errors;
-if(errors === _errs384){
-if(typeof data178 === "string"){
-if(data178.length > 64 && func_0044e423799d(data178) > 64){
+if(data178.name !== undefined){
+let data179 = data178.name;
+const _errs386 = errors;
+if(errors === _errs386){
+if(typeof data179 === "string"){
+if(data179.length > 64 && func_0044e423799d(data179) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data178.length < 1){
+if(data179.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data178)){
+if(!pattern_4557c6f7301c.test(data179)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13598,39 +13616,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.del
 return false;
 }
 }
-var valid0 = _errs381 === errors;
+var valid0 = _errs383 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.started"] !== undefined){
-let data179 = data["mcp_connection.started"];
-const _errs386 = errors;
-if(errors === _errs386){
-if(data179 && typeof data179 == "object" && !Array.isArray(data179)){
+let data180 = data["mcp_connection.started"];
+const _errs388 = errors;
+if(errors === _errs388){
+if(data180 && typeof data180 == "object" && !Array.isArray(data180)){
 let missing45;
-if((data179.name === undefined) && (missing45 = "name")){
+if((data180.name === undefined) && (missing45 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started",schemaPath:"#/properties/mcp_connection.started/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
 return false;
 }
 else {
-if(data179.name !== undefined){
-let data180 = data179.name;
-const _errs389 = errors;
-if(errors === _errs389){
-if(typeof data180 === "string"){
-if(data180.length > 64 && func_0044e423799d(data180) > 64){
+if(data180.name !== undefined){
+let data181 = data180.name;
+const _errs391 = errors;
+if(errors === _errs391){
+if(typeof data181 === "string"){
+if(data181.length > 64 && func_0044e423799d(data181) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data180.length < 1){
+if(data181.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data180)){
+if(!pattern_4557c6f7301c.test(data181)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13650,39 +13668,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs386 === errors;
+var valid0 = _errs388 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.created"] !== undefined){
-let data181 = data["mcp_connection.created"];
-const _errs391 = errors;
-if(errors === _errs391){
-if(data181 && typeof data181 == "object" && !Array.isArray(data181)){
+let data182 = data["mcp_connection.created"];
+const _errs393 = errors;
+if(errors === _errs393){
+if(data182 && typeof data182 == "object" && !Array.isArray(data182)){
 let missing46;
-if((data181.name === undefined) && (missing46 = "name")){
+if((data182.name === undefined) && (missing46 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created",schemaPath:"#/properties/mcp_connection.created/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
 return false;
 }
 else {
-if(data181.name !== undefined){
-let data182 = data181.name;
-const _errs394 = errors;
-if(errors === _errs394){
-if(typeof data182 === "string"){
-if(data182.length > 64 && func_0044e423799d(data182) > 64){
+if(data182.name !== undefined){
+let data183 = data182.name;
+const _errs396 = errors;
+if(errors === _errs396){
+if(typeof data183 === "string"){
+if(data183.length > 64 && func_0044e423799d(data183) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data182.length < 1){
+if(data183.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data182)){
+if(!pattern_4557c6f7301c.test(data183)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13702,39 +13720,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs391 === errors;
+var valid0 = _errs393 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.deleted"] !== undefined){
-let data183 = data["mcp_connection.deleted"];
-const _errs396 = errors;
-if(errors === _errs396){
-if(data183 && typeof data183 == "object" && !Array.isArray(data183)){
+let data184 = data["mcp_connection.deleted"];
+const _errs398 = errors;
+if(errors === _errs398){
+if(data184 && typeof data184 == "object" && !Array.isArray(data184)){
 let missing47;
-if((data183.name === undefined) && (missing47 = "name")){
+if((data184.name === undefined) && (missing47 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted",schemaPath:"#/properties/mcp_connection.deleted/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
 return false;
 }
 else {
-if(data183.name !== undefined){
-let data184 = data183.name;
-const _errs399 = errors;
-if(errors === _errs399){
-if(typeof data184 === "string"){
-if(data184.length > 64 && func_0044e423799d(data184) > 64){
+if(data184.name !== undefined){
+let data185 = data184.name;
+const _errs401 = errors;
+if(errors === _errs401){
+if(typeof data185 === "string"){
+if(data185.length > 64 && func_0044e423799d(data185) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data184.length < 1){
+if(data185.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data184)){
+if(!pattern_4557c6f7301c.test(data185)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -13754,32 +13772,20 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs396 === errors;
+var valid0 = _errs398 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.erased"] !== undefined){
-let data185 = data["member.erased"];
-const _errs401 = errors;
-if(errors === _errs401){
-if(!(data185 && typeof data185 == "object" && !Array.isArray(data185))){
+let data186 = data["member.erased"];
+const _errs403 = errors;
+if(errors === _errs403){
+if(!(data186 && typeof data186 == "object" && !Array.isArray(data186))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs401 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.changed"] !== undefined){
-const _errs403 = errors;
-if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs403 === errors;
 }
@@ -13787,22 +13793,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["room.deleted"] !== undefined){
-const _errs404 = errors;
-if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs404 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["visitor.revoked"] !== undefined){
+if(data["room.changed"] !== undefined){
 const _errs405 = errors;
-if(!(validate_type_RoomTokenRevocation(data["visitor.revoked"], {instancePath:instancePath+"/visitor.revoked",parentData:data,parentDataProperty:"visitor.revoked",rootData}))){
-vErrors = vErrors === null ? validate_type_RoomTokenRevocation.errors : vErrors.concat(validate_type_RoomTokenRevocation.errors);
+if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs405 === errors;
@@ -13811,14 +13805,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.created"] !== undefined){
-let data189 = data["api_key.created"];
+if(data["room.deleted"] !== undefined){
 const _errs406 = errors;
-if(errors === _errs406){
-if(!(data189 && typeof data189 == "object" && !Array.isArray(data189))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs406 === errors;
 }
@@ -13826,12 +13817,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data190 = data["api_key.changed"];
+if(data["visitor.revoked"] !== undefined){
+const _errs407 = errors;
+if(!(validate_type_RoomTokenRevocation(data["visitor.revoked"], {instancePath:instancePath+"/visitor.revoked",parentData:data,parentDataProperty:"visitor.revoked",rootData}))){
+vErrors = vErrors === null ? validate_type_RoomTokenRevocation.errors : vErrors.concat(validate_type_RoomTokenRevocation.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs407 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.created"] !== undefined){
+let data190 = data["api_key.created"];
 const _errs408 = errors;
 if(errors === _errs408){
 if(!(data190 && typeof data190 == "object" && !Array.isArray(data190))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13841,12 +13844,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data191 = data["api_key.rotated"];
+if(data["api_key.changed"] !== undefined){
+let data191 = data["api_key.changed"];
 const _errs410 = errors;
 if(errors === _errs410){
 if(!(data191 && typeof data191 == "object" && !Array.isArray(data191))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13856,12 +13859,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.deleted"] !== undefined){
-let data192 = data["api_key.deleted"];
+if(data["api_key.rotated"] !== undefined){
+let data192 = data["api_key.rotated"];
 const _errs412 = errors;
 if(errors === _errs412){
 if(!(data192 && typeof data192 == "object" && !Array.isArray(data192))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13871,12 +13874,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.created"] !== undefined){
-let data193 = data["role.created"];
+if(data["api_key.deleted"] !== undefined){
+let data193 = data["api_key.deleted"];
 const _errs414 = errors;
 if(errors === _errs414){
 if(!(data193 && typeof data193 == "object" && !Array.isArray(data193))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13886,12 +13889,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.changed"] !== undefined){
-let data194 = data["role.changed"];
+if(data["role.created"] !== undefined){
+let data194 = data["role.created"];
 const _errs416 = errors;
 if(errors === _errs416){
 if(!(data194 && typeof data194 == "object" && !Array.isArray(data194))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13901,12 +13904,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.deleted"] !== undefined){
-let data195 = data["role.deleted"];
+if(data["role.changed"] !== undefined){
+let data195 = data["role.changed"];
 const _errs418 = errors;
 if(errors === _errs418){
 if(!(data195 && typeof data195 == "object" && !Array.isArray(data195))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13916,11 +13919,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.dead"] !== undefined){
+if(data["role.deleted"] !== undefined){
+let data196 = data["role.deleted"];
 const _errs420 = errors;
-if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
+if(errors === _errs420){
+if(!(data196 && typeof data196 == "object" && !Array.isArray(data196))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs420 === errors;
 }
@@ -13928,21 +13934,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs421 = errors;
-if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs421 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.retried"] !== undefined){
+if(data["job.dead"] !== undefined){
 const _errs422 = errors;
-if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
 vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
 errors = vErrors.length;
 }
@@ -13952,14 +13946,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data199 = data["sign_in_provider.created"];
+if(data["job.cancelled"] !== undefined){
 const _errs423 = errors;
-if(errors === _errs423){
-if(!(data199 && typeof data199 == "object" && !Array.isArray(data199))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs423 === errors;
 }
@@ -13967,12 +13958,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data200 = data["sign_in_provider.changed"];
+if(data["job.retried"] !== undefined){
+const _errs424 = errors;
+if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs424 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.created"] !== undefined){
+let data200 = data["sign_in_provider.created"];
 const _errs425 = errors;
 if(errors === _errs425){
 if(!(data200 && typeof data200 == "object" && !Array.isArray(data200))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13982,12 +13985,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data201 = data["sign_in_provider.deleted"];
+if(data["sign_in_provider.changed"] !== undefined){
+let data201 = data["sign_in_provider.changed"];
 const _errs427 = errors;
 if(errors === _errs427){
 if(!(data201 && typeof data201 == "object" && !Array.isArray(data201))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13997,12 +14000,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.created"] !== undefined){
-let data202 = data["directory_user.created"];
+if(data["sign_in_provider.deleted"] !== undefined){
+let data202 = data["sign_in_provider.deleted"];
 const _errs429 = errors;
 if(errors === _errs429){
 if(!(data202 && typeof data202 == "object" && !Array.isArray(data202))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14012,12 +14015,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.changed"] !== undefined){
-let data203 = data["directory_user.changed"];
+if(data["directory_user.created"] !== undefined){
+let data203 = data["directory_user.created"];
 const _errs431 = errors;
 if(errors === _errs431){
 if(!(data203 && typeof data203 == "object" && !Array.isArray(data203))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14027,12 +14030,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.deleted"] !== undefined){
-let data204 = data["directory_user.deleted"];
+if(data["directory_user.changed"] !== undefined){
+let data204 = data["directory_user.changed"];
 const _errs433 = errors;
 if(errors === _errs433){
 if(!(data204 && typeof data204 == "object" && !Array.isArray(data204))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14042,12 +14045,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_group.created"] !== undefined){
-let data205 = data["directory_group.created"];
+if(data["directory_user.deleted"] !== undefined){
+let data205 = data["directory_user.deleted"];
 const _errs435 = errors;
 if(errors === _errs435){
 if(!(data205 && typeof data205 == "object" && !Array.isArray(data205))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14057,12 +14060,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_group.changed"] !== undefined){
-let data206 = data["directory_group.changed"];
+if(data["directory_group.created"] !== undefined){
+let data206 = data["directory_group.created"];
 const _errs437 = errors;
 if(errors === _errs437){
 if(!(data206 && typeof data206 == "object" && !Array.isArray(data206))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14072,12 +14075,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_group.deleted"] !== undefined){
-let data207 = data["directory_group.deleted"];
+if(data["directory_group.changed"] !== undefined){
+let data207 = data["directory_group.changed"];
 const _errs439 = errors;
 if(errors === _errs439){
 if(!(data207 && typeof data207 == "object" && !Array.isArray(data207))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14087,11 +14090,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["credential.changed"] !== undefined){
+if(data["directory_group.deleted"] !== undefined){
+let data208 = data["directory_group.deleted"];
 const _errs441 = errors;
-if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
+if(errors === _errs441){
+if(!(data208 && typeof data208 == "object" && !Array.isArray(data208))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs441 === errors;
 }
@@ -14099,41 +14105,53 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs443 = errors;
+if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs443 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["credential.deleted"] !== undefined){
-const _errs442 = errors;
+const _errs444 = errors;
 if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs442 === errors;
+var valid0 = _errs444 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credential.key_rotated"] !== undefined){
-let data210 = data["credential.key_rotated"];
-const _errs443 = errors;
-if(errors === _errs443){
-if(data210 && typeof data210 == "object" && !Array.isArray(data210)){
+let data211 = data["credential.key_rotated"];
+const _errs445 = errors;
+if(errors === _errs445){
+if(data211 && typeof data211 == "object" && !Array.isArray(data211)){
 let missing48;
-if(((data210.keyId === undefined) && (missing48 = "keyId")) || ((data210.count === undefined) && (missing48 = "count"))){
+if(((data211.keyId === undefined) && (missing48 = "keyId")) || ((data211.count === undefined) && (missing48 = "count"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
 return false;
 }
 else {
-if(data210.keyId !== undefined){
-let data211 = data210.keyId;
-const _errs445 = errors;
-const _errs446 = errors;
-if(errors === _errs446){
-if(typeof data211 === "string"){
-if(data211.length > 64 && func_0044e423799d(data211) > 64){
+if(data211.keyId !== undefined){
+let data212 = data211.keyId;
+const _errs447 = errors;
+const _errs448 = errors;
+if(errors === _errs448){
+if(typeof data212 === "string"){
+if(data212.length > 64 && func_0044e423799d(data212) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data211.length < 1){
+if(data212.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14144,29 +14162,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid114 = _errs445 === errors;
+var valid114 = _errs447 === errors;
 }
 else {
 var valid114 = true;
 }
 if(valid114){
-if(data210.count !== undefined){
-let data212 = data210.count;
-const _errs448 = errors;
-const _errs449 = errors;
-if(!(((typeof data212 == "number") && (!(data212 % 1) && !isNaN(data212))) && (isFinite(data212)))){
+if(data211.count !== undefined){
+let data213 = data211.count;
+const _errs450 = errors;
+const _errs451 = errors;
+if(!(((typeof data213 == "number") && (!(data213 % 1) && !isNaN(data213))) && (isFinite(data213)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs449){
-if((typeof data212 == "number") && (isFinite(data212))){
-if(data212 < 0 || isNaN(data212)){
+if(errors === _errs451){
+if((typeof data213 == "number") && (isFinite(data213))){
+if(data213 < 0 || isNaN(data213)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid114 = _errs448 === errors;
+var valid114 = _errs450 === errors;
 }
 else {
 var valid114 = true;
@@ -14179,39 +14197,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid0 = _errs443 === errors;
+var valid0 = _errs445 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
-let data213 = data["personal_credential.changed"];
-const _errs451 = errors;
-if(errors === _errs451){
-if(data213 && typeof data213 == "object" && !Array.isArray(data213)){
+let data214 = data["personal_credential.changed"];
+const _errs453 = errors;
+if(errors === _errs453){
+if(data214 && typeof data214 == "object" && !Array.isArray(data214)){
 let missing49;
-if((data213.name === undefined) && (missing49 = "name")){
+if((data214.name === undefined) && (missing49 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
 return false;
 }
 else {
-if(data213.name !== undefined){
-let data214 = data213.name;
-const _errs454 = errors;
-if(errors === _errs454){
-if(typeof data214 === "string"){
-if(data214.length > 100 && func_0044e423799d(data214) > 100){
+if(data214.name !== undefined){
+let data215 = data214.name;
+const _errs456 = errors;
+if(errors === _errs456){
+if(typeof data215 === "string"){
+if(data215.length > 100 && func_0044e423799d(data215) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data214.length < 1){
+if(data215.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data214)){
+if(!pattern_f950d5ebe423.test(data215)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -14231,39 +14249,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs451 === errors;
+var valid0 = _errs453 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
-let data215 = data["personal_credential.deleted"];
-const _errs456 = errors;
-if(errors === _errs456){
-if(data215 && typeof data215 == "object" && !Array.isArray(data215)){
+let data216 = data["personal_credential.deleted"];
+const _errs458 = errors;
+if(errors === _errs458){
+if(data216 && typeof data216 == "object" && !Array.isArray(data216)){
 let missing50;
-if((data215.name === undefined) && (missing50 = "name")){
+if((data216.name === undefined) && (missing50 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
 return false;
 }
 else {
-if(data215.name !== undefined){
-let data216 = data215.name;
-const _errs459 = errors;
-if(errors === _errs459){
-if(typeof data216 === "string"){
-if(data216.length > 100 && func_0044e423799d(data216) > 100){
+if(data216.name !== undefined){
+let data217 = data216.name;
+const _errs461 = errors;
+if(errors === _errs461){
+if(typeof data217 === "string"){
+if(data217.length > 100 && func_0044e423799d(data217) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data216.length < 1){
+if(data217.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data216)){
+if(!pattern_f950d5ebe423.test(data217)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -14283,39 +14301,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs456 === errors;
+var valid0 = _errs458 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
-let data217 = data["personal_sign_in.started"];
-const _errs461 = errors;
-if(errors === _errs461){
-if(data217 && typeof data217 == "object" && !Array.isArray(data217)){
+let data218 = data["personal_sign_in.started"];
+const _errs463 = errors;
+if(errors === _errs463){
+if(data218 && typeof data218 == "object" && !Array.isArray(data218)){
 let missing51;
-if((data217.agentType === undefined) && (missing51 = "agentType")){
+if((data218.agentType === undefined) && (missing51 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
 return false;
 }
 else {
-if(data217.agentType !== undefined){
-let data218 = data217.agentType;
-const _errs464 = errors;
-if(errors === _errs464){
-if(typeof data218 === "string"){
-if(data218.length > 64 && func_0044e423799d(data218) > 64){
+if(data218.agentType !== undefined){
+let data219 = data218.agentType;
+const _errs466 = errors;
+if(errors === _errs466){
+if(typeof data219 === "string"){
+if(data219.length > 64 && func_0044e423799d(data219) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data218.length < 1){
+if(data219.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data218)){
+if(!pattern_2cc762e757a6.test(data219)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14335,39 +14353,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs461 === errors;
+var valid0 = _errs463 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
-let data219 = data["personal_sign_in.created"];
-const _errs466 = errors;
-if(errors === _errs466){
-if(data219 && typeof data219 == "object" && !Array.isArray(data219)){
+let data220 = data["personal_sign_in.created"];
+const _errs468 = errors;
+if(errors === _errs468){
+if(data220 && typeof data220 == "object" && !Array.isArray(data220)){
 let missing52;
-if((data219.agentType === undefined) && (missing52 = "agentType")){
+if((data220.agentType === undefined) && (missing52 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
 return false;
 }
 else {
-if(data219.agentType !== undefined){
-let data220 = data219.agentType;
-const _errs469 = errors;
-if(errors === _errs469){
-if(typeof data220 === "string"){
-if(data220.length > 64 && func_0044e423799d(data220) > 64){
+if(data220.agentType !== undefined){
+let data221 = data220.agentType;
+const _errs471 = errors;
+if(errors === _errs471){
+if(typeof data221 === "string"){
+if(data221.length > 64 && func_0044e423799d(data221) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data220.length < 1){
+if(data221.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data220)){
+if(!pattern_2cc762e757a6.test(data221)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14387,39 +14405,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs466 === errors;
+var valid0 = _errs468 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
-let data221 = data["personal_sign_in.deleted"];
-const _errs471 = errors;
-if(errors === _errs471){
-if(data221 && typeof data221 == "object" && !Array.isArray(data221)){
+let data222 = data["personal_sign_in.deleted"];
+const _errs473 = errors;
+if(errors === _errs473){
+if(data222 && typeof data222 == "object" && !Array.isArray(data222)){
 let missing53;
-if((data221.agentType === undefined) && (missing53 = "agentType")){
+if((data222.agentType === undefined) && (missing53 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
 return false;
 }
 else {
-if(data221.agentType !== undefined){
-let data222 = data221.agentType;
-const _errs474 = errors;
-if(errors === _errs474){
-if(typeof data222 === "string"){
-if(data222.length > 64 && func_0044e423799d(data222) > 64){
+if(data222.agentType !== undefined){
+let data223 = data222.agentType;
+const _errs476 = errors;
+if(errors === _errs476){
+if(typeof data223 === "string"){
+if(data223.length > 64 && func_0044e423799d(data223) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data222.length < 1){
+if(data223.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data222)){
+if(!pattern_2cc762e757a6.test(data223)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14439,33 +14457,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs471 === errors;
+var valid0 = _errs473 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["integration.connected"] !== undefined){
-let data223 = data["integration.connected"];
-const _errs476 = errors;
-if(errors === _errs476){
-if(!(data223 && typeof data223 == "object" && !Array.isArray(data223))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs476 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.changed"] !== undefined){
-let data224 = data["integration.changed"];
+let data224 = data["integration.connected"];
 const _errs478 = errors;
 if(errors === _errs478){
 if(!(data224 && typeof data224 == "object" && !Array.isArray(data224))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14475,12 +14478,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["integration.disconnected"] !== undefined){
-let data225 = data["integration.disconnected"];
+if(data["integration.changed"] !== undefined){
+let data225 = data["integration.changed"];
 const _errs480 = errors;
 if(errors === _errs480){
 if(!(data225 && typeof data225 == "object" && !Array.isArray(data225))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14490,11 +14493,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["issue.created"] !== undefined){
+if(data["integration.disconnected"] !== undefined){
+let data226 = data["integration.disconnected"];
 const _errs482 = errors;
-if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
+if(errors === _errs482){
+if(!(data226 && typeof data226 == "object" && !Array.isArray(data226))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs482 === errors;
 }
@@ -14502,21 +14508,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comment.created"] !== undefined){
-const _errs483 = errors;
-if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs483 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["pull_request.created"] !== undefined){
+if(data["issue.created"] !== undefined){
 const _errs484 = errors;
-if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
 vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
 errors = vErrors.length;
 }
@@ -14526,14 +14520,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.created"] !== undefined){
-let data229 = data["webhook.created"];
+if(data["comment.created"] !== undefined){
 const _errs485 = errors;
-if(errors === _errs485){
-if(!(data229 && typeof data229 == "object" && !Array.isArray(data229))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs485 === errors;
 }
@@ -14541,12 +14532,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.changed"] !== undefined){
-let data230 = data["webhook.changed"];
+if(data["pull_request.created"] !== undefined){
+const _errs486 = errors;
+if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs486 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.created"] !== undefined){
+let data230 = data["webhook.created"];
 const _errs487 = errors;
 if(errors === _errs487){
 if(!(data230 && typeof data230 == "object" && !Array.isArray(data230))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14556,12 +14559,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.rotated"] !== undefined){
-let data231 = data["webhook.rotated"];
+if(data["webhook.changed"] !== undefined){
+let data231 = data["webhook.changed"];
 const _errs489 = errors;
 if(errors === _errs489){
 if(!(data231 && typeof data231 == "object" && !Array.isArray(data231))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14571,46 +14574,61 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.disabled"] !== undefined){
-let data232 = data["webhook.disabled"];
+if(data["webhook.rotated"] !== undefined){
+let data232 = data["webhook.rotated"];
 const _errs491 = errors;
 if(errors === _errs491){
-if(data232 && typeof data232 == "object" && !Array.isArray(data232)){
+if(!(data232 && typeof data232 == "object" && !Array.isArray(data232))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs491 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.disabled"] !== undefined){
+let data233 = data["webhook.disabled"];
+const _errs493 = errors;
+if(errors === _errs493){
+if(data233 && typeof data233 == "object" && !Array.isArray(data233)){
 let missing54;
-if(((data232.reason === undefined) && (missing54 = "reason")) || ((data232.owner === undefined) && (missing54 = "owner"))){
+if(((data233.reason === undefined) && (missing54 = "reason")) || ((data233.owner === undefined) && (missing54 = "owner"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
 return false;
 }
 else {
-if(data232.reason !== undefined){
-let data233 = data232.reason;
-const _errs493 = errors;
-if(typeof data233 !== "string"){
+if(data233.reason !== undefined){
+let data234 = data233.reason;
+const _errs495 = errors;
+if(typeof data234 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data233 === "gone") || (data233 === "failing"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_e8eabe3be669.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
+if(!((data234 === "gone") || (data234 === "failing"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_37908d9ca86c.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid127 = _errs493 === errors;
+var valid127 = _errs495 === errors;
 }
 else {
 var valid127 = true;
 }
 if(valid127){
-if(data232.owner !== undefined){
-let data234 = data232.owner;
-const _errs495 = errors;
-const _errs496 = errors;
-if(errors === _errs496){
-if(typeof data234 === "string"){
-if(data234.length > 255 && func_0044e423799d(data234) > 255){
+if(data233.owner !== undefined){
+let data235 = data233.owner;
+const _errs497 = errors;
+const _errs498 = errors;
+if(errors === _errs498){
+if(typeof data235 === "string"){
+if(data235.length > 255 && func_0044e423799d(data235) > 255){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data234.length < 1){
+if(data235.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14621,7 +14639,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid127 = _errs495 === errors;
+var valid127 = _errs497 === errors;
 }
 else {
 var valid127 = true;
@@ -14634,33 +14652,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid0 = _errs491 === errors;
+var valid0 = _errs493 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.tested"] !== undefined){
-let data235 = data["webhook.tested"];
-const _errs498 = errors;
-if(errors === _errs498){
-if(!(data235 && typeof data235 == "object" && !Array.isArray(data235))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs498 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["webhook.deleted"] !== undefined){
-let data236 = data["webhook.deleted"];
+let data236 = data["webhook.tested"];
 const _errs500 = errors;
 if(errors === _errs500){
 if(!(data236 && typeof data236 == "object" && !Array.isArray(data236))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14670,27 +14673,42 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["storage.freed"] !== undefined){
-let data237 = data["storage.freed"];
+if(data["webhook.deleted"] !== undefined){
+let data237 = data["webhook.deleted"];
 const _errs502 = errors;
 if(errors === _errs502){
-if(data237 && typeof data237 == "object" && !Array.isArray(data237)){
+if(!(data237 && typeof data237 == "object" && !Array.isArray(data237))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs502 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["storage.freed"] !== undefined){
+let data238 = data["storage.freed"];
+const _errs504 = errors;
+if(errors === _errs504){
+if(data238 && typeof data238 == "object" && !Array.isArray(data238)){
 let missing55;
-if((data237.freedBytes === undefined) && (missing55 = "freedBytes")){
+if((data238.freedBytes === undefined) && (missing55 = "freedBytes")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed",schemaPath:"#/properties/storage.freed/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
 return false;
 }
 else {
-if(data237.freedBytes !== undefined){
-let data238 = data237.freedBytes;
-const _errs505 = errors;
-if(!(((typeof data238 == "number") && (!(data238 % 1) && !isNaN(data238))) && (isFinite(data238)))){
+if(data238.freedBytes !== undefined){
+let data239 = data238.freedBytes;
+const _errs507 = errors;
+if(!(((typeof data239 == "number") && (!(data239 % 1) && !isNaN(data239))) && (isFinite(data239)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs505){
-if((typeof data238 == "number") && (isFinite(data238))){
-if(data238 < 0 || isNaN(data238)){
+if(errors === _errs507){
+if((typeof data239 == "number") && (isFinite(data239))){
+if(data239 < 0 || isNaN(data239)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
@@ -14704,29 +14722,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed"
 return false;
 }
 }
-var valid0 = _errs502 === errors;
+var valid0 = _errs504 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data239 = data["credits.granted"];
-const _errs507 = errors;
-if(errors === _errs507){
-if(data239 && typeof data239 == "object" && !Array.isArray(data239)){
+let data240 = data["credits.granted"];
+const _errs509 = errors;
+if(errors === _errs509){
+if(data240 && typeof data240 == "object" && !Array.isArray(data240)){
 let missing56;
-if((data239.amount === undefined) && (missing56 = "amount")){
+if((data240.amount === undefined) && (missing56 = "amount")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing56},message:"must have required property '"+missing56+"'"}];
 return false;
 }
 else {
-if(data239.amount !== undefined){
-let data240 = data239.amount;
-const _errs510 = errors;
-if(errors === _errs510){
-if(typeof data240 === "string"){
-if(!pattern_be135fba95f1.test(data240)){
+if(data240.amount !== undefined){
+let data241 = data240.amount;
+const _errs512 = errors;
+if(errors === _errs512){
+if(typeof data241 === "string"){
+if(!pattern_be135fba95f1.test(data241)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -14744,46 +14762,46 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.grante
 return false;
 }
 }
-var valid0 = _errs507 === errors;
+var valid0 = _errs509 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.changed"] !== undefined){
-let data241 = data["budget.changed"];
-const _errs512 = errors;
-if(errors === _errs512){
-if(!(data241 && typeof data241 == "object" && !Array.isArray(data241))){
+let data242 = data["budget.changed"];
+const _errs514 = errors;
+if(errors === _errs514){
+if(!(data242 && typeof data242 == "object" && !Array.isArray(data242))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs512 === errors;
+var valid0 = _errs514 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data242 = data["budget.exceeded"];
-const _errs514 = errors;
-if(errors === _errs514){
-if(data242 && typeof data242 == "object" && !Array.isArray(data242)){
+let data243 = data["budget.exceeded"];
+const _errs516 = errors;
+if(errors === _errs516){
+if(data243 && typeof data243 == "object" && !Array.isArray(data243)){
 let missing57;
-if((data242.period === undefined) && (missing57 = "period")){
+if((data243.period === undefined) && (missing57 = "period")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing57},message:"must have required property '"+missing57+"'"}];
 return false;
 }
 else {
-if(data242.period !== undefined){
-let data243 = data242.period;
-if(typeof data243 !== "string"){
+if(data243.period !== undefined){
+let data244 = data243.period;
+if(typeof data244 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data243 === "day") || (data243 === "month"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_e8eabe3be669.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
+if(!((data244 === "day") || (data244 === "month"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_37908d9ca86c.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 }
@@ -14794,33 +14812,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceede
 return false;
 }
 }
-var valid0 = _errs514 === errors;
+var valid0 = _errs516 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.created"] !== undefined){
-let data244 = data["automation.created"];
-const _errs518 = errors;
-if(errors === _errs518){
-if(!(data244 && typeof data244 == "object" && !Array.isArray(data244))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs518 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.changed"] !== undefined){
-let data245 = data["automation.changed"];
+let data245 = data["automation.created"];
 const _errs520 = errors;
 if(errors === _errs520){
 if(!(data245 && typeof data245 == "object" && !Array.isArray(data245))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14830,12 +14833,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.paused"] !== undefined){
-let data246 = data["automation.paused"];
+if(data["automation.changed"] !== undefined){
+let data246 = data["automation.changed"];
 const _errs522 = errors;
 if(errors === _errs522){
 if(!(data246 && typeof data246 == "object" && !Array.isArray(data246))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14845,12 +14848,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.resumed"] !== undefined){
-let data247 = data["automation.resumed"];
+if(data["automation.paused"] !== undefined){
+let data247 = data["automation.paused"];
 const _errs524 = errors;
 if(errors === _errs524){
 if(!(data247 && typeof data247 == "object" && !Array.isArray(data247))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14860,12 +14863,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.deleted"] !== undefined){
-let data248 = data["automation.deleted"];
+if(data["automation.resumed"] !== undefined){
+let data248 = data["automation.resumed"];
 const _errs526 = errors;
 if(errors === _errs526){
 if(!(data248 && typeof data248 == "object" && !Array.isArray(data248))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14875,27 +14878,42 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.created"] !== undefined){
-let data249 = data["automation_run.created"];
+if(data["automation.deleted"] !== undefined){
+let data249 = data["automation.deleted"];
 const _errs528 = errors;
 if(errors === _errs528){
-if(data249 && typeof data249 == "object" && !Array.isArray(data249)){
+if(!(data249 && typeof data249 == "object" && !Array.isArray(data249))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs528 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.created"] !== undefined){
+let data250 = data["automation_run.created"];
+const _errs530 = errors;
+if(errors === _errs530){
+if(data250 && typeof data250 == "object" && !Array.isArray(data250)){
 let missing58;
-if(((data249.runId === undefined) && (missing58 = "runId")) || ((data249.cause === undefined) && (missing58 = "cause"))){
+if(((data250.runId === undefined) && (missing58 = "runId")) || ((data250.cause === undefined) && (missing58 = "cause"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing58},message:"must have required property '"+missing58+"'"}];
 return false;
 }
 else {
-if(data249.runId !== undefined){
-let data250 = data249.runId;
-const _errs530 = errors;
-const _errs531 = errors;
-if(typeof data250 === "string"){
-func_223810ecdb56(data250, data249, "runId");
+if(data250.runId !== undefined){
+let data251 = data250.runId;
+const _errs532 = errors;
+const _errs533 = errors;
+if(typeof data251 === "string"){
+func_223810ecdb56(data251, data250, "runId");
 }
-if(errors === _errs531){
-if(typeof data250 === "string"){
-if(!pattern_7048d6116204.test(data250)){
+if(errors === _errs533){
+if(typeof data251 === "string"){
+if(!pattern_7048d6116204.test(data251)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14905,24 +14923,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid134 = _errs530 === errors;
+var valid134 = _errs532 === errors;
 }
 else {
 var valid134 = true;
 }
 if(valid134){
-if(data249.cause !== undefined){
-let data251 = data249.cause;
-const _errs533 = errors;
-if(typeof data251 !== "string"){
+if(data250.cause !== undefined){
+let data252 = data250.cause;
+const _errs535 = errors;
+if(typeof data252 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((data251 === "schedule") || (data251 === "interval")) || (data251 === "event")) || (data251 === "webhook")) || (data251 === "user"))){
+if(!(((((data252 === "schedule") || (data252 === "interval")) || (data252 === "event")) || (data252 === "webhook")) || (data252 === "user"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema_1cc7928049bb.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid134 = _errs533 === errors;
+var valid134 = _errs535 === errors;
 }
 else {
 var valid134 = true;
@@ -14935,33 +14953,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs528 === errors;
+var valid0 = _errs530 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.held"] !== undefined){
-let data252 = data["automation_run.held"];
-const _errs536 = errors;
-if(errors === _errs536){
-if(data252 && typeof data252 == "object" && !Array.isArray(data252)){
+let data253 = data["automation_run.held"];
+const _errs538 = errors;
+if(errors === _errs538){
+if(data253 && typeof data253 == "object" && !Array.isArray(data253)){
 let missing59;
-if(((data252.runId === undefined) && (missing59 = "runId")) || ((data252.heldBy === undefined) && (missing59 = "heldBy"))){
+if(((data253.runId === undefined) && (missing59 = "runId")) || ((data253.heldBy === undefined) && (missing59 = "heldBy"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing59},message:"must have required property '"+missing59+"'"}];
 return false;
 }
 else {
-if(data252.runId !== undefined){
-let data253 = data252.runId;
-const _errs538 = errors;
-const _errs539 = errors;
-if(typeof data253 === "string"){
-func_223810ecdb56(data253, data252, "runId");
+if(data253.runId !== undefined){
+let data254 = data253.runId;
+const _errs540 = errors;
+const _errs541 = errors;
+if(typeof data254 === "string"){
+func_223810ecdb56(data254, data253, "runId");
 }
-if(errors === _errs539){
-if(typeof data253 === "string"){
-if(!pattern_7048d6116204.test(data253)){
+if(errors === _errs541){
+if(typeof data254 === "string"){
+if(!pattern_7048d6116204.test(data254)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14971,24 +14989,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid137 = _errs538 === errors;
+var valid137 = _errs540 === errors;
 }
 else {
 var valid137 = true;
 }
 if(valid137){
-if(data252.heldBy !== undefined){
-let data254 = data252.heldBy;
-const _errs541 = errors;
-if(typeof data254 !== "string"){
+if(data253.heldBy !== undefined){
+let data255 = data253.heldBy;
+const _errs543 = errors;
+if(typeof data255 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data254 === "pause") || (data254 === "dailyLimit")) || (data254 === "overload"))){
+if(!(((data255 === "pause") || (data255 === "dailyLimit")) || (data255 === "overload"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/enum",keyword:"enum",params:{allowedValues: schema_d557c4e0fc15.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid137 = _errs541 === errors;
+var valid137 = _errs543 === errors;
 }
 else {
 var valid137 = true;
@@ -15001,39 +15019,15 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs536 === errors;
+var valid0 = _errs538 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.released"] !== undefined){
-const _errs544 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs544 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.started"] !== undefined){
-const _errs545 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs545 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.waiting"] !== undefined){
 const _errs546 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
+if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
@@ -15043,27 +15037,51 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.decided"] !== undefined){
-let data258 = data["automation_run.decided"];
+if(data["automation_run.started"] !== undefined){
 const _errs547 = errors;
-if(errors === _errs547){
-if(data258 && typeof data258 == "object" && !Array.isArray(data258)){
+if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs547 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.waiting"] !== undefined){
+const _errs548 = errors;
+if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs548 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.decided"] !== undefined){
+let data259 = data["automation_run.decided"];
+const _errs549 = errors;
+if(errors === _errs549){
+if(data259 && typeof data259 == "object" && !Array.isArray(data259)){
 let missing60;
-if(((data258.runId === undefined) && (missing60 = "runId")) || ((data258.approved === undefined) && (missing60 = "approved"))){
+if(((data259.runId === undefined) && (missing60 = "runId")) || ((data259.approved === undefined) && (missing60 = "approved"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing60},message:"must have required property '"+missing60+"'"}];
 return false;
 }
 else {
-if(data258.runId !== undefined){
-let data259 = data258.runId;
-const _errs549 = errors;
-const _errs550 = errors;
-if(typeof data259 === "string"){
-func_223810ecdb56(data259, data258, "runId");
+if(data259.runId !== undefined){
+let data260 = data259.runId;
+const _errs551 = errors;
+const _errs552 = errors;
+if(typeof data260 === "string"){
+func_223810ecdb56(data260, data259, "runId");
 }
-if(errors === _errs550){
-if(typeof data259 === "string"){
-if(!pattern_7048d6116204.test(data259)){
+if(errors === _errs552){
+if(typeof data260 === "string"){
+if(!pattern_7048d6116204.test(data260)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15073,19 +15091,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid140 = _errs549 === errors;
+var valid140 = _errs551 === errors;
 }
 else {
 var valid140 = true;
 }
 if(valid140){
-if(data258.approved !== undefined){
-const _errs552 = errors;
-if(typeof data258.approved !== "boolean"){
+if(data259.approved !== undefined){
+const _errs554 = errors;
+if(typeof data259.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid140 = _errs552 === errors;
+var valid140 = _errs554 === errors;
 }
 else {
 var valid140 = true;
@@ -15098,45 +15116,45 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs547 === errors;
+var valid0 = _errs549 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.succeeded"] !== undefined){
-const _errs554 = errors;
+const _errs556 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs554 === errors;
+var valid0 = _errs556 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.posted"] !== undefined){
-let data262 = data["automation_run.posted"];
-const _errs555 = errors;
-if(errors === _errs555){
-if(data262 && typeof data262 == "object" && !Array.isArray(data262)){
+let data263 = data["automation_run.posted"];
+const _errs557 = errors;
+if(errors === _errs557){
+if(data263 && typeof data263 == "object" && !Array.isArray(data263)){
 let missing61;
-if(((data262.runId === undefined) && (missing61 = "runId")) || ((data262.url === undefined) && (missing61 = "url"))){
+if(((data263.runId === undefined) && (missing61 = "runId")) || ((data263.url === undefined) && (missing61 = "url"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing61},message:"must have required property '"+missing61+"'"}];
 return false;
 }
 else {
-if(data262.runId !== undefined){
-let data263 = data262.runId;
-const _errs557 = errors;
-const _errs558 = errors;
-if(typeof data263 === "string"){
-func_223810ecdb56(data263, data262, "runId");
+if(data263.runId !== undefined){
+let data264 = data263.runId;
+const _errs559 = errors;
+const _errs560 = errors;
+if(typeof data264 === "string"){
+func_223810ecdb56(data264, data263, "runId");
 }
-if(errors === _errs558){
-if(typeof data263 === "string"){
-if(!pattern_7048d6116204.test(data263)){
+if(errors === _errs560){
+if(typeof data264 === "string"){
+if(!pattern_7048d6116204.test(data264)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15146,18 +15164,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid142 = _errs557 === errors;
+var valid142 = _errs559 === errors;
 }
 else {
 var valid142 = true;
 }
 if(valid142){
-if(data262.url !== undefined){
-let data264 = data262.url;
-const _errs560 = errors;
-if(errors === _errs560){
-if(typeof data264 === "string"){
-if(data264.length > 2000 && func_0044e423799d(data264) > 2000){
+if(data263.url !== undefined){
+let data265 = data263.url;
+const _errs562 = errors;
+if(errors === _errs562){
+if(typeof data265 === "string"){
+if(data265.length > 2000 && func_0044e423799d(data265) > 2000){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/url",schemaPath:"#/properties/automation_run.posted/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -15167,7 +15185,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid142 = _errs560 === errors;
+var valid142 = _errs562 === errors;
 }
 else {
 var valid142 = true;
@@ -15180,33 +15198,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs555 === errors;
+var valid0 = _errs557 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
-let data265 = data["automation_run.failed"];
-const _errs562 = errors;
-if(errors === _errs562){
-if(data265 && typeof data265 == "object" && !Array.isArray(data265)){
+let data266 = data["automation_run.failed"];
+const _errs564 = errors;
+if(errors === _errs564){
+if(data266 && typeof data266 == "object" && !Array.isArray(data266)){
 let missing62;
-if(((data265.runId === undefined) && (missing62 = "runId")) || ((data265.code === undefined) && (missing62 = "code"))){
+if(((data266.runId === undefined) && (missing62 = "runId")) || ((data266.code === undefined) && (missing62 = "code"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing62},message:"must have required property '"+missing62+"'"}];
 return false;
 }
 else {
-if(data265.runId !== undefined){
-let data266 = data265.runId;
-const _errs564 = errors;
-const _errs565 = errors;
-if(typeof data266 === "string"){
-func_223810ecdb56(data266, data265, "runId");
+if(data266.runId !== undefined){
+let data267 = data266.runId;
+const _errs566 = errors;
+const _errs567 = errors;
+if(typeof data267 === "string"){
+func_223810ecdb56(data267, data266, "runId");
 }
-if(errors === _errs565){
-if(typeof data266 === "string"){
-if(!pattern_7048d6116204.test(data266)){
+if(errors === _errs567){
+if(typeof data267 === "string"){
+if(!pattern_7048d6116204.test(data267)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15216,24 +15234,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid144 = _errs564 === errors;
+var valid144 = _errs566 === errors;
 }
 else {
 var valid144 = true;
 }
 if(valid144){
-if(data265.code !== undefined){
-let data267 = data265.code;
-const _errs567 = errors;
-if(typeof data267 !== "string"){
+if(data266.code !== undefined){
+let data268 = data266.code;
+const _errs569 = errors;
+if(typeof data268 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data267 === "INVALID_JSON") || (data267 === "INVALID_MESSAGE")) || (data267 === "INVALID_REQUEST")) || (data267 === "METHOD_NOT_FOUND")) || (data267 === "REQUEST_CANCELLED")) || (data267 === "MESSAGE_TOO_LARGE")) || (data267 === "UNAUTHENTICATED")) || (data267 === "AUTH_FAILED")) || (data267 === "AUTH_TIMEOUT")) || (data267 === "AUTH_RATE_LIMITED")) || (data267 === "FORBIDDEN")) || (data267 === "STEP_UP_REQUIRED")) || (data267 === "RATE_LIMITED")) || (data267 === "PROTOCOL_VERSION_MISMATCH")) || (data267 === "SESSION_NOT_FOUND")) || (data267 === "SESSION_ARCHIVED")) || (data267 === "INVALID_STATE")) || (data267 === "TURN_IN_PROGRESS")) || (data267 === "NO_ACTIVE_TURN")) || (data267 === "QUESTION_NOT_FOUND")) || (data267 === "FILE_NOT_FOUND")) || (data267 === "ITERATION_NOT_FOUND")) || (data267 === "PATH_OUTSIDE_WORKSPACE")) || (data267 === "FILE_TOO_LARGE")) || (data267 === "RANGE_NOT_SATISFIABLE")) || (data267 === "QUOTA_EXCEEDED")) || (data267 === "UNSUPPORTED_MEDIA_TYPE")) || (data267 === "OBJECTS_UNAVAILABLE")) || (data267 === "QUEUE_FULL")) || (data267 === "TURN_NOT_QUEUED")) || (data267 === "TURN_STOPPED")) || (data267 === "TURN_TIMED_OUT")) || (data267 === "OUTPUT_INVALID")) || (data267 === "AGENT_NOT_FOUND")) || (data267 === "AGENT_UNAVAILABLE")) || (data267 === "AGENT_FAILED")) || (data267 === "UPSTREAM_TIMEOUT")) || (data267 === "GATEWAY_RESTARTED")) || (data267 === "INSUFFICIENT_CREDITS")) || (data267 === "BUDGET_EXCEEDED")) || (data267 === "ROOM_NOT_FOUND")) || (data267 === "ROOM_EXISTS")) || (data267 === "ROOM_FULL")) || (data267 === "JOIN_DENIED")) || (data267 === "EVENT_NOT_ALLOWED")) || (data267 === "VALIDATION_FAILED")) || (data267 === "MEMBER_NOT_FOUND")) || (data267 === "LAST_OWNER")) || (data267 === "TENANT_SUSPENDED")) || (data267 === "TENANT_ARCHIVED")) || (data267 === "NOT_FOUND")) || (data267 === "CONFLICT")) || (data267 === "VERSION_CONFLICT")) || (data267 === "PRECONDITION_FAILED")) || (data267 === "INTEGRATION_NOT_CONNECTED")) || (data267 === "INTEGRATION_REFUSED")) || (data267 === "INTEGRATION_UNAVAILABLE")) || (data267 === "CONFIG_UNAVAILABLE")) || (data267 === "COMPACTED")) || (data267 === "SLOW_CONSUMER")) || (data267 === "SHUTTING_DOWN")) || (data267 === "OWNER_UNAVAILABLE")) || (data267 === "OUTCOME_UNKNOWN")) || (data267 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data268 === "INVALID_JSON") || (data268 === "INVALID_MESSAGE")) || (data268 === "INVALID_REQUEST")) || (data268 === "METHOD_NOT_FOUND")) || (data268 === "REQUEST_CANCELLED")) || (data268 === "MESSAGE_TOO_LARGE")) || (data268 === "UNAUTHENTICATED")) || (data268 === "AUTH_FAILED")) || (data268 === "AUTH_TIMEOUT")) || (data268 === "AUTH_RATE_LIMITED")) || (data268 === "FORBIDDEN")) || (data268 === "STEP_UP_REQUIRED")) || (data268 === "RATE_LIMITED")) || (data268 === "PROTOCOL_VERSION_MISMATCH")) || (data268 === "SESSION_NOT_FOUND")) || (data268 === "SESSION_ARCHIVED")) || (data268 === "INVALID_STATE")) || (data268 === "TURN_IN_PROGRESS")) || (data268 === "NO_ACTIVE_TURN")) || (data268 === "QUESTION_NOT_FOUND")) || (data268 === "FILE_NOT_FOUND")) || (data268 === "ITERATION_NOT_FOUND")) || (data268 === "PATH_OUTSIDE_WORKSPACE")) || (data268 === "FILE_TOO_LARGE")) || (data268 === "RANGE_NOT_SATISFIABLE")) || (data268 === "QUOTA_EXCEEDED")) || (data268 === "UNSUPPORTED_MEDIA_TYPE")) || (data268 === "OBJECTS_UNAVAILABLE")) || (data268 === "QUEUE_FULL")) || (data268 === "TURN_NOT_QUEUED")) || (data268 === "TURN_STOPPED")) || (data268 === "TURN_TIMED_OUT")) || (data268 === "OUTPUT_INVALID")) || (data268 === "AGENT_NOT_FOUND")) || (data268 === "AGENT_UNAVAILABLE")) || (data268 === "AGENT_FAILED")) || (data268 === "UPSTREAM_TIMEOUT")) || (data268 === "GATEWAY_RESTARTED")) || (data268 === "INSUFFICIENT_CREDITS")) || (data268 === "BUDGET_EXCEEDED")) || (data268 === "ROOM_NOT_FOUND")) || (data268 === "ROOM_EXISTS")) || (data268 === "ROOM_FULL")) || (data268 === "JOIN_DENIED")) || (data268 === "EVENT_NOT_ALLOWED")) || (data268 === "VALIDATION_FAILED")) || (data268 === "MEMBER_NOT_FOUND")) || (data268 === "LAST_OWNER")) || (data268 === "TENANT_SUSPENDED")) || (data268 === "TENANT_ARCHIVED")) || (data268 === "NOT_FOUND")) || (data268 === "CONFLICT")) || (data268 === "VERSION_CONFLICT")) || (data268 === "PRECONDITION_FAILED")) || (data268 === "INTEGRATION_NOT_CONNECTED")) || (data268 === "INTEGRATION_REFUSED")) || (data268 === "INTEGRATION_UNAVAILABLE")) || (data268 === "CONFIG_UNAVAILABLE")) || (data268 === "COMPACTED")) || (data268 === "SLOW_CONSUMER")) || (data268 === "SHUTTING_DOWN")) || (data268 === "OWNER_UNAVAILABLE")) || (data268 === "OUTCOME_UNKNOWN")) || (data268 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid144 = _errs567 === errors;
+var valid144 = _errs569 === errors;
 }
 else {
 var valid144 = true;
@@ -15246,40 +15264,16 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs562 === errors;
+var valid0 = _errs564 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.cancelled"] !== undefined){
-const _errs570 = errors;
+const _errs572 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs570 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.created"] !== undefined){
-const _errs571 = errors;
-if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
-vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs571 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.completed"] !== undefined){
-const _errs572 = errors;
-if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
-vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs572 === errors;
@@ -15288,14 +15282,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["export.failed"] !== undefined){
-let data271 = data["export.failed"];
+if(data["export.created"] !== undefined){
 const _errs573 = errors;
-if(errors === _errs573){
-if(!(data271 && typeof data271 == "object" && !Array.isArray(data271))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
+vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs573 === errors;
 }
@@ -15303,27 +15294,54 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["import.created"] !== undefined){
-let data272 = data["import.created"];
+if(data["export.completed"] !== undefined){
+const _errs574 = errors;
+if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
+vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs574 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["export.failed"] !== undefined){
+let data272 = data["export.failed"];
 const _errs575 = errors;
 if(errors === _errs575){
-if(data272 && typeof data272 == "object" && !Array.isArray(data272)){
+if(!(data272 && typeof data272 == "object" && !Array.isArray(data272))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs575 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["import.created"] !== undefined){
+let data273 = data["import.created"];
+const _errs577 = errors;
+if(errors === _errs577){
+if(data273 && typeof data273 == "object" && !Array.isArray(data273)){
 let missing63;
-if(((data272.fileId === undefined) && (missing63 = "fileId")) || ((data272.dryRun === undefined) && (missing63 = "dryRun"))){
+if(((data273.fileId === undefined) && (missing63 = "fileId")) || ((data273.dryRun === undefined) && (missing63 = "dryRun"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing63},message:"must have required property '"+missing63+"'"}];
 return false;
 }
 else {
-if(data272.fileId !== undefined){
-let data273 = data272.fileId;
-const _errs577 = errors;
-const _errs578 = errors;
-if(typeof data273 === "string"){
-func_223810ecdb56(data273, data272, "fileId");
+if(data273.fileId !== undefined){
+let data274 = data273.fileId;
+const _errs579 = errors;
+const _errs580 = errors;
+if(typeof data274 === "string"){
+func_223810ecdb56(data274, data273, "fileId");
 }
-if(errors === _errs578){
-if(typeof data273 === "string"){
-if(!pattern_7048d6116204.test(data273)){
+if(errors === _errs580){
+if(typeof data274 === "string"){
+if(!pattern_7048d6116204.test(data274)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15333,19 +15351,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid147 = _errs577 === errors;
+var valid147 = _errs579 === errors;
 }
 else {
 var valid147 = true;
 }
 if(valid147){
-if(data272.dryRun !== undefined){
-const _errs580 = errors;
-if(typeof data272.dryRun !== "boolean"){
+if(data273.dryRun !== undefined){
+const _errs582 = errors;
+if(typeof data273.dryRun !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid147 = _errs580 === errors;
+var valid147 = _errs582 === errors;
 }
 else {
 var valid147 = true;
@@ -15358,34 +15376,34 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid0 = _errs575 === errors;
+var valid0 = _errs577 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.completed"] !== undefined){
-const _errs582 = errors;
+const _errs584 = errors;
 if(!(validate_type_TransferEntryData(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs582 === errors;
+var valid0 = _errs584 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.failed"] !== undefined){
-let data276 = data["import.failed"];
-const _errs583 = errors;
-if(errors === _errs583){
-if(!(data276 && typeof data276 == "object" && !Array.isArray(data276))){
+let data277 = data["import.failed"];
+const _errs585 = errors;
+if(errors === _errs585){
+if(!(data277 && typeof data277 == "object" && !Array.isArray(data277))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs583 === errors;
+var valid0 = _errs585 === errors;
 }
 else {
 var valid0 = true;

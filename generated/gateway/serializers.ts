@@ -1990,6 +1990,8 @@ export function serializeHistoryMessage(value: HistoryMessage): string {
   if (value.attachments !== undefined) json += ",\"attachments\":" + `[${value.attachments.map(serializeMedia).join(",")}]`;
   if (value.toolCalls !== undefined) json += ",\"toolCalls\":" + `[${value.toolCalls.map(serializeHistoryToolCall).join(",")}]`;
   if (value.stopReason !== undefined) json += ",\"stopReason\":\"" + value.stopReason + "\"";
+  if (value.emptyReason !== undefined) json += ",\"emptyReason\":" + JSON.stringify(value.emptyReason);
+  if (value.isUntaken !== undefined) json += ",\"isUntaken\":" + value.isUntaken;
   return json + "}";
 }
 

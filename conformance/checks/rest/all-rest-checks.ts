@@ -2,6 +2,7 @@ import type { Check } from "../../runner/check.ts";
 import { ACCESS_CHECKS } from "./access.ts";
 import { INTEGER_CHECKS } from "./integers.ts";
 import { PAGE_CHECKS } from "./pages.ts";
+import { PAUSE_CHECKS } from "./pauses.ts";
 import { REPEAT_CHECKS } from "./repeats.ts";
 import { REPOSITORY_CHECKS } from "./repositories.ts";
 
@@ -12,4 +13,5 @@ export const REST_CHECKS: readonly Check[] = [
   ...PAGE_CHECKS,
   ...REPOSITORY_CHECKS,
   ...INTEGER_CHECKS,
+  ...PAUSE_CHECKS,
 ];

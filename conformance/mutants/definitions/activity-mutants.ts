@@ -12,6 +12,11 @@ function withoutField(agent: Json, field: string): Json {
   return isObject(agent) ? Object.fromEntries(Object.entries(agent).filter(([name]) => name !== field)) : agent;
 }
 
+/** Creates a mutant that removes a field from all events. */
+function omitting(field: string, name: string, rule: string): Mutant {
+  return onServerFrame({ name, rule, about: `Omits \`${field}\`.` }, ({ [field]: _, ...frame }) => [frame]);
+}
+
 /** Creates a mutant that changes the body of successful responses below a path. */
 function onBody(about: Pick<Mutant, "name" | "rule" | "about">, path: RegExp, change: (body: JsonObject) => JsonObject): Mutant {
   return onHttp(about, () => ({
@@ -113,6 +118,9 @@ export const ACTIVITY_MUTANTS: readonly Mutant[] = [
       modes: null,
     }),
   ),
+  omitting("emptyReason", "empty-turn-unmarked", "WS-EMPTY-1"),
+  omitting("untakenGuidance", "untaken-guidance-unmarked", "WS-GUIDANCE-1"),
+  omitting("background", "background-unmarked", "WS-BACKGROUND-1"),
   onBody({ name: "failure-forgotten", rule: "REST-FAILURE-1", about: "Omits the failure of a session." }, /\/sessions\/[^/]+$/, (body) => {
     const { failure: _, ...rest } = body;
     return rest;

@@ -3634,6 +3634,10 @@ export interface HistoryMessage {
    * one.
    */
   stopReason?: "end_turn" | "max_tokens" | "max_turn_requests" | "refusal" | "stopped" | "error";
+  /** As in `turn_complete`: present if the prompt led to nothing. */
+  emptyReason?: ErrorMessage;
+  /** True for guidance that the agent has not taken. It has become a later prompt, or has returned to its author. */
+  isUntaken?: boolean;
 }
 
 /** Summary of a tool call in the conversation. */
@@ -4265,6 +4269,8 @@ export interface JournalData {
   "turn.failed": {
     turnId: TurnId;
     code: ErrorCode;
+    /** Present if the session is paused, and another turn will continue the work: `timed` at a known time, `held` once a person acts. */
+    pause?: "timed" | "held";
   };
   /** An agent asked a question. */
   "question.asked": RequestData;

@@ -6324,6 +6324,10 @@ class HistoryMessage(TypedDict):
     """End of an agent's turn: the `stopReason` of `turn_complete`, `stopped` for a stopped turn, `error` for a failed
     one.
     """
+    emptyReason: NotRequired[ErrorMessage]
+    """As in `turn_complete`: present if the prompt led to nothing."""
+    isUntaken: NotRequired[bool]
+    """True for guidance that the agent has not taken. It has become a later prompt, or has returned to its author."""
 
 
 class History(TypedDict):
