@@ -1,4 +1,5 @@
-import type { SessionPause, TurnEnd } from "#sdk";
+import type { SessionPause } from "#sdk";
+import type { TurnEnding } from "#sdk/view";
 
 const DAY_MS = 86_400_000;
 
@@ -18,6 +19,6 @@ export function pauseText({ reason, limit = "usage limit", resumesAt, resetsAt }
 }
 
 /** Whether a usage limit has interrupted a turn, and a later turn is to continue its work. Pure. */
-export function isPausedAtLimit(end: TurnEnd): boolean {
+export function isPausedAtLimit(end: TurnEnding): boolean {
   return end.type === "turn_error" && end.pause?.reason === "usageLimit" && end.pause.turnId !== undefined;
 }

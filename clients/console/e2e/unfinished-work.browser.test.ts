@@ -27,7 +27,7 @@ test("a command in the background stays in sight, and its turn is not announced 
     turn.output.emit({ type: "tool_call", toolCallId, toolName: "run", input: { command } });
     turn.output.emit({ type: "tool_result", toolCallId, output: null, ...(command !== "ls" && { inBackground: true }) });
   }
-  agents.context?.backgroundChanged?.([{ kind: "command", title: "npm test" }]);
+  agents.context?.backgroundChanged?.([{ kind: "command", title: "npm test", startedAt: Date.now() }]);
   turn.succeed();
   await page.getByRole("status").getByText("Continues after background work").waitFor({ state: "attached" });
   await page.getByRole("button", { name: "Ran 1 command" }).waitFor();

@@ -114,7 +114,7 @@ function forEach(teams: readonly Team[], run: (team: Team) => Promise<void>): Pr
   return Promise.all(teams.map(run));
 }
 
-/** Steps are told apart by identity, so each needs its own object. */
+/** Steps are distinguished by identity, so each needs its own object. */
 function say(): Step {
   return { say: "That is all for now." };
 }

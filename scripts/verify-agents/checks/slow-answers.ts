@@ -39,7 +39,7 @@ export const SLOW_ANSWER_CHECKS: Checks = {
   },
 };
 
-/** Starts a turn whose answer has longer pauses than the gateway waits for a silent agent, and waits for its first piece. */
+/** Starts a turn whose answer pauses for longer than the gateway waits for a silent agent, and waits for its first piece. */
 async function beginSlowAnswer(session: ScriptedSession, { model }: Rig): Promise<Turn> {
   const { pace } = model;
   model.pace = { ...pace, eventMs: 2 * LIMITS.lastWordsTime };

@@ -1,5 +1,4 @@
-import type { TurnEnd } from "#sdk";
-import { failureOf } from "#sdk/view";
+import { failureOf, type TurnEnding } from "#sdk/view";
 import { isPausedAtLimit } from "../../../shared/pause-text.ts";
 
 const ENDINGS = {
@@ -10,7 +9,7 @@ const ENDINGS = {
 };
 
 /** Says in a few words how a turn has ended; null if it has failed. Pure. */
-export function endingOf(end: TurnEnd): string | null {
+export function endingOf(end: TurnEnding): string | null {
   if (isPausedAtLimit(end)) return "Paused at a usage limit";
   if (end.type === "turn_error" || failureOf(end) !== null) return null;
   if (end.type === "turn_stopped") return "Stopped";
