@@ -148,7 +148,10 @@ test.each([
     { turnId: "charged to bob", userId: "system", chargedTo: "bob" },
   ];
   const stopped: string[] = [];
-  const session = { state: { queue, active: null, awaited: null, origin: null }, queue: { has: () => true, withdraw: (turnId: string) => stopped.push(turnId) } };
+  const session = {
+    state: { queue, active: null, awaited: null, origin: null },
+    queue: { has: () => true, withdraw: (turnId: string) => stopped.push(turnId) },
+  };
   const define = (_name: string, operation: (...call: unknown[]) => unknown) => (request: unknown) => operation(session, request);
   const { jobs } = leaversModule(
     stub({ storage: { query: async () => removed, onNotification: () => undefined }, gateways: { serve: () => undefined } }),
