@@ -1,8 +1,6 @@
 import { v5 as uuidv5 } from "uuid";
 import type { DurableEvent, Steered } from "../../../generated/gateway/types.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
-import { insert } from "./queue-steps.ts";
-import type { StepBuilder } from "./session-state.ts";
 
 /* Guidance that the agent has not taken when its turn ends. */
 
@@ -44,10 +42,9 @@ export function trackGuidance(before: TurnGuidance, event: GuidanceEvent): TurnG
   return MODEL_OUTPUT.includes(type) ? { ...before, taken: before.beforeStep } : before;
 }
 
-/** Replaces the estimate of the running turn. @param count see `TakenGuidance` */
-export function confirmGuidance(builder: StepBuilder, count: number | null): void {
-  const guidance = builder.state.active?.guidance;
-  if (guidance !== undefined) builder.setActive({ guidance: { ...guidance, taken: count === null ? 0 : guidance.inPrompt + count } });
+/** Replaces the estimate with the agent's report. Pure. @param count see `TakenGuidance` */
+export function confirmGuidance(guidance: TurnGuidance, count: number | null): TurnGuidance {
+  return { ...guidance, taken: count === null ? 0 : guidance.inPrompt + count };
 }
 
 /** Returns the field with which the last event of a turn reports untaken guidance. Pure. */
@@ -55,8 +52,8 @@ export function untakenField({ pieces, taken }: TurnGuidance = NO_GUIDANCE): { u
   return taken < pieces.length ? { untakenGuidance: pieces.length - taken } : {};
 }
 
-/** Puts the untaken guidance of a turn at the front of the queue. Each prompt has one author, whose access and credits it needs. */
-export function queueGuidance(builder: StepBuilder, turnId: string, { pieces, taken }: TurnGuidance = NO_GUIDANCE): void {
+/** Returns the untaken guidance of a turn as turns for the front of a queue. Each has one author, whose access and credits it needs. Pure. */
+export function guidanceTurns(turnId: string, { pieces, taken }: TurnGuidance, queue: readonly AcceptedTurn[]): AcceptedTurn[] {
   const prompts: Piece[] = [];
   for (const { content, userId } of pieces.slice(taken)) {
     const last = prompts.at(-1);
@@ -64,10 +61,11 @@ export function queueGuidance(builder: StepBuilder, turnId: string, { pieces, ta
     if (isJoined) prompts.splice(-1, 1, { content: `${last.content}\n\n${content}`, userId });
     else prompts.push({ content, userId });
   }
-  const first = (builder.state.queue.find(({ interrupts }) => !interrupts)?.position ?? 0) - prompts.length;
-  for (const [index, { content: text, userId }] of prompts.entries()) {
-    const turn: AcceptedTurn = { turnId: uuidv5(`guidance:${turnId}/${index}`, uuidv5.URL), text, userId, position: first + index };
-    builder.set({ queue: insert(builder.state.queue, turn) });
-    builder.effect({ kind: "record", turn });
-  }
+  const first = (queue.find(({ interrupts }) => !interrupts)?.position ?? 0) - prompts.length;
+  return prompts.map(({ content: text, userId }, index) => ({
+    turnId: uuidv5(`guidance:${turnId}/${index}`, uuidv5.URL),
+    text,
+    userId,
+    position: first + index,
+  }));
 }

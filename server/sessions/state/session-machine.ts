@@ -339,7 +339,8 @@ function takeGuidanceCount(builder: StepBuilder, input: Input): void {
   // An agent host of version 0.3 reports no number, and delivers late guidance by itself.
   const count = "takenGuidance" in input ? input.takenGuidance : input.kind === "finished" ? Number.POSITIVE_INFINITY : undefined;
   if (count === undefined || ("turnId" in input && !isActive(builder.state, input.turnId ?? ""))) return;
-  confirmGuidance(builder, count);
+  const guidance = builder.state.active?.guidance;
+  if (guidance !== undefined) builder.setActive({ guidance: confirmGuidance(guidance, count) });
 }
 
 function stop(builder: StepBuilder, userId: string): void {

@@ -1,6 +1,6 @@
 import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.ts";
 import { abandonBackground } from "./background-steps.ts";
-import { queueGuidance, type TurnGuidance, untakenField } from "./guidance.ts";
+import { type TurnGuidance, untakenField } from "./guidance.ts";
 import { limitTurnText } from "./limit-event.ts";
 import type { OpenTurn, ReadTurn } from "./open-turn.ts";
 import { endingEvents } from "./open-work.ts";
@@ -19,7 +19,7 @@ export function recover(state: SessionState, interrupted: OpenTurn | null, guida
     endOpenWork(builder, interrupted, "The gateway was restarted before the tool finished.");
     const failure = { code: "GATEWAY_RESTARTED", message: "The gateway was restarted while the turn ran." } as const;
     builder.emit({ ...turnError(interrupted.turnId, failure, interrupted.usage), ...untakenField(guidance) });
-    queueGuidance(builder, interrupted.turnId, guidance);
+    builder.queueGuidance(interrupted.turnId, guidance);
   }
   const message = "The gateway was restarted before the background work had ended.";
   abandonBackground(builder, { kind: "failed", code: "GATEWAY_RESTARTED", message });

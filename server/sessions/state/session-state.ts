@@ -19,7 +19,7 @@ import { truncate } from "../../core/security/error-message.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { ACTIONS, emptyReasonOf, type TurnActions } from "./empty-turn.ts";
-import { NO_GUIDANCE, queueGuidance, type TurnGuidance, trackGuidance, untakenField } from "./guidance.ts";
+import { guidanceTurns, NO_GUIDANCE, type TurnGuidance, trackGuidance, untakenField } from "./guidance.ts";
 import { limitTurnText } from "./limit-event.ts";
 import { endingEvents, NO_WORK, type OpenWork } from "./open-work.ts";
 import { type Pause, pauseOf } from "./pause.ts";
@@ -291,9 +291,17 @@ export class StepBuilder {
       if (pending) this.set({ awaited: turnId });
     }
     const isCalledOff = ending.kind === "cancelled" && (active.phase !== "prompted" || this.state.closing !== null);
-    if (!isCalledOff && stoppedBy === undefined) queueGuidance(this, turnId, guidance);
+    if (!isCalledOff && stoppedBy === undefined) this.queueGuidance(turnId, guidance);
     this.effect({ kind: "settle", turn, isWithdrawn: false });
     this.set({ active: null, origin: this.state.awaited === null ? null : (this.state.origin ?? turn) });
+  }
+
+  /** Puts the untaken guidance of a turn at the front of the queue. */
+  queueGuidance(turnId: string, guidance: TurnGuidance = NO_GUIDANCE): void {
+    for (const turn of guidanceTurns(turnId, guidance, this.state.queue)) {
+      this.set({ queue: [...this.state.queue, turn].sort((left, right) => left.position - right.position) });
+      this.effect({ kind: "record", turn });
+    }
   }
 
   /**

@@ -1,18 +1,24 @@
-import type { PermissionOption } from "../../../../generated/gateway/types.ts";
+import type { PermissionOption, SessionMode } from "../../../../generated/gateway/types.ts";
 import { fieldsOf } from "../../../core/util/objects.ts";
-import type { AgentSetup } from "../session/agent-setup.ts";
+import type { KnownAgent } from "../../known-agents.ts";
 
 /** ID of the option that the gateway adds if the agent has none for the user's mode. */
 const KEEP_MODE = "keep-mode";
 
+/** See `AgentSetup`. */
+interface PlanningAgent {
+  readonly known: KnownAgent | undefined;
+  readonly modeBeforePlan: SessionMode | undefined;
+}
+
 /** Lets the plain approval of a plan return to the mode that the user had before, if each of the agent's approvals sets a mode. */
 export class PlanApproval {
-  readonly #setup: Pick<AgentSetup, "known" | "modeBeforePlan">;
+  readonly #setup: PlanningAgent;
   readonly #setMode: (modeId: string) => void;
   /** Mode to set once a tool call has ended. Until then the agent would overwrite it. */
   #due: { readonly toolCallId: string; readonly modeId: string } | null = null;
 
-  constructor(setup: Pick<AgentSetup, "known" | "modeBeforePlan">, setMode: (modeId: string) => void) {
+  constructor(setup: PlanningAgent, setMode: (modeId: string) => void) {
     this.#setup = setup;
     this.#setMode = setMode;
   }
