@@ -51,6 +51,14 @@ export const SINGLE_KEYS: ReadonlySet<string> = new Set([
 
 export const SQLITE_EXCEPTIONS: readonly Exception[] = [
   {
+    reason: "Stops at the end of the turn that has the guidance.",
+    statements: ["server/sessions/history/history.ts: $.untakenGuidance"],
+  },
+  {
+    reason: "Reads only the events since the last turn, when a session is loaded.",
+    statements: ["server/sessions/history/pending-work.ts"],
+  },
+  {
     reason: "Runs only for a repeated request, and reads the events since its first answer, which is at most a day old.",
     statements: ["server/sessions/runtime/session-workspace.ts: type = 'files_lost'"],
   },

@@ -46,6 +46,8 @@ const VALID: Readonly<Record<string, Message>> = {
     text: "go",
     clientTurnId: "mine",
     whenBusy: "queue",
+    whenLimited: "fail",
+    writtenBy: "gateway",
     attachments: [{ name: "a.txt", mimeType: "text/plain", data: "QQ==" }],
   },
   stop_turn: { sessionId: SESSION },

@@ -84,7 +84,8 @@ test("every endpoint answers another tenant's session like one that does not exi
         const body = await response.text();
         expect(response.status, `${method} ${url}`).toBe(404);
         expect(JSON.parse(body)).toMatchObject({ code: "SESSION_NOT_FOUND" });
-        const headers = Object.fromEntries([...response.headers].filter(([header]) => header !== "date"));
+        // These change with each request of the caller.
+        const headers = Object.fromEntries([...response.headers].filter(([header]) => !["date", "ratelimit"].includes(header)));
         said.add(JSON.stringify({ headers, body: body.replaceAll(id, "") }));
       }
     }

@@ -67,6 +67,7 @@ test("the first owner joins by the printed link, adds a passkey, signs in with i
   for (const name of ["Connect own", "Allow", "Sign in with a passkey"]) await page.getByRole("button", { name }).click();
   await page.getByRole("button", { name: "Reconnect own" }).waitFor();
   await page.waitForURL(`${gateway.url}/settings/mcp-servers`);
-  await page.getByRole("button", { name: /^(Edit|Change) own/ }).click();
+  await page.reload();
+  await page.getByRole("button", { name: "Edit own" }).click();
   expect(await page.getByLabel("Issuer").inputValue()).toContain(gateway.url);
 });
