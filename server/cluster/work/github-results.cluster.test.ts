@@ -36,7 +36,7 @@ test("another gateway finds the comment of one that has left without its respons
   await threads.openIssue(8);
   const turn = await agents.next();
   await writeFile(join(agents.context?.workspace ?? "", "greeting"), "Hello\n");
-  turn.succeed();
+  turn.complete();
   await outcome(proposing, { status: "posted" });
   expect(github.lists.get("/repos/acme/website/pulls")).toMatchObject([{ title: "Triage" }]);
 });

@@ -1,8 +1,11 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { Agent, TurnQueue } from "../../../generated/gateway/types.ts";
 import type { TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { pass, stub } from "../../core/request/testing/access-checks.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { expectRechecksAccess, REQUESTER } from "../testing/job-access.ts";
+import { Pauses } from "./pauses.ts";
 
 const [ADA, BOB, EVE] = ["acme~ada", "acme~bob", "other~eve"];
 const HOURS_MS = 3 * 3_600_000;
@@ -146,4 +149,16 @@ test.each([
   const { call, read } = await start();
   expect((await call("PUT", "/agents/scripted/limit-choice", body)).status).toBe(status);
   expect((await read<Agent>("/agents/scripted")).limitChoice).toBeUndefined();
+});
+
+test("a standing choice switches the agent only while its member has access", async () => {
+  await expectRechecksAccess(async ({ parts, session }) => {
+    const warn = vi.fn();
+    await new Pauses(stub({ ...parts, conversations: { takeOver: pass }, logger: { warn } })).switchAgent(
+      stub(session),
+      "echo",
+      REQUESTER.userId,
+    );
+    throw warn.mock.calls[0]?.[0].error;
+  }, false);
 });
