@@ -3,10 +3,10 @@ import type { TurnEnding } from "#sdk/view";
 
 const DAY_MS = 86_400_000;
 
-/** Returns a time as on a clock in the user's time zone, with its day if it is a day or more ahead. */
-export function resetTime(instant: string, now = Date.now()): string {
+/** Returns a time as on a clock, with its day if it is a day or more ahead. @param timeZone by default that of the user */
+export function resetTime(instant: string, now = Date.now(), timeZone?: string): string {
   const day = Date.parse(instant) - now < DAY_MS ? {} : ({ month: "short", day: "numeric" } as const);
-  return new Date(instant).toLocaleString("en", { ...day, hour: "2-digit", minute: "2-digit", hourCycle: "h23" });
+  return new Date(instant).toLocaleString("en", { ...day, hour: "2-digit", minute: "2-digit", hourCycle: "h23", timeZone });
 }
 
 /** Explains a pause, and how it ends. @param agent name of the agent, for the start of a sentence */

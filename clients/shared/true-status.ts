@@ -1,4 +1,5 @@
 import type { SessionActivity, SessionPause } from "#sdk";
+import { resetTime } from "./pause-text.ts";
 
 /** The status of a session for lists. Unlike `Session.status`, it also covers the time between turns. */
 export interface TrueStatus {
@@ -7,8 +8,6 @@ export interface TrueStatus {
   /** A phrase that follows the name of the session. Empty if it is idle. */
   readonly text: string;
 }
-
-const DAY_MS = 24 * 3600 * 1000;
 
 const HELD: Readonly<Record<SessionPause["reason"], string>> = {
   usageLimit: "reached its usage limit",
@@ -24,10 +23,7 @@ export function trueStatus(activity: SessionActivity, timeZone?: string): TrueSt
   }
   if (activeTurn !== null) return { kind: "running", text: "Working" };
   if (pause?.resumesAt !== undefined) {
-    const time = Date.parse(pause.resumesAt);
-    const day = time - Date.parse(session.updatedAt) < DAY_MS ? {} : ({ month: "short", day: "numeric" } as const);
-    const clock = new Date(time).toLocaleString("en", { ...day, hour: "2-digit", minute: "2-digit", hourCycle: "h23", timeZone });
-    return { kind: "paused", text: `waits until ${clock}` };
+    return { kind: "paused", text: `waits until ${resetTime(pause.resumesAt, Date.parse(session.updatedAt), timeZone)}` };
   }
   // A newer gateway may have further reasons.
   if (pause !== undefined) return { kind: "held", text: HELD[pause.reason] ?? "is paused" };
