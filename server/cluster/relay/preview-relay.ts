@@ -1,6 +1,7 @@
 import { Agent, type ClientRequest, type IncomingMessage, type RequestOptions, type ServerResponse, request as send } from "node:http";
-import { type Duplex, pipeline } from "node:stream";
+import type { Duplex } from "node:stream";
 import { startTimeout } from "../../../packages/async/timeout.ts";
+import { pipeStream } from "../../../packages/network/pipe-stream.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Peer } from "../../core/util/gateways.ts";
 import { joinStreams } from "../../core/util/streams.ts";
@@ -126,7 +127,7 @@ function requestExchange(local: Previews, request: IncomingMessage, response: Se
     const answer = await new Promise<IncomingMessage>((resolve, reject) => outgoing.once("response", resolve).on("error", reject));
     const { "transfer-encoding": _framing, ...headers } = endToEndHeaders(answer.headers);
     response.writeHead(answer.statusCode ?? 502, headers).flushHeaders();
-    pipeline(answer, response, () => undefined);
+    pipeStream(answer, response);
   };
   return { request, client: response, serve: () => local.request(request, response), pass };
 }
@@ -142,7 +143,7 @@ function upgradeExchange(local: Previews, request: IncomingMessage, socket: Dupl
       const outgoing = begin({ headers: UPGRADE, agent: false }).on("error", reject);
       outgoing.once("response", (answer) => {
         writeHead(answer);
-        pipeline(answer, socket, () => socket.destroy());
+        pipeStream(answer, socket, () => socket.destroy());
       });
       // The bytes of the client are passed on only now that the peer port no longer reads requests from the connection.
       outgoing.once("upgrade", (answer, owner, first) => {

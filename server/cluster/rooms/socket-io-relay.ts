@@ -10,11 +10,11 @@ import {
 } from "node:http";
 import { Agent as SecureAgent, request as secureRequest } from "node:https";
 import type { Socket as TcpSocket } from "node:net";
-import { pipeline } from "node:stream";
 import type { Socket } from "socket.io";
 import { WebSocket } from "ws";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { relayPings } from "../../../packages/async/ping.ts";
+import { pipeStream } from "../../../packages/network/pipe-stream.ts";
 import { ConnectionTaken } from "../../../packages/rooms/src/socket-io/host.ts";
 import { type EngineSocket, PacketWriter } from "../../../packages/rooms/src/socket-io/packet-writer.ts";
 import { type Peer, Unreachable } from "../../core/util/gateways.ts";
@@ -84,7 +84,7 @@ export class SocketIoRelay implements SocketIoPeers {
     outgoing.once("response", (answer) => {
       response.writeHead(answer.statusCode ?? 502, passedHeaders(answer));
       // A failure destroys the response, and the client reconnects.
-      pipeline(answer, response, () => undefined);
+      pipeStream(answer, response);
     });
     request.pipe(outgoing);
     return true;
@@ -104,8 +104,8 @@ export class SocketIoRelay implements SocketIoPeers {
       const cancel = this.#search.whenGone(holder.id, () => upstream.destroy());
       socket.write(Buffer.concat([Buffer.from(`${statusLine(answer)}${headers.join("")}\r\n`), early]));
       upstream.setTimeout(0).write(head);
-      pipeline(socket, upstream, () => undefined);
-      pipeline(upstream, socket, () => {
+      pipeStream(socket, upstream);
+      pipeStream(upstream, socket, () => {
         cancel();
         socket.destroy();
         upstream.destroy();

@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { createServer, request } from "node:http";
 import type { AddressInfo } from "node:net";
-import { pipeline } from "node:stream";
 import { onTestFinished } from "vitest";
+import { pipeStream } from "../../../packages/network/pipe-stream.ts";
 
 /** A proxy in front of a bucket. */
 export interface FaultyBucket {
@@ -23,12 +23,11 @@ export async function startFaultyBucket(objectsUrl: string): Promise<FaultyBucke
       return void incoming.resume().on("end", () => response.writeHead(403).end("<Error><Code>QuotaExceeded</Code></Error>"));
     }
     const passed = request({ hostname, port, method, path, headers }, (answer) => {
-      pipeline(answer, response.writeHead(answer.statusCode ?? 502, answer.headers), () => undefined);
+      pipeStream(answer, response.writeHead(answer.statusCode ?? 502, answer.headers));
     });
-    pipeline(
+    pipeStream(
       incoming,
       passed.on("error", () => response.destroy()),
-      () => undefined,
     );
   });
   await once(server.listen(0, "127.0.0.1"), "listening");

@@ -6,7 +6,8 @@ import {
   STATUS_CODES,
   request as send,
 } from "node:http";
-import { type Duplex, pipeline } from "node:stream";
+import type { Duplex } from "node:stream";
+import { pipeStream } from "../../../packages/network/pipe-stream.ts";
 import { joinStreams } from "../../core/util/streams.ts";
 import type { PreviewGrant } from "../../sessions/previews/preview-grants.ts";
 import { requestHeaders, responseHeaders } from "./preview-headers.ts";
@@ -26,7 +27,7 @@ export function forwardRequest(request: IncomingMessage, response: ServerRespons
       } catch (error) {
         return reject(error);
       }
-      pipeline(answer, response, () => undefined);
+      pipeStream(answer, response);
       resolve(true);
     });
     // A server may answer without reading the body.

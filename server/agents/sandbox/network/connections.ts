@@ -1,5 +1,6 @@
 import type { Socket } from "node:net";
-import { type Duplex, pipeline } from "node:stream";
+import type { Duplex } from "node:stream";
+import { pipeStream } from "../../../../packages/network/pipe-stream.ts";
 
 /** Time without data after which a connection is closed, in ms. A model can take many minutes before its first byte. */
 export const CONNECTION_IDLE_MS = 60 * 60_000;
@@ -14,16 +15,11 @@ export function closeSignal(connection: Duplex): AbortSignal {
 
 /** Copies data in both directions, with backpressure. Each direction ends by itself; an error in one closes both connections. */
 export function splice(inner: Duplex, outer: Socket): void {
-  const closeOnError = (error: Error | null) => {
-    if (!error) return;
-    inner.destroy();
-    outer.destroy();
-  };
   // Two pipelines add more listeners than Node.js expects.
   for (const connection of [inner, outer]) connection.setMaxListeners(2 * connection.getMaxListeners());
   outer.setTimeout(CONNECTION_IDLE_MS, () => outer.destroy());
-  pipeline(inner, outer, closeOnError);
-  pipeline(outer, inner, closeOnError);
+  pipeStream(inner, outer);
+  pipeStream(outer, inner);
 }
 
 /** The connections of a sandbox's programs to one service. */
