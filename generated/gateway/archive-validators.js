@@ -22411,26 +22411,57 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.untakenGuidance !== undefined){
-let data10 = data.untakenGuidance;
+if(data.background !== undefined){
+let data10 = data.background;
 const _errs25 = errors;
-const _errs26 = errors;
-if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
-validate_type_TurnError.errors = [{instancePath:instancePath+"/untakenGuidance",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
+if(errors === _errs25){
+if(Array.isArray(data10)){
+var valid7 = true;
+const len0 = data10.length;
+for(let i0=0; i0<len0; i0++){
+const _errs27 = errors;
+if(!(validate_type_BackgroundWork(data10[i0], {instancePath:instancePath+"/background/" + i0,parentData:data10,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate_type_BackgroundWork.errors : vErrors.concat(validate_type_BackgroundWork.errors);
+errors = vErrors.length;
 }
-if(errors === _errs26){
-if((typeof data10 == "number") && (isFinite(data10))){
-if(data10 < 0 || isNaN(data10)){
-validate_type_TurnError.errors = [{instancePath:instancePath+"/untakenGuidance",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
+var valid7 = _errs27 === errors;
+if(!valid7){
+break;
 }
+}
+}
+else {
+validate_type_TurnError.errors = [{instancePath:instancePath+"/background",schemaPath:"#/properties/background/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
 }
 }
 var valid0 = _errs25 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.untakenGuidance !== undefined){
+let data12 = data.untakenGuidance;
+const _errs28 = errors;
+const _errs29 = errors;
+if(!(((typeof data12 == "number") && (!(data12 % 1) && !isNaN(data12))) && (isFinite(data12)))){
+validate_type_TurnError.errors = [{instancePath:instancePath+"/untakenGuidance",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs29){
+if((typeof data12 == "number") && (isFinite(data12))){
+if(data12 < 0 || isNaN(data12)){
+validate_type_TurnError.errors = [{instancePath:instancePath+"/untakenGuidance",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs28 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }

@@ -523,7 +523,7 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "default": "reject"
           },
           "whenLimited": {
-            "description": "Behaviour at a usage limit of the agent.\n- `wait` (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.\n- `fail`: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.",
+            "description": "Behaviour at a usage limit of the agent.\n- `wait` (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.\n- `fail`: send the turn to the agent even if the session is paused. If it fails, its work is not continued. Other turns still wait.",
             "type": "string",
             "enum": [
               "wait",

@@ -2956,6 +2956,7 @@ function logTurnError(value: LogBody<TurnError>, head: string): string {
   let json = "{\"type\":\"turn_error\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"code\":\"" + value.code + "\",\"message\":" + JSON.stringify(value.message) + ",\"retryable\":" + value.retryable;
   if (value.usage !== undefined) json += ",\"usage\":" + serializeTurnUsage(value.usage);
   if (value.pause !== undefined) json += ",\"pause\":" + serializeSessionPause(value.pause);
+  if (value.background !== undefined) json += ",\"background\":" + `[${value.background.map(serializeBackgroundWork).join(",")}]`;
   if (value.untakenGuidance !== undefined) json += ",\"untakenGuidance\":" + jsonNumber(value.untakenGuidance);
   return json + "}";
 }

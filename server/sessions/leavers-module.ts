@@ -9,8 +9,9 @@ import { finishAll } from "../core/util/queues.ts";
 import { nullIfDeleted } from "./api/background/background-sessions.ts";
 import type { SessionRuntime } from "./runtime/session-runtime.ts";
 import { openTurnsOf, stopTurns } from "./runtime/stop-turns.ts";
-import { hasLeft, userOfTurn } from "./runtime/turn-access.ts";
+import { hasLeft } from "./runtime/turn-access.ts";
 import type { SessionParts } from "./session-parts.ts";
+import { userOfTurn } from "./state/session-state.ts";
 
 interface Needs {
   readonly parts: SessionParts;

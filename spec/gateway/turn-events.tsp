@@ -164,6 +164,12 @@ model TurnError {
   /** Present if a usage limit has ended the turn, or if the session holds its queue because of the failure. */
   pause?: SessionPause;
 
+  /**
+   * Present if the background work of an earlier prompt is still pending. The failure does not end that work, and another turn follows, as
+   * after a `turn_complete` with this field.
+   */
+  background?: BackgroundWork[];
+
   ...TurnEndFields;
 }
 

@@ -108,7 +108,7 @@ model NewTurn {
   /**
    * Behaviour at a usage limit of the agent.
    * - `wait` (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.
-   * - `fail`: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.
+   * - `fail`: send the turn to the agent even if the session is paused. If it fails, its work is not continued. Other turns still wait.
    */
   whenLimited?: "wait" | "fail";
 

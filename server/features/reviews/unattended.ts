@@ -21,6 +21,7 @@ import { readTurnOrigin } from "../../sessions/history/prompts.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { isReviewer, isUnattended } from "../../sessions/session-kinds.ts";
 import { readSessions } from "../../sessions/session-store.ts";
+import { isWorking } from "../../sessions/state/session-state.ts";
 import { NOTHING } from "../automations/answer.ts";
 import type { ReviewRun } from "../automations/turns/agent-turns.ts";
 import { SHORT_JOB } from "../comparisons/job-types.ts";
@@ -88,9 +89,9 @@ async function startAutomatically(
   const { store, storage, repositories, checkpoints } = parts;
   const [{ tenantId, reviewId }, { record }] = [input, session];
   const settings = record.source && (await repositories.read(tenantId, record.source.repositoryId))?.autoReview;
-  const { active, awaited, pause } = session.state;
+  const { state } = session;
   // The end of a running turn adds another job, and so does the end of work that is in the background or paused.
-  if (!settings || active !== null || awaited !== null || pause?.turn !== undefined || (await store.read(input)) !== null) return "done";
+  if (!settings || isWorking(state) || state.pause?.turn !== undefined || (await store.read(input)) !== null) return "done";
   const origin =
     "turnId" in input ? await readTurnOrigin(await upToDateQuery(storage, record.id), input.turnId) : { ...input, clientTurnId: null };
   if (origin === undefined || isJobTurn(origin.clientTurnId)) return "done";

@@ -3,6 +3,7 @@ import type { McpServer } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { BackgroundWork, InlineAttachment, ModelUsage } from "../../../generated/gateway/types.ts";
 import { startTimeout, untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
+import { RESUME_MS } from "../../agents/acp/background-tasks.ts";
 import type { DrivenAgent } from "../../agents/driven-agent.ts";
 import { isOwnMachine } from "../../agents/process/process-environment.ts";
 import { type AgentContext, AgentError, type AgentInstance, type TurnInput } from "../../agents/runtime/agent-runtime.ts";
@@ -270,6 +271,11 @@ export class AgentDriver {
     if (this.#background.length > 0) this.#options.report({ kind: "background", work: this.#background });
   }
 
+  /** After a failed turn, an agent asks for no further one, although an earlier prompt may still wait for the end of its work. */
+  #reportWorkEnd(): void {
+    if (this.#background.length === 0) this.#options.report({ kind: "work_ended", turnId: randomUUID(), chargedTo: this.#lastUserId });
+  }
+
   /** Asks the agent to end the turn. Reports `stop_timed_out` if the turn has not ended after `timeoutMs`. */
   cancel(turnId: string, timeoutMs: number): void {
     clearTimeout(this.#stopTimer);
@@ -428,6 +434,7 @@ export class AgentDriver {
         if (!isCurrent()) return;
         this.#background = this.#secrets.removeFrom(work);
         report({ kind: "background", work: this.#background });
+        if (work.length === 0 && this.#turn === undefined) setTimeout(() => isCurrent() && this.#reportWorkEnd(), RESUME_MS).unref();
       },
       outdated: () => {
         if (isCurrent()) report({ kind: "outdated" });

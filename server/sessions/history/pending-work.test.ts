@@ -49,3 +49,13 @@ test("a drain waits for the real end", async () => {
   (await agents.resumeWork()).succeed();
   expect(await ended).toMatchObject({ active: null, awaited: null });
 });
+
+test("pending work keeps its user during and after another prompt that fails", async () => {
+  const { agents, session, accept, read } = await pending();
+  (await accept("bob")).begin();
+  const turn = await agents.next();
+  expect(await read()).toMatchObject({ awaited: null, origin: { userId: "ada" } });
+  turn.end({ kind: "failed", code: "AGENT_FAILED", message: "No." });
+  await session.nextAnswer();
+  for (const work of [session.state, await read()]) expect(work).toMatchObject({ awaited: expect.any(String), origin: { userId: "ada" } });
+});

@@ -7,12 +7,12 @@ import { readContinuedEnd } from "./work-end.ts";
 export type PendingWork = Pick<SessionState, "background" | "awaited" | "origin">;
 
 const LATER_START = "SELECT 1 FROM events WHERE seq > ? AND type = 'session_state' AND json ->> '$.status' = 'activating' LIMIT 1";
-const LAST_TURN = "SELECT seq, json ->> '$.startedBy' AS startedBy FROM events WHERE type = 'turn_started' ORDER BY seq DESC LIMIT 1";
+const LAST_TURN = "SELECT seq FROM events WHERE type = 'turn_started' ORDER BY seq DESC LIMIT 1";
 
 /** Reads the work of the agent that runs at the end of a log; null if it continues none. */
 export async function readPendingWork(query: Query, hasOpenTurn: boolean): Promise<PendingWork | null> {
-  const [open] = hasOpenTurn ? await query<{ seq: number; startedBy: string | null }>(LAST_TURN, []) : [];
-  const end = open?.startedBy === null ? null : await readContinuedEnd(query, open?.seq);
+  const [open] = hasOpenTurn ? await query<{ seq: number }>(LAST_TURN, []) : [];
+  const end = await readContinuedEnd(query, open?.seq);
   // After a fork or a rewind, the conversation may end with work that the present agent has never had.
   if (end === null || (await query(LATER_START, [end.seq])).length > 0) return null;
   const { userId, clientTurnId } = (await readTurnOrigin(query, end.turnId)) ?? {};

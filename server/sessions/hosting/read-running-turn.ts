@@ -5,7 +5,6 @@ import type {
   ModelRetry,
   QuestionAnswered,
   SessionState,
-  Steered,
   TurnStarted,
   TurnUsage,
   UsageUpdated,
@@ -43,8 +42,7 @@ const PIECES = `
   WHERE seq > ? AND type IN ('text_delta', ${SEPARATORS_SQL}) ORDER BY seq`;
 const LATER = `
   SELECT json FROM events
-  WHERE seq > ? AND type IN ('usage.updated', 'steered', 'session_state', 'question_answered', 'approval_resolved', 'agent.retrying',
-    'agent.notice')
+  WHERE seq > ? AND type IN ('usage.updated', 'session_state', 'question_answered', 'approval_resolved', 'agent.retrying', 'agent.notice')
   ORDER BY seq`;
 const ACTION = "SELECT seq FROM events WHERE seq > ? AND type IN (SELECT value FROM json_each(?)) LIMIT 1";
 /** The `GuidanceEvent`s of the last turn, from its first guidance on. */
@@ -53,7 +51,7 @@ const GUIDANCE = `
   WHERE seq >= (SELECT min(seq) FROM events WHERE seq > (SELECT seq FROM (${START})) AND type = 'steered')
     AND type IN (SELECT value FROM json_each(?)) ORDER BY seq`;
 
-type Later = UsageUpdated | Steered | SessionState | QuestionAnswered | ApprovalResolved | AgentRetrying | AgentNotice;
+type Later = UsageUpdated | SessionState | QuestionAnswered | ApprovalResolved | AgentRetrying | AgentNotice;
 
 /** Reads the turn that runs at the end of a log. */
 export async function readRunningTurn(query: Query): Promise<RunningTurn> {

@@ -8,11 +8,11 @@ import type { SessionDriver } from "../agent/session-driver.ts";
 import type { TurnHosts } from "../agent/turn-hosts.ts";
 import type { SessionLog } from "../log/session-log.ts";
 import { isUrgent } from "../state/session-machine.ts";
-import { type Effect, SYSTEM_USER } from "../state/session-state.ts";
+import { type Effect, SYSTEM_USER, userOfTurn } from "../state/session-state.ts";
 import type { AgentSlot } from "./agent-slot.ts";
 import type { SessionLoop } from "./session-loop.ts";
 import type { SessionWorkspace } from "./session-workspace.ts";
-import { hasLeft, hasLostAccess, userOfTurn } from "./turn-access.ts";
+import { hasLeft, hasLostAccess } from "./turn-access.ts";
 import type { TurnQueue } from "./turn-queue.ts";
 
 export interface EffectRunnerOptions extends Pick<ModuleContext, "storage"> {

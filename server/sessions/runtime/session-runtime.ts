@@ -34,7 +34,7 @@ import type { OpenTurn, ReadTurn } from "../state/open-turn.ts";
 import { turnSnapshot } from "../state/open-turn.ts";
 import { resume } from "../state/session-machine.ts";
 import { endForkedTurn, recover } from "../state/session-recovery.ts";
-import { type ClosingReason, initialState, type SessionState, SYSTEM_USER } from "../state/session-state.ts";
+import { type ClosingReason, initialState, isWorking, type SessionState } from "../state/session-state.ts";
 import { turnsBefore } from "../state/turn-checks.ts";
 import { AgentControl } from "./agent-control.ts";
 import { AgentSlot } from "./agent-slot.ts";
@@ -499,8 +499,7 @@ export class SessionRuntime {
       this.mayBeCleared ||= event.type === "conversation.started";
       if (event.type !== "process.output" && event.type !== "files_unstored") this.workspace.touchFolder();
     }
-    const turnId = this.#loop.state.pause?.turn?.turnId;
-    if (turnId !== undefined && events.some(discardsWork)) this.#loop.dispatch({ kind: "withdraw", turnId, userId: SYSTEM_USER });
+    if (this.#loop.state.pause !== null && events.some(discardsWork)) this.#loop.dispatch({ kind: "work_discarded" });
   }
 
   /** Shuts down an idle agent. No-op while the agent is starting or a turn is running or queued, or background work is pending. */
@@ -561,7 +560,7 @@ export class SessionRuntime {
 
   /** Resolves when no turn is running, and none has to follow for work in the background. */
   async whenNoTurnRuns(): Promise<void> {
-    while (this.#loop.state.active !== null || this.#loop.state.awaited !== null) await this.nextAnswer();
+    while (isWorking(this.#loop.state)) await this.nextAnswer();
   }
 
   /** Reopens a closed session, for example after it was unarchived. */

@@ -1,17 +1,12 @@
 import { maySee, type SessionAccess } from "../../core/request/session-access.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { SYSTEM_USER, type WorkOrigin } from "../state/session-state.ts";
+import { SYSTEM_USER, userOfTurn, type WorkOrigin } from "../state/session-state.ts";
 
 /** Whether a user was removed from a tenant, and has not joined again. */
 export async function hasLeft(storage: Pick<Storage, "query">, tenantId: string, userId: string): Promise<boolean> {
   // @reads members: sessions resume their turns before the higher layer of members has started.
   const sql = "SELECT 1 FROM members WHERE user_id = ? AND removed = 1";
   return (await storage.query({ kind: "registry", tenantId }, sql, [userId])).length > 0;
-}
-
-/** Returns the user in whose name a turn runs, also if the agent has started it. */
-export function userOfTurn({ chargedTo, userId }: WorkOrigin): string {
-  return chargedTo ?? userId;
 }
 
 /** Whether a turn runs in the name of somebody who cannot see its session any longer. */

@@ -7,10 +7,9 @@ import type { TurnHosts } from "../agent/turn-hosts.ts";
 import type { Approval, Approvers, StandingApprovals } from "../approvers.ts";
 import type { SessionLog } from "../log/session-log.ts";
 import type { SessionRecord } from "../session-record.ts";
-import { type OpenRequest, SYSTEM_USER } from "../state/session-state.ts";
+import { type OpenRequest, SYSTEM_USER, userOfTurn } from "../state/session-state.ts";
 import { checkAnswer, controlRejection, isApproval } from "../state/turn-checks.ts";
 import type { SessionLoop } from "./session-loop.ts";
-import { userOfTurn } from "./turn-access.ts";
 
 /** The `SessionHooks` that approvals need. */
 export interface ApprovalHooks {

@@ -36,3 +36,7 @@ test("pending work fails if its agent has ended with the gateway", () => {
 test("an outdated agent may finish its background work", () => {
   expect(step(waiting, { kind: "outdated" }, 2).state.status).toBe("ready");
 });
+
+test("the end of work that nobody awaits starts no turn", () => {
+  expect(step(initialState("ready"), { kind: "work_ended", turnId: "own" }, 2).events).toEqual([]);
+});

@@ -6,7 +6,7 @@ import { type StepBuilder, SYSTEM_USER } from "./session-state.ts";
 const NAMESPACE = "6f1d3c0e-5b7a-4c8e-9d21-7a4e8b3f5c60";
 
 /**
- * Forgets the background work of an agent that ends. If the last turn has completed with such work, records a further turn with `outcome`,
+ * Forgets the background work of an agent that ends. If the last turn has ended with such work, records a further turn with `outcome`,
  * because the next end of a turn is what everybody waits for.
  */
 export function abandonBackground(builder: StepBuilder, outcome: TurnOutcome, stoppedBy: string = SYSTEM_USER): void {

@@ -164,3 +164,31 @@ test.each<[SessionPause, string]>([
   s.finish();
   expect(s.prompts.slice(1)).toEqual([first, "Use PAPAYA"]);
 });
+
+test.each([
+  ["is known", { since: 5, resetsAt: RESET }, ["text of t2"]],
+  ["is not known", undefined, ["text of t2", CONTINUE]],
+])("a turn that does not wait is not continued, but the queue is, if the limit of the sign-in %s", (_, reached, prompts) => {
+  const s = session({ reached });
+  s.state = initialState("ready");
+  s.prompts = [];
+  s.send({ kind: "accepted", turn: { ...turn("u", 1), skipsPause: true } }, accepted("t2", 2));
+  s.fail(LIMIT);
+  if (reached === undefined) s.fail(LIMIT);
+  expect(s.state).toMatchObject({ active: null, pause: { shown: { resumesAt: LIMIT.resetsAt } } });
+  s.at(RESET);
+  s.finish();
+  expect(s.prompts).toEqual(["text of u", ...prompts]);
+});
+
+test("the pause of a prompt neither takes the terms of another user's background work, nor claims to continue it", () => {
+  const s = session();
+  s.send({ kind: "background", work: [{ kind: "command", title: "npm test", startedAt: 1 }] });
+  s.finish();
+  s.send({ kind: "accepted", turn: { ...turn("t2", 2), userId: "bob" } });
+  s.fail(LIMIT);
+  expect(s.state).toMatchObject({ origin: { userId: "ada" }, pause: { turn: { userId: "bob" } } });
+  s.send({ kind: "unprompted_activity", turnId: "own" });
+  const outcome = { kind: "failed", code: "AGENT_FAILED", message: "No.", pause: LIMIT } as const;
+  expect(step(s.state, { kind: "finished", turnId: "own", outcome }, 2000).events[0]).toHaveProperty("pause", LIMIT);
+});

@@ -7,7 +7,7 @@ import { emptyReasonOf } from "./empty-turn.ts";
 import { untakenField } from "./guidance.ts";
 import { isBeforeReset, type Pause, type PauseContext, pauseOf, waitFor } from "./pause.ts";
 import { withdrawTurn } from "./queue-steps.ts";
-import { type ActiveTurn, type StepBuilder, SYSTEM_USER, type WorkOrigin } from "./session-state.ts";
+import { type ActiveTurn, type StepBuilder, SYSTEM_USER, termsOf, userOfTurn, type WorkOrigin } from "./session-state.ts";
 
 /*
  * Steps of the state machine for pauses. The turn that continues the work is recorded together with the failure, like a queued turn. So it
@@ -31,12 +31,14 @@ export function pauseAfter<Failure extends TurnFailure>(
   const { pause: cause, ...plain } = failure;
   if (cause === undefined || active === null || active.phase === "stopping" || closing !== null) return failure;
   const isLimit = cause.reason === "usageLimit";
-  // The agent has tried by itself during a pause, whose work will still be continued.
-  if (pause?.turn !== undefined && active.turn.startedBy === "agent") return { ...failure, pause: pause.shown };
-  const terms = origin ?? active.turn;
+  // The agent has tried by itself during a pause, whose work will still be continued. That does not cover the work of another user.
+  const isCovered = pause?.turn !== undefined && (origin === null || userOfTurn(origin) === pause.turn.userId);
+  if (isCovered && active.turn.startedBy === "agent") return { ...failure, pause: pause.shown };
+  const terms = termsOf(active.turn, origin);
   // Untaken guidance joins the queue at the end of the turn.
   const hasQueue = queue.some(waits) || untakenField(active.guidance).untakenGuidance !== undefined;
-  const isWanted = hasQueue || (isLimit && !terms.skipsPause) || active.turn.resumption !== undefined;
+  // Behind a turn that is not continued, the next one waits for the limit of the sign-in, or starts a pause by its own failure.
+  const isWanted = !terms.skipsPause && (hasQueue || isLimit || active.turn.resumption !== undefined);
   if (!isWanted || pause?.turn !== undefined) return isLimit ? failure : (plain as Failure);
   const turn = continuation(active, terms, cause, context, now);
   const next = pauseOf(turn);
@@ -138,7 +140,7 @@ function continuation(
 ): AcceptedTurn {
   const { turnId, text, attachments, shown, writtenBy, resumption: earlier } = turn;
   const { clientTurnId } = terms;
-  const userId = terms.chargedTo ?? terms.userId;
+  const userId = userOfTurn(terms);
   const prompt = { ...(text === "" ? CONTINUE : { text }), ...omitUndefined({ attachments, shown, writtenBy }) };
   const task = earlier?.task ?? { ...prompt, ...omitUndefined({ clientTurnId }) };
   const failures = earlier === undefined || hasCalledTool ? 0 : earlier.failures + 1;

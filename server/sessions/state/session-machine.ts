@@ -66,6 +66,8 @@ export type Input =
   | { readonly kind: "end_pause" }
   /** A user ends the pause, and withdraws the turns that wait. */
   | { readonly kind: "stop_pause"; readonly userId: string }
+  /** The conversation no longer has the work that a pause has interrupted. */
+  | { readonly kind: "work_discarded" }
   /** Time has passed during a pause. */
   | { readonly kind: "clock" }
   /** The agent reported how much of its subscription is used. */
@@ -95,6 +97,8 @@ export type Input =
   | { readonly kind: "answer"; readonly requestId: string; readonly answer: RequestAnswer; readonly userId: string }
   /** The agent is active without a turn. `turnId` is the ID for the turn that may be started for it. */
   | { readonly kind: "unprompted_activity"; readonly turnId: string; readonly chargedTo?: string | undefined }
+  /** The background work has ended between turns. If it is still awaited, a turn with `turnId` records its end. */
+  | { readonly kind: "work_ended"; readonly turnId: string; readonly chargedTo?: string | undefined }
   | { readonly kind: "steer"; readonly content: string; readonly userId: string }
   | { readonly kind: "stop"; readonly userId: string }
   /** The gateway stops the turn, for example because its credits have run out. */
@@ -160,6 +164,9 @@ function apply(builder: StepBuilder, input: Input, now: number, context: PauseCo
     case "stop_pause":
       stopPause(builder, input.userId);
       break;
+    case "work_discarded":
+      dropContinuation(builder, SYSTEM_USER);
+      break;
     case "clock":
     case "limits":
       break;
@@ -208,6 +215,10 @@ function apply(builder: StepBuilder, input: Input, now: number, context: PauseCo
       break;
     case "unprompted_activity":
       startUnpromptedTurn(builder, input, now);
+      break;
+    case "work_ended":
+      builder.set({ background: [] });
+      if (state.awaited !== null) startUnpromptedTurn(builder, input, now);
       break;
     case "steer":
       steer(builder, input.content, input.userId);
@@ -373,10 +384,10 @@ function cancel(builder: StepBuilder, turnId: string, userId: string, timeoutMs:
 
 function finish(builder: StepBuilder, outcome: TurnOutcome): void {
   dismissRequests(builder, SYSTEM_USER);
-  builder.end(outcome);
-  if (builder.state.closing !== null) shutDownAgent(builder, builder.state.closing);
-  else if (outcome.kind === "failed" && outcome.needsRestart) shutDownAgent(builder, outcome.code);
-  else builder.move("ready");
+  const exitReason = builder.state.closing ?? (outcome.kind === "failed" && outcome.needsRestart ? outcome.code : null);
+  builder.end(outcome, exitReason === null);
+  if (exitReason === null) builder.move("ready");
+  else shutDownAgent(builder, exitReason);
 }
 
 function shutDownAgent(builder: StepBuilder, reason: string): void {

@@ -67,6 +67,21 @@ interface WithdrawnTurn extends AcceptedTurn {
 /** The terms of a prompt that also hold for the turns in which its agent continues by itself. */
 export type WorkOrigin = Pick<AcceptedTurn, "userId" | "chargedTo" | "clientTurnId" | "skipsPause">;
 
+/** Returns the terms of the running turn: its own, or those of the prompt whose work the agent continues in it. */
+export function termsOf(turn: AcceptedTurn, origin: WorkOrigin | null): WorkOrigin {
+  return turn.startedBy === "agent" ? (origin ?? turn) : turn;
+}
+
+/** Returns the user in whose name a turn runs, also if the agent has started it. */
+export function userOfTurn({ chargedTo, userId }: WorkOrigin): string {
+  return chargedTo ?? userId;
+}
+
+/** Whether a turn runs, or has to follow because of work in the background. */
+export function isWorking({ active, awaited }: SessionState): boolean {
+  return active !== null || awaited !== null;
+}
+
 /** Tokens of a request to a model that has ended after its turn. */
 export interface LateUsage {
   readonly turnId: string;
@@ -108,9 +123,9 @@ export interface SessionState {
   readonly commands: readonly AgentCommand[];
   /** Pending background work of the agent. */
   readonly background: readonly BackgroundWork[];
-  /** ID of the last turn if it has completed with such work, so that another turn has to follow; otherwise null. */
+  /** ID of the last turn if it has ended with such work, so that another turn has to follow; otherwise null. */
   readonly awaited: string | null;
-  /** The prompt whose work is awaited, or continues in the running turn of the agent; otherwise null. */
+  /** The prompt whose work is awaited, or was at the start of the running turn; otherwise null. */
   readonly origin: WorkOrigin | null;
   /** Notices of the sandbox of an agent that has exited, which wait for the next turn. */
   readonly heldEvents: readonly AgentEvent[];
@@ -256,7 +271,7 @@ export class StepBuilder {
       ...(turn.resumption === undefined ? {} : { continues: turn.resumption.turnId }),
       ...(turn.pausedSince === undefined ? {} : { pausedSince: turn.pausedSince }),
     });
-    if (startedBy !== "agent") this.set({ origin: null });
+    if (this.state.awaited === null) this.set({ origin: null });
     this.set({ awaited: null, active: { turn, phase: "starting", startedAt: now, text: "", work: NO_WORK, usage: NO_USAGE } });
     this.emitHeld();
   }
@@ -269,31 +284,33 @@ export class StepBuilder {
     this.set({ heldEvents: [] });
   }
 
-  /** Ends the running turn, after its unfinished steps. */
-  end(outcome: TurnOutcome): void {
-    const { active } = this.state;
+  /** Ends the running turn, after its unfinished steps. @param keepsAgent whether the agent is known to keep running */
+  end(outcome: TurnOutcome, keepsAgent = false): void {
+    const { active, origin, background } = this.state;
     if (active === null) return;
     const { turn, usage, stoppedBy, guidance } = active;
     const untaken = untakenField(guidance);
     const { turnId } = turn;
     const ending = this.#ending(active, outcome);
+    // The failure of a prompt does not end the work of an earlier one.
+    const leavesEarlierWork = keepsAgent && ending.kind === "failed" && origin !== null && turn.startedBy !== "agent";
+    const pending = (ending.kind === "complete" || leavesEarlierWork) && background.length > 0 && { background: [...background] };
     for (const event of endingEvents(turnId, active.work, UNFINISHED[ending.kind])) this.emit(event);
     if (ending.kind === "cancelled") {
       const stopped = { type: "turn_stopped", turnId, partialText: limitTurnText(active.text), usage } as const;
       this.emit({ ...stopped, ...untaken, ...(stoppedBy === undefined ? {} : { userId: stoppedBy }) });
-    } else if (ending.kind === "failed") this.emit({ ...turnError(turnId, ending, usage), ...untaken });
+    } else if (ending.kind === "failed") this.emit({ ...turnError(turnId, ending, usage), ...untaken, ...pending });
     else {
       const { stopReason } = ending;
       const empty = omitUndefined({ emptyReason: stopReason === "end_turn" ? emptyReasonOf(active) : undefined });
-      const pending = this.state.background.length > 0 && { background: [...this.state.background] };
       const marks = { ...empty, ...untaken, ...pending };
       this.emit({ type: "turn_complete", turnId, finalText: limitTurnText(active.text), stopReason, usage, ...marks });
-      if (pending) this.set({ awaited: turnId });
     }
     const isCalledOff = ending.kind === "cancelled" && (active.phase !== "prompted" || this.state.closing !== null);
     if (!isCalledOff && stoppedBy === undefined) this.queueGuidance(turnId, guidance);
     this.effect({ kind: "settle", turn, isWithdrawn: false });
-    this.set({ active: null, origin: this.state.awaited === null ? null : (this.state.origin ?? turn) });
+    const prompt = leavesEarlierWork ? origin : termsOf(turn, origin);
+    this.set({ active: null, ...(pending ? { awaited: turnId, origin: prompt } : { origin: null }) });
   }
 
   /** Puts the untaken guidance of a turn at the front of the queue. */

@@ -43,12 +43,18 @@ export function needsRestart({ error }: Pick<AgentTurnResult, "error">, starts: 
   return starts < MAX_TURN_STARTS && (error?.code === "GATEWAY_RESTARTED" || error?.code === "SHUTTING_DOWN");
 }
 
-/** Combines the end of a turn with those of its continuations. Pure. @param isStopped whether the work is given up before its end */
-export function workEnd(first: WorkEnd, later: readonly WorkEnd[], isStopped = false): WorkEnd {
+/** Combines the end of a turn with those of its continuations. Pure. */
+export function workEnd(first: WorkEnd, later: readonly WorkEnd[]): WorkEnd {
   const ends = [first, ...later].flatMap((end) => [...(end.earlier ?? []), end]);
   const usage = later.reduce((sum, end) => addUsage(sum, end.usage ?? NO_USAGE), first.usage ?? NO_USAGE);
-  const end = { ...(later.at(-1) ?? first), usage, earlier: ends.slice(0, -1) };
-  return isStopped ? { ...end, type: "turn_stopped", partialText: "" } : end;
+  return { ...(later.at(-1) ?? first), usage, earlier: ends.slice(0, -1) };
+}
+
+/** Returns work that has not reached its own end as stopped, or as failed. Pure. @param cause end of another prompt that has ended it */
+export function cutShort(work: WorkEnd, cause?: TurnEnd): WorkEnd {
+  if (cause?.type !== "turn_error") return { ...work, type: "turn_stopped", partialText: "", usage: work.usage ?? NO_USAGE };
+  const { type, code, message, retryable } = cause;
+  return { ...work, type, code, message, retryable };
 }
 
 /** Returns the cost of turns in millionths of a credit, whether or not it was charged. Pure. */

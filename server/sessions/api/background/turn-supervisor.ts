@@ -7,14 +7,15 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import { readTurnEnd, readTurnId, type TurnEnd, upToDateQuery, type WorkEnd } from "../../history/history.ts";
-import { isContinued, readContinuations } from "../../history/work-end.ts";
+import { leavesWork, readContinuations } from "../../history/work-end.ts";
 import type { Broadcaster, Subscriber } from "../../log/broadcaster.ts";
 import type { SessionRuntime } from "../../runtime/session-runtime.ts";
 import { isOpenTurn, stopTurn } from "../../runtime/stop-turns.ts";
 import type { SessionCall } from "../../session-call.ts";
+import { isWorking } from "../../state/session-state.ts";
 import type { TurnsService } from "../turns-service.ts";
 import { answerRequests, type CurrentCall, type RequestPolicy } from "./request-policy.ts";
-import { costOf, turnOutcome, workEnd } from "./turn-outcome.ts";
+import { costOf, cutShort, workEnd } from "./turn-outcome.ts";
 
 const OF_INTEREST = /^\{"type":"(?:turn_complete|turn_stopped|turn_error|usage\.updated)"/;
 const CHANGE = /^\{"type":"(?:permission_requested|question_requested|approval_resolved|question_answered|queue\.updated)"/;
@@ -110,7 +111,7 @@ export class TurnSupervisor implements Subscriber {
   async end(supervision: Supervision): Promise<WorkEnd> {
     this.#continued = [];
     const first = await this.#endOfTurn(supervision);
-    return isContinued(first) ? this.#endOfWork(first, supervision) : first;
+    return leavesWork(first) ? this.#endOfWork(first, supervision) : first;
   }
 
   async #endOfWork(first: TurnEnd, { userId, stop, interrupted, onChange }: Supervision): Promise<WorkEnd> {
@@ -119,18 +120,20 @@ export class TurnSupervisor implements Subscriber {
     for (;;) {
       const changed = this.#change.promise;
       // For example after a rewind.
-      const hasNoSequel = session.state.active === null && session.state.awaited === null;
+      const hasNoSequel = !isWorking(session.state);
       await session.log.whenCommitted(session.log.lastSeq);
       this.#assertExists();
-      const { ends, isOver } = await readContinuations(await upToDateQuery(this.#parts.storage, session.record.id), first);
+      const { ends, realEnd } = await readContinuations(await upToDateQuery(this.#parts.storage, session.record.id), first);
       this.#continued = [first, ...ends];
-      if (isOver || hasNoSequel) return workEnd(first, ends);
+      const work = workEnd(first, ends);
+      if (realEnd !== null) return realEnd.type === "turn_complete" || ends.includes(realEnd) ? work : cutShort(work, realEnd);
+      if (hasNoSequel) return work;
       interrupted.throwIfAborted();
       onChange();
       const { active, awaited } = session.state;
       const isStopped = stop.aborted;
       // The turn of another prompt is not stopped.
-      if (isStopped && active !== null && active.turn.startedBy !== "agent") return workEnd(first, ends, true);
+      if (isStopped && active !== null && active.turn.startedBy !== "agent") return cutShort(work);
       if (isStopped && (awaited !== null || active?.phase === "prompted")) await session.turn.stop(userId);
       await untilAborted(changed, isStopped ? interrupted : AbortSignal.any([interrupted, stop])).catch(() => undefined);
     }
@@ -178,7 +181,7 @@ export class TurnSupervisor implements Subscriber {
     if (event.type === "usage.updated") {
       const credits = event.creditsSpent ?? event.unchargedCredits;
       if (credits === undefined || event.turnId !== this.turnId) return;
-      const earlier = this.#continued.reduce((sum, end) => sum + toMicros(turnOutcome(end).cost ?? "0"), 0);
+      const earlier = this.#continued.reduce((sum, end) => sum + costOf(end.usage), 0);
       this.#current?.onSpent?.(earlier === 0 ? credits : fromMicros(earlier + toMicros(credits)));
     } else {
       this.#ends.set(event.turnId, event);

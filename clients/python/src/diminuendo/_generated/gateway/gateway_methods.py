@@ -373,7 +373,7 @@ class GatewayMethods(ABC):
         - written_by: Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such.
         - when_limited: Behaviour at a usage limit of the agent.
           - `wait` (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.
-          - `fail`: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.
+          - `fail`: send the turn to the agent even if the session is paused. If it fails, its work is not continued. Other turns still wait.
         - attachments: Files to send with the prompt.
         """
         reply: Ack = await self.request(

@@ -1259,6 +1259,10 @@ class TurnError(TypedDict):
     """
     pause: NotRequired[SessionPause]
     """Present if a usage limit has ended the turn, or if the session holds its queue because of the failure."""
+    background: NotRequired[list[BackgroundWork]]
+    """Present if the background work of an earlier prompt is still pending. The failure does not end that work, and another turn follows, as
+    after a `turn_complete` with this field.
+    """
     untakenGuidance: NotRequired[Count]
     """Number of the turn's last `steered` events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
     guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
@@ -8034,7 +8038,7 @@ class NewTurn(TypedDict):
     whenLimited: NotRequired[Literal["wait", "fail"]]
     """Behaviour at a usage limit of the agent.
     - `wait` (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.
-    - `fail`: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.
+    - `fail`: send the turn to the agent even if the session is paused. If it fails, its work is not continued. Other turns still wait.
     """
     attachments: NotRequired[list[Attachment]]
     """Files sent with the text."""
@@ -9338,7 +9342,7 @@ class RunTurn(TypedDict):
     whenLimited: NotRequired[Literal["wait", "fail"]]
     """Behaviour at a usage limit of the agent.
     - `wait` (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.
-    - `fail`: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.
+    - `fail`: send the turn to the agent even if the session is paused. If it fails, its work is not continued. Other turns still wait.
     """
     attachments: NotRequired[list[Attachment]]
     """Files to send with the prompt."""

@@ -16,7 +16,7 @@ import java.util.Objects;
  * @param whenLimited Behaviour at a usage limit of the agent.
  * <ul>
  * <li>{@code wait} (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.
- * <li>{@code fail}: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.
+ * <li>{@code fail}: send the turn to the agent even if the session is paused. If it fails, its work is not continued. Other turns still wait.
  * </ul> Optional.
  * @param attachments Files sent with the text. Optional.
  */
@@ -55,7 +55,7 @@ public record NewTurn(
      * Behaviour at a usage limit of the agent.
      * <ul>
      * <li>{@code wait} (default): wait while the limit is known to be reached. If it ends the turn, the session pauses and continues the work later.
-     * <li>{@code fail}: send the turn to the agent even if the session is paused. If it fails, the session pauses only if other turns are queued.
+     * <li>{@code fail}: send the turn to the agent even if the session is paused. If it fails, its work is not continued. Other turns still wait.
      * </ul> Optional.
      */
     public Builder whenLimited(String value) { this.whenLimited = value; return this; }

@@ -3,6 +3,7 @@
 package diminuendo.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 
 /**
  * The turn failed.
@@ -16,6 +17,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param usage Usage until the failure. Absent if the agent reported none. It has {@code credits} or {@code unchargedCredits} only if the turn ended because the
  * credits or the budget ran out, or if it has {@code meteredByProxy}; all other failed turns are free. Optional.
  * @param pause Present if a usage limit has ended the turn, or if the session holds its queue because of the failure. Optional.
+ * @param background Present if the background work of an earlier prompt is still pending. The failure does not end that work, and another turn follows, as
+ * after a {@code turn_complete} with this field. Optional.
  * @param untakenGuidance Number of the turn's last {@code steered} events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
  * guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
  * {@code turn_stopped} with {@code userId}, clients SHOULD return the text to its author. Optional.
@@ -30,6 +33,7 @@ public record TurnError(
     boolean retryable,
     TurnUsage usage,
     SessionPause pause,
+    List<BackgroundWork> background,
     Long untakenGuidance) implements DurableEvent, SessionStreamEvent {
   /** Always {@code turn_error}. */
   @JsonProperty("type") public String type() { return "turn_error"; }
