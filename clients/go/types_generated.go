@@ -694,6 +694,7 @@ type NotificationKind = string
 const (
 	NotificationKindRequest          = "request"
 	NotificationKindTurnEnded        = "turnEnded"
+	NotificationKindTurnFailed       = "turnFailed"
 	NotificationKindFilesLost        = "filesLost"
 	NotificationKindJobDead          = "jobDead"
 	NotificationKindWebhookDisabled  = "webhookDisabled"
@@ -2120,6 +2121,8 @@ type HistoryMessage struct {
 	//
 	// Values: `end_turn`, `max_tokens`, `max_turn_requests`, `refusal`, `stopped`, `error`.
 	StopReason *string `json:"stopReason,omitzero"`
+	// True if a usage limit has interrupted the turn, and its work was left to a later turn. `stopReason` is then `error`.
+	IsPaused *bool `json:"isPaused,omitzero"`
 	// As in `turn_complete`: present if the prompt led to nothing.
 	EmptyReason *string `json:"emptyReason,omitzero"`
 	// True for guidance that the agent has not taken. It has become a later prompt, or has returned to its author.
@@ -2157,6 +2160,8 @@ type HistoryToolCall struct {
 	Title *string `json:"title,omitzero"`
 	// Outcome of the tool call; `pending` if the turn ended before it. Values: `pending`, `completed`, `failed`.
 	Status string `json:"status"`
+	// As in `tool_result`: true if the call has only started work that continues in the background.
+	InBackground *bool `json:"inBackground,omitzero"`
 }
 
 // NewTurn: Request body for running a turn. The fields are those of the message `run_turn`.
@@ -7593,7 +7598,8 @@ type NotificationSettings struct {
 	WebhookURL *string `json:"webhookUrl,omitzero"`
 }
 
-// NotificationChannels: Channels of each kind of notification. A kind that is missing has its default: all channels, and for `turnEnded` none.
+// NotificationChannels: Channels of each kind of notification. A kind that is missing has its default: none for `turnEnded`, `inbox` and `push` for
+// `turnFailed`, and otherwise all channels.
 type NotificationChannels struct {
 	// An agent waits for an answer or a permission.
 	Request []NotificationChannel `json:"request,omitzero"`
@@ -7613,6 +7619,9 @@ type NotificationChannels struct {
 	Report []NotificationChannel `json:"report,omitzero"`
 	// A session may have lost files.
 	FilesLost []NotificationChannel `json:"filesLost,omitzero"`
+	// A turn of the person has failed, even if somebody has the session open. If `turnEnded` applies too, the person gets one notification
+	// of that kind, by the channels of both.
+	TurnFailed []NotificationChannel `json:"turnFailed,omitzero"`
 }
 
 // QuietHours: Hours in which emails, push messages and webhooks wait. The inbox is always up to date.

@@ -4151,6 +4151,48 @@ var valid0 = _errs41 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.turnFailed !== undefined){
+let data18 = data.turnFailed;
+const _errs46 = errors;
+if(errors === _errs46){
+if(Array.isArray(data18)){
+if(data18.length > 4){
+validate_type_NotificationChannels.errors = [{instancePath:instancePath+"/turnFailed",schemaPath:"#/properties/turnFailed/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+return false;
+}
+else {
+var valid19 = true;
+const len9 = data18.length;
+for(let i9=0; i9<len9; i9++){
+let data19 = data18[i9];
+const _errs48 = errors;
+if(typeof data19 !== "string"){
+validate_type_NotificationChannels.errors = [{instancePath:instancePath+"/turnFailed/" + i9,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((((data19 === "inbox") || (data19 === "email")) || (data19 === "push")) || (data19 === "webhook"))){
+validate_type_NotificationChannels.errors = [{instancePath:instancePath+"/turnFailed/" + i9,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema_ca30926f3506.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid19 = _errs48 === errors;
+if(!valid19){
+break;
+}
+}
+}
+}
+else {
+validate_type_NotificationChannels.errors = [{instancePath:instancePath+"/turnFailed",schemaPath:"#/properties/turnFailed/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs46 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }

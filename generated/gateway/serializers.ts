@@ -1990,6 +1990,7 @@ export function serializeHistoryMessage(value: HistoryMessage): string {
   if (value.attachments !== undefined) json += ",\"attachments\":" + `[${value.attachments.map(serializeMedia).join(",")}]`;
   if (value.toolCalls !== undefined) json += ",\"toolCalls\":" + `[${value.toolCalls.map(serializeHistoryToolCall).join(",")}]`;
   if (value.stopReason !== undefined) json += ",\"stopReason\":\"" + value.stopReason + "\"";
+  if (value.isPaused !== undefined) json += ",\"isPaused\":" + value.isPaused;
   if (value.emptyReason !== undefined) json += ",\"emptyReason\":" + JSON.stringify(value.emptyReason);
   if (value.isUntaken !== undefined) json += ",\"isUntaken\":" + value.isUntaken;
   return json + "}";
@@ -2346,6 +2347,7 @@ export function serializeNotificationChannels(value: NotificationChannels): stri
   if (value.approval !== undefined) json += ",\"approval\":" + (JSON.stringify(value.approval) ?? "null");
   if (value.report !== undefined) json += ",\"report\":" + (JSON.stringify(value.report) ?? "null");
   if (value.filesLost !== undefined) json += ",\"filesLost\":" + (JSON.stringify(value.filesLost) ?? "null");
+  if (value.turnFailed !== undefined) json += ",\"turnFailed\":" + (JSON.stringify(value.turnFailed) ?? "null");
   return `{${json.slice(1)}}`;
 }
 
@@ -2702,6 +2704,7 @@ export function serializeModelRetry(value: ModelRetry): string {
 export function serializeHistoryToolCall(value: HistoryToolCall): string {
   let json = "{\"toolCallId\":" + JSON.stringify(value.toolCallId) + ",\"toolName\":" + JSON.stringify(value.toolName) + ",\"status\":\"" + value.status + "\"";
   if (value.title !== undefined) json += ",\"title\":" + JSON.stringify(value.title);
+  if (value.inBackground !== undefined) json += ",\"inBackground\":" + value.inBackground;
   return json + "}";
 }
 

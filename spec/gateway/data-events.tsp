@@ -14,6 +14,9 @@ model HistoryToolCall {
 
   /** Outcome of the tool call; `pending` if the turn ended before it. */
   status: "pending" | "completed" | "failed";
+
+  /** As in `tool_result`: true if the call has only started work that continues in the background. */
+  inBackground?: boolean;
 }
 
 /** A message of the conversation. */
@@ -55,6 +58,9 @@ model HistoryMessage {
    * one.
    */
   stopReason?: "end_turn" | "max_tokens" | "max_turn_requests" | "refusal" | "stopped" | "error";
+
+  /** True if a usage limit has interrupted the turn, and its work was left to a later turn. `stopReason` is then `error`. */
+  isPaused?: boolean;
 
   /** As in `turn_complete`: present if the prompt led to nothing. */
   emptyReason?: ErrorMessage;

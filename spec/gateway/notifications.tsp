@@ -12,6 +12,9 @@ union NotificationKind {
   /** A turn of the person ended while nobody had the session open. */
   turnEnded: "turnEnded",
 
+  /** A turn of the person has failed, has led to nothing, or is paused until somebody continues it. */
+  turnFailed: "turnFailed",
+
   /** A session of the person may have lost changes to files together with its worker. */
   filesLost: "filesLost",
 

@@ -20,7 +20,10 @@ enum NotificationChannel {
   webhook,
 }
 
-/** Channels of each kind of notification. A kind that is missing has its default: all channels, and for `turnEnded` none. */
+/**
+ * Channels of each kind of notification. A kind that is missing has its default: none for `turnEnded`, `inbox` and `push` for
+ * `turnFailed`, and otherwise all channels.
+ */
 model NotificationChannels {
   /** An agent waits for an answer or a permission. */
   @maxItems(4)
@@ -57,6 +60,13 @@ model NotificationChannels {
   /** A session may have lost files. */
   @maxItems(4)
   filesLost?: NotificationChannel[];
+
+  /**
+   * A turn of the person has failed, even if somebody has the session open. If `turnEnded` applies too, the person gets one notification
+   * of that kind, by the channels of both.
+   */
+  @maxItems(4)
+  turnFailed?: NotificationChannel[];
 }
 
 /** Hours in which emails, push messages and webhooks wait. The inbox is always up to date. */

@@ -31,6 +31,7 @@ export const COMMANDS = [
         choices: [
           "request",
           "turnEnded",
+          "turnFailed",
           "jobDead",
           "webhookDisabled",
           "automationFailed",

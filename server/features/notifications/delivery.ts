@@ -8,7 +8,7 @@ import type { BackgroundSessions } from "../../sessions/api/background/backgroun
 import type { Channel, Message } from "./channels/message.ts";
 import type { PushChannel } from "./channels/push-channel.ts";
 import { type InboxStore, insertItem, type NewItem, type StoredItem } from "./inbox/inbox-store.ts";
-import { NOTIFY } from "./notice.ts";
+import { NOTIFY, type Notice } from "./notice.ts";
 import type { AnswerLinks } from "./requests/answer-links.ts";
 import { findRequest, offeredChoices } from "./requests/open-request.ts";
 import { routesOf } from "./routing.ts";
@@ -55,10 +55,10 @@ export class DeliveryService {
   }
 
   /** Returns the statements that notify a person; none if they have left the tenant. @throws GatewayError CONFIG_UNAVAILABLE */
-  async tell(tenantId: string, item: NewItem): Promise<Statement[]> {
+  async tell(tenantId: string, item: NewItem & Pick<Notice, "secondKind">): Promise<Statement[]> {
     const { settings, now } = this.#options;
     if (!(await this.#isMember(tenantId, item.userId))) return [];
-    const routes = routesOf(item.kind, (await settings.read(tenantId, item.userId)).settings, now());
+    const routes = routesOf(item.kind, (await settings.read(tenantId, item.userId)).settings, now(), item.secondKind);
     if (routes.length === 0) return [];
     const isListed = routes.some(({ channel }) => channel === "inbox");
     const { itemId, statements } = insertItem(item, isListed, now());

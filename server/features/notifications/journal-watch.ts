@@ -53,7 +53,7 @@ function endingText(type: keyof typeof ENDINGS, { isEmpty, pause }: TurnEndData)
 }
 
 /** A user to notify of the end of a turn, with the name of the session. */
-type AbsentUser = Pick<Notice, "userId" | "title">;
+type Addressee = Pick<Notice, "userId" | "title">;
 
 /** Reads the journal of a tenant, and decides who is notified of what. */
 export class JournalWatch {
@@ -87,7 +87,7 @@ export class JournalWatch {
     }
   }
 
-  async #follow(tenantId: string, { type, subject, time, data: json }: StoredEntry, absent?: AbsentUser): Promise<readonly Statement[]> {
+  async #follow(tenantId: string, { type, subject, time, data: json }: StoredEntry, absent?: Addressee): Promise<readonly Statement[]> {
     const { reminders } = this.#options;
     const data: unknown = JSON.parse(json);
     const idOf = (prefix: string) => subject.slice(prefix.length);
@@ -100,13 +100,9 @@ export class JournalWatch {
       case "permission.answered":
         return reminders.answered(requestId(), time);
       case "turn.completed":
-      case "turn.failed": {
-        const text = endingText(type as keyof typeof ENDINGS, data as TurnEndData);
-        const key = (data as TurnEndData).turnId;
-        return absent === undefined || isInterimEnd({ type, data: json })
-          ? []
-          : notify({ ...absent, kind: "turnEnded", text, subject, key });
-      }
+      case "turn.failed":
+        if (isInterimEnd({ type, data: json })) return [];
+        return this.#workEnded(tenantId, subject, type as keyof typeof ENDINGS, data as TurnEndData, absent);
       case "budget.exceeded":
         return this.#budgetExceeded(tenantId, subject, (data as JournalData["budget.exceeded"]).period, time);
       case "session.files_lost":
@@ -123,6 +119,32 @@ export class JournalWatch {
       default:
         return [];
     }
+  }
+
+  /** Notifies of the real end of work. A failure is also reported while the session is open, because people leave pages open. */
+  async #workEnded(
+    tenantId: string,
+    subject: string,
+    type: keyof typeof ENDINGS,
+    end: TurnEndData,
+    absent?: Addressee,
+  ): Promise<Statement[]> {
+    const notice = { text: endingText(type, end), subject, key: end.turnId };
+    const failed =
+      type === "turn.failed" || end.isEmpty ? await this.#userOfFailure(tenantId, subject.slice("sessions/".length), end) : undefined;
+    if (failed === undefined) return absent === undefined ? [] : notify({ ...notice, ...absent, kind: "turnEnded" });
+    if (failed.userId === absent?.userId) return notify({ ...notice, ...failed, kind: "turnEnded", secondKind: "turnFailed" });
+    return notify({ ...notice, ...failed, kind: "turnFailed" });
+  }
+
+  /** Returns the user whose work has failed. The next turn of the queue may have started since, for another user. */
+  async #userOfFailure(tenantId: string, sessionId: string, { turnId, pause }: TurnEndData): Promise<Addressee | undefined> {
+    const session = await readSession(this.#options.storage, tenantId, sessionId);
+    if (session === null) return undefined;
+    // An automation reports the failure of its run itself. A fork of its session has the same metadata.
+    if (pause === undefined && session.copiedSeq === 0 && "automation" in session.metadata) return undefined;
+    const userId = (await this.#waitingUser(tenantId, sessionId, turnId)) ?? session.turnUser ?? session.createdBy;
+    return { userId, title: session.name };
   }
 
   /** Withdraws the questions of a run that has ended before somebody has decided. */
@@ -152,14 +174,14 @@ export class JournalWatch {
   }
 
   /** Looks up the sessions whose turns have ended, each once and all together. The keys are their subjects. */
-  async #absentUsers(tenantId: string, entries: readonly StoredEntry[]): Promise<Map<string, AbsentUser | undefined>> {
+  async #absentUsers(tenantId: string, entries: readonly StoredEntry[]): Promise<Map<string, Addressee | undefined>> {
     const subjects = new Set(entries.filter(({ type }) => type in ENDINGS).map(({ subject }) => subject));
     const find = async (subject: string) => [subject, await this.#absentUser(tenantId, subject.slice("sessions/".length))] as const;
     return new Map(await Promise.all([...subjects].map(find)));
   }
 
   /** Returns the user who started the last turn, if they want to be notified of its end and nobody has the session open. */
-  async #absentUser(tenantId: string, sessionId: string): Promise<AbsentUser | undefined> {
+  async #absentUser(tenantId: string, sessionId: string): Promise<Addressee | undefined> {
     const { storage, broadcaster, settings } = this.#options;
     if (broadcaster.participants(sessionId).size > 0) return undefined;
     const session = await readSession(storage, tenantId, sessionId);
@@ -173,14 +195,17 @@ export class JournalWatch {
     return isWanted && !(await this.#isWatchedElsewhere(tenantId, sessionId)) ? { userId, title: session.name } : undefined;
   }
 
-  /** Returns the user whose work the agent has continued in its last turn; null if that turn has followed a real end. */
-  async #waitingUser(tenantId: string, sessionId: string): Promise<string | null> {
+  /** Returns the user whose prompt has led to a turn, by default the last one; null if the agent has started it after a real end. */
+  async #waitingUser(tenantId: string, sessionId: string, turnId?: string): Promise<string | null> {
     const rows = await this.#options.storage.query<{ type: string; actor: string; data: string }>(
       { kind: "registry", tenantId },
       RECENT_TURNS,
       [`sessions/${sessionId}`],
     );
-    const earlier = rows.slice(rows.findIndex(({ type }) => type === "turn.started"));
+    const start = rows.findIndex(
+      ({ type, data }) => type === "turn.started" && (turnId === undefined || JSON.parse(data).turnId === turnId),
+    );
+    const earlier = start === -1 ? [] : rows.slice(start);
     const first = earlier.find(({ type, actor, data }) => (type === "turn.started" ? !actor.startsWith("agent:") : !isContinued(data)));
     return first?.type === "turn.started" ? first.actor.replace(/^user:/, "") : null;
   }

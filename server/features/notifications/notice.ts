@@ -7,6 +7,8 @@ import { closeItems, type NewItem } from "./inbox/inbox-store.ts";
 /** Something that a person is notified of. */
 export interface Notice extends NewItem {
   readonly kind: Exclude<NotificationKind, "request" | "test">;
+  /** Another kind that applies. The notification also takes its channels. */
+  readonly secondKind?: NotificationKind;
 }
 
 /** Jobs that notify a person. */

@@ -16,6 +16,8 @@ const ALL: NotificationChannel[] = ["inbox", "email", "push", "webhook"];
 export const DEFAULT_CHANNELS: Readonly<Record<ChosenKind, NotificationChannel[]>> = {
   request: ALL,
   turnEnded: [],
+  // An outage of a provider must not send an email for each turn.
+  turnFailed: ["inbox", "push"],
   jobDead: ALL,
   webhookDisabled: ALL,
   automationFailed: ALL,
@@ -40,8 +42,11 @@ export function routesOf(
   kind: NotificationKind,
   { channels = {}, quietHours, timeZone = "UTC" }: NotificationSettings,
   now: number,
+  secondKind: NotificationKind = kind,
 ): readonly Route[] {
-  const chosen = Object.hasOwn(DEFAULT_CHANNELS, kind) ? (channels[kind as ChosenKind] ?? DEFAULT_CHANNELS[kind as ChosenKind]) : ALL;
+  const channelsOf = (name: NotificationKind) =>
+    Object.hasOwn(DEFAULT_CHANNELS, name) ? (channels[name as ChosenKind] ?? DEFAULT_CHANNELS[name as ChosenKind]) : ALL;
+  const chosen = [...new Set([kind, secondKind].flatMap(channelsOf))];
   const isExempt = quietHours === undefined || (quietHours.exceptRequests === true && WAITING.has(kind));
   const later = isExempt ? now : (quietUntil(quietHours, timeZone, now) ?? now);
   return chosen.map((channel) => ({ channel, at: channel === "inbox" ? now : later }));

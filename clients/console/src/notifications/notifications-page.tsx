@@ -19,6 +19,7 @@ const KIND_NAMES: Record<Kind, string> = {
   approval: "An automation waits for my decision",
   report: "An automation reports a result",
   automationFailed: "An automation has failed",
+  turnFailed: "A turn of mine has failed",
   turnEnded: "A turn has ended while I was away",
   jobDead: "A job has failed permanently",
   filesLost: "A session may have lost files",

@@ -3634,6 +3634,8 @@ export interface HistoryMessage {
    * one.
    */
   stopReason?: "end_turn" | "max_tokens" | "max_turn_requests" | "refusal" | "stopped" | "error";
+  /** True if a usage limit has interrupted the turn, and its work was left to a later turn. `stopReason` is then `error`. */
+  isPaused?: boolean;
   /** As in `turn_complete`: present if the prompt led to nothing. */
   emptyReason?: ErrorMessage;
   /** True for guidance that the agent has not taken. It has become a later prompt, or has returned to its author. */
@@ -3649,6 +3651,8 @@ export interface HistoryToolCall {
   title?: string;
   /** Outcome of the tool call; `pending` if the turn ended before it. */
   status: "pending" | "completed" | "failed";
+  /** As in `tool_result`: true if the call has only started work that continues in the background. */
+  inBackground?: boolean;
 }
 
 /** Something that acts in a member's name. */
@@ -5959,7 +5963,10 @@ export interface NewWebhook {
 /** Way to reach a person. */
 export type NotificationChannel = "inbox" | "email" | "push" | "webhook";
 
-/** Channels of each kind of notification. A kind that is missing has its default: all channels, and for `turnEnded` none. */
+/**
+ * Channels of each kind of notification. A kind that is missing has its default: none for `turnEnded`, `inbox` and `push` for
+ * `turnFailed`, and otherwise all channels.
+ */
 export interface NotificationChannels {
   /** An agent waits for an answer or a permission. */
   request?: NotificationChannel[];
@@ -5979,6 +5986,11 @@ export interface NotificationChannels {
   report?: NotificationChannel[];
   /** A session may have lost files. */
   filesLost?: NotificationChannel[];
+  /**
+   * A turn of the person has failed, even if somebody has the session open. If `turnEnded` applies too, the person gets one notification
+   * of that kind, by the channels of both.
+   */
+  turnFailed?: NotificationChannel[];
 }
 
 /** Data of entries about a notification. */
@@ -5987,7 +5999,7 @@ export interface NotificationData {
 }
 
 /** Kinds of events that people are notified of. New versions of the gateway add kinds. */
-export type NotificationKind = string | "request" | "turnEnded" | "filesLost" | "jobDead" | "webhookDisabled" | "automationFailed" | "budgetExceeded" | "approval" | "report" | "diskLow" | "test";
+export type NotificationKind = string | "request" | "turnEnded" | "turnFailed" | "filesLost" | "jobDead" | "webhookDisabled" | "automationFailed" | "budgetExceeded" | "approval" | "report" | "diskLow" | "test";
 
 /** Notification settings of a person. Stored as the preference `notifications`. */
 export interface NotificationSettings {

@@ -5,6 +5,7 @@ import type { OfferedChoice } from "../requests/open-request.ts";
 const REASONS: Readonly<Partial<Record<NotificationKind, string>>> = {
   request: "An agent waits for you",
   turnEnded: "A turn has ended",
+  turnFailed: "An agent could not finish",
   jobDead: "A job has failed",
   filesLost: "A session may have lost files",
   webhookDisabled: "A webhook was switched off",

@@ -6300,6 +6300,8 @@ class HistoryToolCall(TypedDict):
     """Human-readable title of the tool call."""
     status: Literal["pending", "completed", "failed"]
     """Outcome of the tool call; `pending` if the turn ended before it."""
+    inBackground: NotRequired[bool]
+    """As in `tool_result`: true if the call has only started work that continues in the background."""
 
 
 class HistoryMessage(TypedDict):
@@ -6328,6 +6330,8 @@ class HistoryMessage(TypedDict):
     """End of an agent's turn: the `stopReason` of `turn_complete`, `stopped` for a stopped turn, `error` for a failed
     one.
     """
+    isPaused: NotRequired[bool]
+    """True if a usage limit has interrupted the turn, and its work was left to a later turn. `stopReason` is then `error`."""
     emptyReason: NotRequired[ErrorMessage]
     """As in `turn_complete`: present if the prompt led to nothing."""
     isUntaken: NotRequired[bool]
@@ -6534,6 +6538,7 @@ NotificationKind: TypeAlias = Union[
     str,
     Literal["request"],
     Literal["turnEnded"],
+    Literal["turnFailed"],
     Literal["filesLost"],
     Literal["jobDead"],
     Literal["webhookDisabled"],
@@ -8076,7 +8081,9 @@ NotificationChannel: TypeAlias = Literal[
 
 
 class NotificationChannels(TypedDict):
-    """Channels of each kind of notification. A kind that is missing has its default: all channels, and for `turnEnded` none."""
+    """Channels of each kind of notification. A kind that is missing has its default: none for `turnEnded`, `inbox` and `push` for
+    `turnFailed`, and otherwise all channels.
+    """
 
     request: NotRequired[list[NotificationChannel]]
     """An agent waits for an answer or a permission."""
@@ -8096,6 +8103,10 @@ class NotificationChannels(TypedDict):
     """An automation reports a result."""
     filesLost: NotRequired[list[NotificationChannel]]
     """A session may have lost files."""
+    turnFailed: NotRequired[list[NotificationChannel]]
+    """A turn of the person has failed, even if somebody has the session open. If `turnEnded` applies too, the person gets one notification
+    of that kind, by the channels of both.
+    """
 
 
 QuietHours = TypedDict(

@@ -19,6 +19,7 @@ import java.util.List;
  * @param stopReason End of an agent's turn: the {@code stopReason} of {@code turn_complete}, {@code stopped} for a stopped turn, {@code error} for a failed
  * one.
  * <p>Values: {@code end_turn}, {@code max_tokens}, {@code max_turn_requests}, {@code refusal}, {@code stopped}, {@code error}. Optional.
+ * @param isPaused True if a usage limit has interrupted the turn, and its work was left to a later turn. {@code stopReason} is then {@code error}. Optional.
  * @param emptyReason As in {@code turn_complete}: present if the prompt led to nothing. Optional.
  * @param isUntaken True for guidance that the agent has not taken. It has become a later prompt, or has returned to its author. Optional.
  */
@@ -33,5 +34,6 @@ public record HistoryMessage(
     List<Media> attachments,
     List<HistoryToolCall> toolCalls,
     String stopReason,
+    Boolean isPaused,
     String emptyReason,
     Boolean isUntaken) {}

@@ -5,7 +5,8 @@ package diminuendo.model;
 import java.util.List;
 
 /**
- * Channels of each kind of notification. A kind that is missing has its default: all channels, and for {@code turnEnded} none.
+ * Channels of each kind of notification. A kind that is missing has its default: none for {@code turnEnded}, {@code inbox} and {@code push} for
+ * {@code turnFailed}, and otherwise all channels.
  * @param request An agent waits for an answer or a permission. Optional.
  * @param turnEnded A turn of the person ended while nobody had the session open. Optional.
  * @param jobDead A job failed permanently. Optional.
@@ -15,6 +16,8 @@ import java.util.List;
  * @param approval An automation waits for a decision. Optional.
  * @param report An automation reports a result. Optional.
  * @param filesLost A session may have lost files. Optional.
+ * @param turnFailed A turn of the person has failed, even if somebody has the session open. If {@code turnEnded} applies too, the person gets one notification
+ * of that kind, by the channels of both. Optional.
  */
 public record NotificationChannels(
     List<String> request,
@@ -25,7 +28,8 @@ public record NotificationChannels(
     List<String> budgetExceeded,
     List<String> approval,
     List<String> report,
-    List<String> filesLost) {
+    List<String> filesLost,
+    List<String> turnFailed) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
@@ -38,6 +42,7 @@ public record NotificationChannels(
     private List<String> approval;
     private List<String> report;
     private List<String> filesLost;
+    private List<String> turnFailed;
 
     private Builder() {}
 
@@ -59,7 +64,12 @@ public record NotificationChannels(
     public Builder report(List<String> value) { this.report = value; return this; }
     /** A session may have lost files. Optional. */
     public Builder filesLost(List<String> value) { this.filesLost = value; return this; }
+    /**
+     * A turn of the person has failed, even if somebody has the session open. If {@code turnEnded} applies too, the person gets one notification
+     * of that kind, by the channels of both. Optional.
+     */
+    public Builder turnFailed(List<String> value) { this.turnFailed = value; return this; }
 
-    public NotificationChannels build() { return new NotificationChannels(request, turnEnded, jobDead, webhookDisabled, automationFailed, budgetExceeded, approval, report, filesLost); }
+    public NotificationChannels build() { return new NotificationChannels(request, turnEnded, jobDead, webhookDisabled, automationFailed, budgetExceeded, approval, report, filesLost, turnFailed); }
   }
 }

@@ -6,6 +6,7 @@ package diminuendo.model;
 public final class NotificationKind {
   public static final String REQUEST = "request";
   public static final String TURN_ENDED = "turnEnded";
+  public static final String TURN_FAILED = "turnFailed";
   public static final String FILES_LOST = "filesLost";
   public static final String JOB_DEAD = "jobDead";
   public static final String WEBHOOK_DISABLED = "webhookDisabled";
