@@ -49,6 +49,16 @@ test("history tells what was said, by which tools, and how it ended where it did
   expect(formatHistory([], plain)).toBe("No messages yet.");
 });
 
+test.each<[Partial<HistoryMessage>, string]>([
+  [{ toolCalls: [{ toolCallId: "a", toolName: "run", status: "completed", inBackground: true }] }, "  … run · started in the background"],
+  [{ stopReason: "error", isPaused: true }, "  (paused at a usage limit)"],
+  [{ stopReason: "error" }, "  (error)"],
+  [{ stopReason: "end_turn", emptyReason: "A hook rejected it." }, "  A hook rejected it."],
+  [{ role: "user", text: "faster", isUntaken: true }, "> faster  (not delivered)"],
+])("history shows unfinished work as such: %j", (fields, line) => {
+  expect(formatHistory([{ seq: 1, turnId: "t", ts: 1, role: "agent", text: "", ...fields }], plain)).toBe(line);
+});
+
 test("files are listed with size and version, folders and links as what they are", () => {
   const entry = (path: string, type: FileEntry["type"], size: number): FileEntry => ({ path, type, size, modifiedAt: "" });
   const entries = [entry("src", "directory", 4096), { ...entry("src/a.ts", "file", 12), iteration: 3 }, entry("link", "link", 0)];

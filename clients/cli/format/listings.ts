@@ -1,10 +1,11 @@
-import type { FileContent, FileEntry, HistoryMessage, Identity, Session, SessionActivity } from "#sdk";
+import type { FileContent, FileEntry, HistoryMessage, HistoryToolCall, Identity, Session, SessionActivity } from "#sdk";
 import { readableTitle } from "../../shared/request-subject.ts";
 import { shortId } from "../session-reference.ts";
 import { harmless, oneLine, type Style } from "../style.ts";
 import { statusText } from "./session-status.ts";
 
 const NAME_LENGTH = 200;
+const MARKS = { pending: "●", completed: "✓", failed: "✗" };
 
 /** Formats the heading of a session: its name, agent and gateway, and the user. */
 export function formatHeading(session: Session, url: string, { email, userId, role, tenantId }: Identity, style: Style): string {
@@ -21,22 +22,30 @@ export function formatHistory(messages: readonly HistoryMessage[], style: Style,
   return messages.map((message) => formatMessage(message, style, cwd)).join("\n");
 }
 
-function formatMessage(
-  { role, writtenBy, text, separatedText = text, toolCalls = [], stopReason }: HistoryMessage,
-  style: Style,
-  cwd?: string,
-): string {
+function formatMessage(message: HistoryMessage, style: Style, cwd?: string): string {
+  const {
+    role,
+    writtenBy,
+    text,
+    separatedText = text,
+    toolCalls = [],
+    stopReason = "end_turn",
+    isPaused,
+    isUntaken,
+    emptyReason,
+  } = message;
   if (writtenBy === "gateway") return style("dim", `Diminuendo: ${harmless(text)}`);
-  if (role === "user") return style("bold", `> ${harmless(text)}`);
-  const tools = toolCalls.map(({ title, toolName, status }) =>
-    style("dim", `  ${mark(status)} ${oneLine(readableTitle(title ?? toolName, [], { cwd }), NAME_LENGTH)}`),
-  );
-  const end = stopReason === undefined || stopReason === "end_turn" ? [] : [style("yellow", `  (${stopReason.replaceAll("_", " ")})`)];
-  return [...tools, ...(text === "" ? [] : [harmless(separatedText)]), ...end].join("\n") || style("dim", "  (no answer)");
+  if (role === "user") return style("bold", `> ${harmless(text)}`) + (isUntaken ? style("yellow", "  (not delivered)") : "");
+  const tools = toolCalls.map((call) => style("dim", `  ${callLine(call, cwd)}`));
+  const reason = isPaused ? "paused at a usage limit" : stopReason.replaceAll("_", " ");
+  const end = stopReason === "end_turn" ? [] : [style("yellow", `  (${reason})`)];
+  const empty = emptyReason === undefined ? [] : [style("red", `  ${harmless(emptyReason)}`)];
+  return [...tools, ...(text === "" ? [] : [harmless(separatedText)]), ...empty, ...end].join("\n") || style("dim", "  (no answer)");
 }
 
-function mark(status: "pending" | "completed" | "failed"): string {
-  return { pending: "●", completed: "✓", failed: "✗" }[status];
+function callLine({ title, toolName, status, inBackground }: HistoryToolCall, cwd?: string): string {
+  const name = oneLine(readableTitle(title ?? toolName, [], { cwd }), NAME_LENGTH);
+  return inBackground ? `… ${name} · started in the background` : `${MARKS[status]} ${name}`;
 }
 
 /** Formats a list of files. */

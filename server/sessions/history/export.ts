@@ -1,4 +1,4 @@
-import type { ConversationStarted, HistoryMessage } from "../../../generated/gateway/types.ts";
+import type { ConversationStarted, HistoryMessage, HistoryToolCall } from "../../../generated/gateway/types.ts";
 import type { SessionRef } from "../../core/request/call.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { embedKeptFiles } from "../../files/workspace/kept-files.ts";
@@ -56,11 +56,23 @@ function startMarkdown({ agentType, ts, summary }: ConversationStarted): string 
   return `\n## New conversation with ${agentType}, ${new Date(ts).toISOString()}\n${summary === undefined ? "" : `\n${summary}\n`}`;
 }
 
-function messageMarkdown({ role, writtenBy, ts, text, separatedText = text, toolCalls = [], stopReason }: HistoryMessage): string {
-  const tools = toolCalls.map(({ title, toolName, status }) => `- ${oneLine(title ?? toolName)} (${status})\n`).join("");
-  const ending = stopReason === undefined || stopReason === "end_turn" ? "" : `\n*${stopReason}*\n`;
+function messageMarkdown(message: HistoryMessage): string {
+  const { role, writtenBy, ts, text, separatedText = text, toolCalls = [] } = message;
+  const tools = toolCalls.map(toolMarkdown).join("");
+  const remark = remarkOn(message);
+  const ending = remark === undefined ? "" : `\n*${oneLine(remark)}*\n`;
   const author = role === "agent" ? "Agent" : writtenBy === "gateway" ? "Diminuendo" : "User";
   return `\n## ${author}, ${new Date(ts).toISOString()}\n\n${tools === "" ? "" : `${tools}\n`}${separatedText}\n${ending}`;
+}
+
+function toolMarkdown({ title, toolName, status, inBackground }: HistoryToolCall): string {
+  return `- ${oneLine(title ?? toolName)} (${inBackground ? "started in the background" : status})\n`;
+}
+
+function remarkOn({ isUntaken, isPaused, emptyReason, stopReason }: HistoryMessage): string | undefined {
+  if (isUntaken) return "not delivered";
+  if (isPaused) return "paused at a usage limit";
+  return emptyReason ?? (stopReason === "end_turn" ? undefined : stopReason);
 }
 
 function oneLine(text: string): string {

@@ -57,6 +57,23 @@ test("Markdown has each message with its role, time, tool calls and unusual end"
   ]);
 });
 
+test("Markdown marks background work, a pause, untaken guidance and an empty turn", async () => {
+  const log = new Log();
+  log.add(started("t1", "Go."), call("t1", "a"), { type: "tool_result", turnId: "t1", toolCallId: "a", inBackground: true });
+  log.add({ type: "steered", turnId: "t1", content: "Faster." });
+  log.add({ ...failed("t1"), untakenGuidance: 1, pause: { reason: "usageLimit", turnId: "t2" } });
+  log.add(started("t2", "Continue."), { ...failed("t2"), pause: { reason: "usageLimit" } });
+  log.add(started("t3", "Again."), { ...complete("t3", ""), emptyReason: "No answer." });
+  const markdown = (await chunksOf(exportMarkdown(serviceOf(log), log.session, "Work"))).join("");
+  expect(markdown.match(/^[-*].*/gm)).toEqual([
+    "*not delivered*",
+    "- run (started in the background)",
+    "*paused at a usage limit*",
+    "*error*",
+    "*No answer.*",
+  ]);
+});
+
 test("exports of several pages have each message and each event once", async () => {
   const log = new Log();
   for (let turn = 0; turn < 501; turn++) log.turn(`t${turn}`, "x".repeat(600), "answer");

@@ -84,13 +84,14 @@ const TOOL_CALLS = `
   WITH calls AS (
       SELECT min(seq) AS first, json ->> '$.turnId' AS turnId, json ->> '$.toolCallId' AS toolCallId, json ->> '$.toolName' AS toolName,
         (json_group_array(json ->> '$.title' ORDER BY seq) FILTER (WHERE json ->> '$.title' IS NOT NULL)) ->> '$[#-1]' AS title,
-        sum(type = 'tool_result') AS results, sum(type = 'tool_error' AND json ->> '$.interrupted' IS NULL) AS errors
+        sum(type = 'tool_result') AS results, sum(type = 'tool_error' AND json ->> '$.interrupted' IS NULL) AS errors,
+        sum(type = 'tool_result' AND json ->> '$.inBackground' IS TRUE) AS backgroundResults
       FROM events
       WHERE seq BETWEEN ${TURN_START} AND ? AND type IN ('tool_call_start', 'tool_call', 'tool_call_update', 'tool_result', 'tool_error')
       GROUP BY turnId, toolCallId),
     measured AS (SELECT *, 48 + octet_length(toolCallId) + octet_length(toolName) + coalesce(octet_length(title), 0) AS bytes FROM calls),
     sized AS (SELECT *, sum(bytes) OVER (ORDER BY first DESC) - bytes AS newer FROM measured)
-  SELECT turnId, toolCallId, toolName, title, results, errors FROM sized WHERE newer <= ? ORDER BY first DESC`;
+  SELECT turnId, toolCallId, toolName, title, results, errors, backgroundResults FROM sized WHERE newer <= ? ORDER BY first DESC`;
 
 /** Turns with a tool call or request, among those that end in a range of the log. */
 export const SEPARATED_TURNS = `
@@ -220,6 +221,7 @@ interface ToolCallRow {
   title: string | null;
   results: number;
   errors: number;
+  backgroundResults: number;
 }
 
 /** Tool calls and requests of the turns that end on a page. */
@@ -245,9 +247,10 @@ async function readSteps(query: Query, page: readonly ConversationEvent[], maxBy
   return { toolCalls: byTurn, separated: new Set(turns.map(({ turnId }) => turnId)) };
 }
 
-function toToolCall({ toolCallId, toolName, title, results, errors }: ToolCallRow): HistoryToolCall {
+function toToolCall({ toolCallId, toolName, title, results, errors, backgroundResults }: ToolCallRow): HistoryToolCall {
   const status = errors > 0 ? "failed" : results > 0 ? "completed" : "pending";
-  return { toolCallId, toolName, status, ...(title === null ? {} : { title }) };
+  const inBackground = status === "completed" && backgroundResults === results;
+  return { toolCallId, toolName, status, ...(title === null ? {} : { title }), ...(inBackground && { inBackground }) };
 }
 
 async function toMessage(query: Query, event: ConversationEvent, { toolCalls, separated }: PageSteps): Promise<HistoryMessage> {
@@ -269,6 +272,7 @@ async function toMessage(query: Query, event: ConversationEvent, { toolCalls, se
     ts,
     stopReason: event.type === "turn_complete" ? event.stopReason : event.type === "turn_stopped" ? "stopped" : "error",
     ...(event.type === "turn_complete" && event.emptyReason !== undefined && { emptyReason: event.emptyReason }),
+    ...(event.type === "turn_error" && event.pause?.reason === "usageLimit" && event.pause.turnId !== undefined && { isPaused: true }),
     ...(called === undefined ? {} : { toolCalls: called }),
   };
 }
