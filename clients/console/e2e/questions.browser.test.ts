@@ -32,6 +32,17 @@ test("explained options are chosen by keys in a session, and by a click on the s
     return (await answered).answers;
   };
   expect(await ask("How?", SINGLE, () => page.keyboard.press("2"))).toEqual({ a: "Alias" });
+  const afterMove = async () => {
+    const rename = page.getByRole("button", { name: "Rename Breaks" });
+    await rename.evaluate((button: HTMLElement) => {
+      button.closest("form")?.style.setProperty("padding-top", "20px");
+      button.click();
+    });
+    await page.waitForTimeout(SETTLE_MS);
+    expect(await rename.getAttribute("aria-pressed")).toBe("false");
+    await page.getByRole("button", { name: "Alias Keeps" }).click();
+  };
+  expect(await ask("Moved?", SINGLE, afterMove)).toEqual({ a: "Alias" });
   const several = { ...SINGLE, b: { type: "array", title: "Also", items: { anyOf: oneOf } }, b_custom: OTHER };
   const byKeys = async () => {
     for (const key of ["1", "2", "1"]) {

@@ -72,9 +72,10 @@ export function QuestionForm({ request, answering, hasKeys = false }: QuestionFo
         : [...(isMultiple ? before : []), picked];
     const changed = { ...values, [field.name]: after.join() };
     const { ownChoice, ownField = "", choices = [] } = questions[0] ?? {};
+    // A card that has just moved takes no answer. A selection would then look like one that was sent.
+    if (isImmediate && (choices[index] !== ownChoice || values[ownField])) return send(changed);
     setValues(changed);
     setCurrent((listed[listed.indexOf(field) + (isMultiple ? 0 : 1)] ?? field).name);
-    if (isImmediate && (choices[index] !== ownChoice || values[ownField])) send(changed);
   };
   // The card has the focus while number keys are used.
   useShortcuts(
