@@ -1,4 +1,4 @@
-import { UNSTORED_WARNING } from "../shared/unstored-text.ts";
+import { UNSTORED_WARNING } from "../../packages/text-files/unstored-warnings.ts";
 import { checkUrl, gatewayOf } from "./arguments.ts";
 import { type Command, groupsOf } from "./command.ts";
 import { type CommandLine, readCommandLine, withSessionIds } from "./command-line.ts";

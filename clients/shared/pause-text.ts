@@ -1,5 +1,4 @@
 import type { SessionPause } from "#sdk";
-import type { TurnEnding } from "#sdk/view";
 
 const DAY_MS = 86_400_000;
 
@@ -16,9 +15,4 @@ export function pauseText({ reason, limit = "usage limit", resumesAt, resetsAt }
   const cause = `${agent}'s ${limit} is reached.`;
   if (resumesAt !== undefined) return `${cause} Continues at ${resetTime(resumesAt)}.`;
   return `${cause} ${resetsAt === undefined ? "The time of its reset is unknown." : `It resets at ${resetTime(resetsAt)}.`}`;
-}
-
-/** Whether a usage limit has interrupted a turn, and a later turn is to continue its work. Pure. */
-export function isPausedAtLimit(end: TurnEnding): boolean {
-  return end.type === "turn_error" && end.pause?.reason === "usageLimit" && end.pause.turnId !== undefined;
 }

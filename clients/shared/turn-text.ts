@@ -1,4 +1,6 @@
+import type { QuestionAnswered, QuestionRequested } from "#sdk";
 import type { TurnView } from "#sdk/view";
+import { asSchema, schemaChoices } from "../../packages/text-files/schema-choices.ts";
 
 /** Returns the message of a turn's error without the exceeded limit at its start, if the turn already shows that as a note. Pure. */
 export function failureText(message: string, turn: Pick<TurnView, "items"> | null | undefined): string {
@@ -31,4 +33,25 @@ export const RETRY_REASONS = { overloaded: "The model is overloaded.", rate_limi
 /** Describes pending background work in one line. Pure. */
 export function backgroundText(work: readonly { readonly title: string }[]): string {
   return `In the background: ${work.map(({ title }) => title).join(", ")}`;
+}
+
+/** Words the answer to a question, with the titles of the choices in place of their values. Pure. */
+export function answerText(answers: QuestionAnswered["answers"] = {}, question?: Pick<QuestionRequested, "options" | "fields">): string {
+  const option = question?.options?.find(({ optionId }) => optionId === answers["optionId"]);
+  if (option !== undefined) return option.name;
+  const fields = asSchema(question?.fields?.["properties"]);
+  const texts = Object.entries(answers).map(([name, given]) => {
+    const field = asSchema(fields[name]);
+    const choices = schemaChoices(asSchema(field["items"] ?? field));
+    return [given]
+      .flat()
+      .map((value) => choices.find((choice) => choice.value === value)?.title ?? valueText(value))
+      .join(", ");
+  });
+  return texts.filter(Boolean).join("; ");
+}
+
+function valueText(value: unknown): string {
+  if (typeof value === "boolean") return value ? "yes" : "no";
+  return typeof value === "object" ? JSON.stringify(value) : String(value);
 }

@@ -241,7 +241,7 @@ test.each<[string, Fields[], string]>([
       },
       { type: "question_answered", requestId: "q", dismissed: false, answers: { optionId: "a" }, userId: "ann" },
     ],
-    '? Which\none?\n  1) A  the first\n  answered by ann: {"optionId":"a"}\n',
+    "? Which\none?\n  1) A  the first\n  answered by ann: A\n",
   ],
   [
     "a dismissed question",

@@ -14,14 +14,15 @@ import type {
 import { type SessionView, type ToolItem, type TurnView, titleOf } from "#sdk/view";
 import { type Choice, choiceQuestions } from "../../../packages/text-files/schema-choices.ts";
 import { markUnseen } from "../../../packages/text-files/unseen-characters.ts";
+import { UNSTORED_WARNING } from "../../../packages/text-files/unstored-warnings.ts";
 import { updateText } from "../../shared/branch-text.ts";
 import { summaryOf } from "../../shared/call-summary.ts";
+import { continuationOf } from "../../shared/continuation.ts";
 import { usageCost } from "../../shared/cost-text.ts";
 import { type DiffLine, diffLines } from "../../shared/line-diff.ts";
-import { isPausedAtLimit, pauseText } from "../../shared/pause-text.ts";
+import { pauseText } from "../../shared/pause-text.ts";
 import { readableTitle, subjectOf } from "../../shared/request-subject.ts";
-import { backgroundText, failureText, lossText, RETRY_REASONS, withoutFence } from "../../shared/turn-text.ts";
-import { UNSTORED_WARNING } from "../../shared/unstored-text.ts";
+import { answerText, backgroundText, failureText, lossText, RETRY_REASONS, withoutFence } from "../../shared/turn-text.ts";
 import { fewLines, harmless, oneLine, type Style } from "../style.ts";
 
 const TITLE_LENGTH = 200;
@@ -130,7 +131,9 @@ function eventLines(
       );
     }
     case "question_answered": {
-      const answer = event.dismissed ? "dismissed" : oneLine(JSON.stringify(event.answers ?? {}), RESULT_LENGTH);
+      const asked = turn?.items.filter((item) => item.type === "request").findLast(({ id }) => id === event.requestId)?.request;
+      const question = asked?.type === "question_requested" ? asked : undefined;
+      const answer = event.dismissed ? "dismissed" : oneLine(answerText(event.answers, question), RESULT_LENGTH);
       return style("dim", `  answered by ${harmless(event.userId)}: ${answer}`);
     }
     case "steered":
@@ -147,7 +150,7 @@ function eventLines(
       const advice = event.retryable && event.pause === undefined ? " Running it again may succeed." : "";
       const reason = harmless(failureText(event.message, turn));
       const pause = event.pause === undefined ? [] : [style("yellow", harmless(pauseText(event.pause)))];
-      const failure = isPausedAtLimit(event) ? [] : [style("red", `The turn failed: ${reason} (${event.code})${advice}`)];
+      const failure = continuationOf(event) ? [] : [style("red", `The turn failed: ${reason} (${event.code})${advice}`)];
       return [...unfinished(turn, style), ...failure, ...pause].join("\n");
     }
     case "session_state":

@@ -34,6 +34,21 @@ test("a command in the background stays in sight, and its turn is not announced 
   expect(await page.getByText("started in the background").isVisible()).toBe(true);
 });
 
+test("the use of limits is loaded for the start page, and not after a turn", async () => {
+  const { agents, turn, page } = await working();
+  await page.waitForLoadState("networkidle");
+  let loads = 0;
+  page.on("request", (request) => {
+    if (new URL(request.url()).pathname.endsWith("/agents")) loads++;
+  });
+  agents.context?.limitsChanged?.([{ name: "5-hour limit", usedPercent: 40, resetsAt: new Date(Date.now() + HOUR_MS).toISOString() }]);
+  turn.succeed();
+  await page.locator(".turn-end").waitFor();
+  await page.getByRole("link", { name: "New task" }).click();
+  await page.locator("option", { hasText: "40 % of 5-hour limit" }).waitFor({ state: "attached" });
+  expect(loads).toBe(1);
+});
+
 test("a usage limit reads as a pause, and the start page names it", async () => {
   const { agents, turn, page, url } = await working();
   const resetsAt = new Date(Date.now() + HOUR_MS).toISOString();

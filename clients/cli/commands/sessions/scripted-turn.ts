@@ -7,6 +7,7 @@ import {
   type TurnEnd,
   type TurnOptions,
 } from "#sdk";
+import { isEnd } from "#sdk/gateway/turn";
 import {
   advance,
   changeOf,
@@ -18,15 +19,15 @@ import {
   separatesText,
   textOf,
 } from "#sdk/view";
+import { UNSTORED_WARNING } from "../../../../packages/text-files/unstored-warnings.ts";
 import { pauseText } from "../../../shared/pause-text.ts";
 import { failureText, lossText } from "../../../shared/turn-text.ts";
-import { UNSTORED_WARNING } from "../../../shared/unstored-text.ts";
 import { EXIT, type ExitCode } from "../../exit-codes.ts";
 import { errorText } from "../../failure.ts";
 import { formatEvent } from "../../format/format-event.ts";
 import { endAfter, printable, printJson, styleOf } from "../../output.ts";
 import { harmless, oneLine } from "../../style.ts";
-import { continues, eventsOfWork, isTurnEnd, totalUsage } from "./work-events.ts";
+import { awaited, eventsOfWork, totalUsage } from "./work-events.ts";
 
 /** Signals that stop the turn and then end the process. */
 const SIGNALS = ["SIGINT", "SIGTERM"] as const;
@@ -92,8 +93,13 @@ export class ScriptedTurn {
     this.#follow({ turnId: turn.id, isQueued: turn.ack.queued === true });
     if (turn.ack.pause) process.stderr.write(`${harmless(pauseText(turn.ack.pause))}\n`);
     let last: TurnEnd | undefined;
-    for await (const event of eventsOfWork(turn, events, (end) => this.#awaitContinuation(end))) {
-      if (isTurnEnd(event)) last = event;
+    for await (const event of eventsOfWork(turn, events, this.#options.waits)) {
+      if (isEnd(event)) last = event;
+      const next = isEnd(event) ? awaited(event, this.#options.waits) : null;
+      if (next?.after === "limit") {
+        this.#endLine();
+        this.#follow({ turnId: next.turnId, isQueued: true });
+      }
       const before = this.#view;
       this.#view = advance(this.#view, [event]);
       if (event.type === "text_delta") {
@@ -105,7 +111,7 @@ export class ScriptedTurn {
       else if (event.type === "question_requested") this.#answer(event.requestId, { dismissed: true });
       // A script's log has to explain a delay of minutes, missing tools, killed programs and rejected hosts, too.
       const isImportant =
-        IMPORTANT.includes(event.type) || (event.type === "agent.notice" && IMPORTANT_NOTICES.includes(event.code)) || continues(event);
+        IMPORTANT.includes(event.type) || (event.type === "agent.notice" && IMPORTANT_NOTICES.includes(event.code)) || next !== null;
       if (isImportant && !process.stderr.isTTY) process.stderr.write(`${formatEvent(event, before, this.#style)}\n`);
       else if (event.type !== "turn_started") this.report(formatEvent(event, before, this.#style, this.#session.snapshot.session.cwd));
     }
@@ -129,17 +135,6 @@ export class ScriptedTurn {
   #follow(turn: OpenTurn): void {
     this.#turn = turn;
     if (this.#exit !== null) void this.#cancel(turn, this.#exit);
-  }
-
-  /** Returns the turn to wait for after another one; undefined if there is none. */
-  #awaitContinuation(end: TurnEnd): string | undefined {
-    const pause = end.type === "turn_error" && this.#options.waits ? end.pause : undefined;
-    if (pause?.reason !== "usageLimit" || pause.turnId === undefined) return undefined;
-    this.#endLine();
-    // A terminal has shown it with the error.
-    if (!process.stderr.isTTY) process.stderr.write(`${harmless(pauseText(pause))}\n`);
-    this.#follow({ turnId: pause.turnId, isQueued: true });
-    return pause.turnId;
   }
 
   /** Reports the set-up command, whose events belong to no turn. A script's log gets only its failure, with the end of its output. */

@@ -1,44 +1,39 @@
 import { type JoinedSession, SessionEndedError, type Turn, type TurnEnd, type TurnEvent, type TurnUsage } from "#sdk";
+import { isEnd } from "#sdk/gateway/turn";
 import type { SessionView } from "#sdk/view";
+import { type Continuation, continuationOf } from "../../../shared/continuation.ts";
 
 /** Number of decimal places of credits. */
 const CREDIT_PLACES = 6;
 
-export function isTurnEnd(event: TurnEvent): event is TurnEnd {
-  return event.type === "turn_complete" || event.type === "turn_stopped" || event.type === "turn_error";
-}
-
-/** Whether an event ends a turn after which the work continues. Pure. */
-export function continues(event: TurnEvent): boolean {
-  return event.type === "turn_complete" && event.background !== undefined;
+/** Returns the continuation to wait for after a turn; null if there is none. Pure. */
+export function awaited(end: TurnEnd, waitsForLimit: boolean): Continuation | null {
+  const next = continuationOf(end);
+  return next?.after === "limit" && !waitsForLimit ? null : next;
 }
 
 /**
  * Yields the events of a turn, and of those that continue it, up to the real end of the work.
  *
  * @param events events of the session from before the start of the turn
- * @param resumptionOf returns the ID of the turn to wait for after a pause; undefined if there is none
+ * @param waits whether to wait for the reset of a usage limit
  */
-export async function* eventsOfWork(
-  turn: Turn,
-  events: ReturnType<JoinedSession["events"]>,
-  resumptionOf: (end: TurnEnd) => string | undefined,
-): AsyncGenerator<TurnEvent> {
+export async function* eventsOfWork(turn: Turn, events: ReturnType<JoinedSession["events"]>, waits: boolean): AsyncGenerator<TurnEvent> {
   yield* turn;
   const end = await turn.ended;
-  let resumption = resumptionOf(end);
-  if (resumption === undefined && !continues(end)) return void (await events.return?.());
+  let next = awaited(end, waits);
+  if (next === null) return void (await events.return?.());
   let isOfWork = false;
   for await (const item of events) {
     if (item.type === "reset") break;
     if (!("seq" in item && "turnId" in item) || item.seq <= end.seq) continue;
     const event = item as TurnEvent;
-    if (resumption === undefined ? "withdrawn" in event && event.withdrawn : event.turnId !== resumption) continue;
-    if (event.type === "turn_started") isOfWork = resumption !== undefined || event.startedBy === "agent";
+    if (next.after === "limit" ? event.turnId !== next.turnId : "withdrawn" in event && event.withdrawn) continue;
+    if (event.type === "turn_started") isOfWork = next.after === "limit" || event.startedBy === "agent";
     if (isOfWork) yield event;
-    if (!isTurnEnd(event)) continue;
-    resumption = isOfWork ? resumptionOf(event) : undefined;
-    if (resumption === undefined && !continues(event)) return;
+    if (!isEnd(event)) continue;
+    next = awaited(event, waits && isOfWork);
+    if (next === null) return;
   }
   throw new SessionEndedError("The session has ended before its work.");
 }

@@ -1,3 +1,4 @@
+import { useCurrentLimits } from "../gateway/agents.ts";
 import "../styles/comparisons.css";
 import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
@@ -116,6 +117,7 @@ function withSuggestion(rows: readonly AttemptRow[]): AttemptRow[] {
 
 /** Agent, model and settings of each attempt. */
 function AttemptFields({ rows, onChange }: { rows: readonly AttemptRow[]; onChange: (rows: AttemptRow[]) => void }): JSX.Element {
+  useCurrentLimits();
   const add = useRef<HTMLButtonElement>(null);
   const isFull = rows.length === LIMITS.comparisonAttempts;
   return (

@@ -1,4 +1,5 @@
 import type { TurnStarted } from "#sdk";
+import { isEnd } from "#sdk/gateway/turn";
 import { rest } from "../gateway/rest.ts";
 import { screenLines } from "./terminal-lines.ts";
 
@@ -7,8 +8,6 @@ const PAGE = 200;
 /** Number of characters that are read before they leave the memory of the page. */
 const PART = 1_000_000;
 
-const ENDS: ReadonlySet<string> = new Set(["turn_complete", "turn_stopped", "turn_error"]);
-
 /** Returns everything that a terminal has written in a turn so far, as it stands on its screen. @throws GatewayError */
 export async function readOutput({ sessionId, turnId, seq }: TurnStarted, terminalId: string): Promise<Blob> {
   const parts: Blob[] = [];
@@ -16,7 +15,7 @@ export async function readOutput({ sessionId, turnId, seq }: TurnStarted, termin
   for await (const event of rest.sessions.events({ sessionId, afterSeq: seq, limit: PAGE })) {
     if (event.type === "terminal.stream" && event.terminalId === terminalId) output += event.data;
     else if (event.type === "terminal.complete" && event.terminalId === terminalId) break;
-    else if (ENDS.has(event.type) && "turnId" in event && event.turnId === turnId) break;
+    else if (isEnd(event) && event.turnId === turnId) break;
     if (output.length < PART) continue;
     const end = output.lastIndexOf("\n") + 1;
     parts.push(new Blob([screenText(output.slice(0, end))]));

@@ -4,6 +4,7 @@ import type { Session, SummaryDraft } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { SandboxNote } from "../composer/sandbox-note.tsx";
 import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
+import { useCurrentLimits } from "../gateway/agents.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { open, route } from "../page/router.ts";
@@ -114,6 +115,7 @@ interface AgentChoiceProps {
 }
 
 function AgentChoice({ session, agentType, onChange }: AgentChoiceProps): JSX.Element {
+  useCurrentLimits();
   const choices = agentChoices(session.agentType);
   return (
     <>

@@ -1,5 +1,5 @@
 import { failureOf, type TurnEnding } from "#sdk/view";
-import { isPausedAtLimit } from "../../../shared/pause-text.ts";
+import { continuationOf } from "../../../shared/continuation.ts";
 
 const ENDINGS = {
   end_turn: "Done",
@@ -10,8 +10,9 @@ const ENDINGS = {
 
 /** Says in a few words how a turn has ended; null if it has failed. Pure. */
 export function endingOf(end: TurnEnding): string | null {
-  if (isPausedAtLimit(end)) return "Paused at a usage limit";
+  const after = continuationOf(end)?.after;
+  if (after === "limit") return "Paused at a usage limit";
   if (end.type === "turn_error" || failureOf(end) !== null) return null;
   if (end.type === "turn_stopped") return "Stopped";
-  return end.background && end.stopReason === "end_turn" ? "Continues after background work" : ENDINGS[end.stopReason];
+  return after === "background" && end.stopReason === "end_turn" ? "Continues after background work" : ENDINGS[end.stopReason];
 }

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import type { QueuedTurn, Session, SessionPause } from "#sdk";
 import { pauseText } from "../../../shared/pause-text.ts";
 import { visibleText } from "../content/visible-text.tsx";
-import { agents, agentTitle, loadAgents } from "../gateway/agents.ts";
+import { agents, agentTitle, loadAgents, useCurrentLimits } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";
 import { isForeign } from "../gateway/may-change.ts";
 import { rest } from "../gateway/rest.ts";
@@ -21,6 +21,7 @@ interface PauseBannerProps {
 /** Says why a session waits and until when, with the ways to end that. */
 export function PauseBanner({ session, pause, queue }: PauseBannerProps): JSX.Element {
   const { id: sessionId, agentType } = session;
+  useCurrentLimits();
   const action = useAction();
   const [chosen, choose] = useState<string | null>(null);
   const [isStanding, setStanding] = useState(false);

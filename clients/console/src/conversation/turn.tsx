@@ -1,13 +1,12 @@
 import type { AgentStarting } from "#sdk";
 import { usageCost } from "../../../shared/cost-text.ts";
-import { RETRY_REASONS } from "../../../shared/turn-text.ts";
+import { answerText, failureText, RETRY_REASONS } from "../../../shared/turn-text.ts";
 import { pauseOf } from "../gateway/sessions.ts";
 import "../styles/turn.css";
 import type { ComponentChildren, JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import type { ModelRetry, QuestionAnswered, QuestionRequested, TurnStarted } from "#sdk";
 import { failureOf, type NoteEvent, type TurnView, textOf } from "#sdk/view";
-import { failureText } from "../../../shared/turn-text.ts";
 import { relativeTitle } from "../../../shared/workspace-paths.ts";
 import { CopyButton } from "../content/code-block.tsx";
 import { Markdown } from "../content/markdown/markdown.tsx";
@@ -146,16 +145,12 @@ function draw(part: TurnBlock, scope: CallScope, isLive: boolean): ComponentChil
 }
 
 function Answered({ question, answer }: { question: QuestionRequested; answer: QuestionAnswered }): JSX.Element {
-  const { answers = {}, dismissed, userId } = answer;
-  const chosen = question.options?.find(({ optionId }) => optionId === answers["optionId"])?.name;
-  const given = Object.values(answers)
-    .flat()
-    .map((value) => (typeof value === "string" ? value : JSON.stringify(value)));
+  const { answers, dismissed, userId } = answer;
   return (
     <p class="note answered">
       <Icon name="question" />
       <span>
-        {visibleText(question.question)} <strong>{dismissed ? "No answer" : visibleText(chosen ?? given.join(", "))}</strong>
+        {visibleText(question.question)} <strong>{dismissed ? "No answer" : visibleText(answerText(answers, question))}</strong>
       </span>
       {userId !== GATEWAY_USER_ID && <span>answered by {nameInSentence(userId)}</span>}
     </p>

@@ -3,7 +3,6 @@ import { ActivityWatch, type PendingRequest, type Session, type SessionActivity 
 import { idle } from "#sdk/gateway/activity-watch";
 import { isReviewer } from "../../../shared/review-terms.ts";
 import { oncePerFrame } from "../page/frames.ts";
-import { agents, loadAgents } from "./agents.ts";
 import { discardFiles } from "./attachments.ts";
 import { client } from "./client.ts";
 import { automationOf, groupSessions } from "./session-groups.ts";
@@ -57,7 +56,6 @@ export function watchSessions(): void {
     watched.value = watch.sessions;
     if (watch.sessions.size >= PAGE) isFull.value = true;
     if (before !== null) reportRequests(before, watch.sessions);
-    if (before !== null && mayHaveUsedLimits(before, watch.sessions)) void loadAgents().catch(() => undefined);
   });
   client.on("session_archived", ({ session }) => put(session));
   client.on("session_unarchived", ({ session }) => put(session));
@@ -70,14 +68,6 @@ export function watchSessions(): void {
 
 function isListedAutomation(automationId: unknown): boolean {
   return automationId !== undefined && groups.peek().recent.some(({ session }) => automationOf(session) === automationId);
-}
-
-/** Whether a turn of an agent program has ended, which may have reported the use of its limits. */
-function mayHaveUsedLimits(before: ReadonlyMap<string, SessionActivity>, after: ReadonlyMap<string, SessionActivity>): boolean {
-  const isProgram = (type: string) => agents.peek()?.some(({ agentType, runtime }) => agentType === type && runtime === "acp");
-  return [...after].some(
-    ([id, { activeTurn, session }]) => activeTurn === null && before.get(id)?.activeTurn && isProgram(session.agentType),
-  );
 }
 
 function reportRequests(before: ReadonlyMap<string, SessionActivity>, after: ReadonlyMap<string, SessionActivity>): void {

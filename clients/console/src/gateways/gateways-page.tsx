@@ -1,4 +1,5 @@
-import { drainWarning, unstoredText } from "../../../shared/unstored-text.ts";
+import { unstoredText } from "../../../../packages/text-files/unstored-warnings.ts";
+import { drainWarning } from "../../../shared/unstored-text.ts";
 import { isStarting, waitingTexts } from "../../../shared/worker-labels.ts";
 import "../styles/gateways.css";
 import type { JSX } from "preact";

@@ -9,7 +9,7 @@ import { SandboxNote } from "../composer/sandbox-note.tsx";
 import { startTask, type TaskOptions } from "../composer/start-task.ts";
 import { projectDefaults, taskSettings } from "../composer/task-choices.ts";
 import { loadSessionPage } from "../conversation/lazy-session-page.tsx";
-import { agents, loadAgents } from "../gateway/agents.ts";
+import { agents, loadAgents, useCurrentLimits } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";
 import { decisions } from "../gateway/inbox.ts";
 import { chosenMcpNames, chosenMcpServers, usesMcp } from "../gateway/mcp-servers.ts";
@@ -98,6 +98,7 @@ export function Home(): JSX.Element {
 }
 
 function NewTask(): JSX.Element {
+  useCurrentLimits([...(sessions.value?.values() ?? [])].filter(({ pause }) => pause).length);
   const chosen = chosenAgent();
   const [isPrivate, setPrivate] = useState(false);
   const [isComparing, setComparing] = useState(false);

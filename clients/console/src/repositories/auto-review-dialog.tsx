@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Repository } from "#sdk";
 import { lacksSandbox, unsandboxedText } from "../../../shared/sandbox-notes.ts";
+import { useCurrentLimits } from "../gateway/agents.ts";
 import { rest } from "../gateway/rest.ts";
 import { agentChoices, offeredAgents } from "../shell/features-in-use.ts";
 import { Dialog } from "../ui/dialog.tsx";
@@ -22,6 +23,7 @@ export function AutoReviewDialog({
   onClose,
 }: AutoReviewDialogProps): JSX.Element {
   const [agentType, setAgentType] = useState(autoReview?.agentType ?? "");
+  useCurrentLimits();
   const choices = agentChoices(agentType);
   const exposed = offeredAgents(agentType).filter((agent) => agent.agentType === agentType && lacksSandbox(agent));
   const submit = async ({ rounds, cost = "" }: Readonly<Record<string, string>>) => {

@@ -136,6 +136,7 @@ export class FollowedTurn implements Turn {
   }
 }
 
-function isEnd(event: TurnEvent): event is TurnEnd {
+/** Whether an event is the last one of its turn. */
+export function isEnd(event: { readonly type: string }): event is TurnEnd {
   return event.type === "turn_complete" || event.type === "turn_stopped" || event.type === "turn_error";
 }

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { drainLossText } from "../../../../packages/text-files/unstored-warnings.ts";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
-import { type DrainReport, prepareDrain, readDrainReport } from "../../drain-report.ts";
+import { prepareDrain, readDrainReport } from "../../drain-report.ts";
 import { readProcess } from "../../gateway-process.ts";
 import { CommandFailure, explain } from "../command-failure.ts";
 import { signalGateway } from "../signal-gateway.ts";
@@ -30,10 +31,7 @@ try {
 async function whenExited(pid: number, record: string | null): Promise<void> {
   while (isRunning(pid) && (await readProcess(dataDir)) === record) {
     const report = readDrainReport(dataDir);
-    if (report?.state === "blocked" && !acceptsLoss) {
-      const remedy = "It exits once they are stored, or if you drain it with --accept-loss.";
-      throw new CommandFailure(`The gateway keeps running. ${unstoredText(report)} ${remedy}`);
-    }
+    if (report?.state === "blocked" && !acceptsLoss) throw new CommandFailure(drainLossText(report.sessionIds, false));
     await delay(PAUSE_MS);
   }
   const report = readDrainReport(dataDir);
@@ -41,13 +39,9 @@ async function whenExited(pid: number, record: string | null): Promise<void> {
   if (report.state !== "exited")
     throw new CommandFailure("The gateway was killed before it was drained. Start it again on this data folder.");
   if (report.sessionIds.length === 0) return;
-  const loss = `${unstoredText(report)} To keep them, start it again on this data folder.`;
-  if (!acceptsLoss) throw new CommandFailure(`The gateway has exited. ${loss}`);
+  const loss = drainLossText(report.sessionIds, true);
+  if (!acceptsLoss) throw new CommandFailure(loss);
   process.stderr.write(`${loss}\n`);
-}
-
-function unstoredText({ sessionIds }: DrainReport): string {
-  return `Changes of these sessions are only on its disk, because the bucket is unavailable: ${sessionIds.join(", ")}.`;
 }
 
 /** Does not use the lock of the folder: testing it could keep the next gateway from starting. */

@@ -10,6 +10,7 @@ import type {
   SandboxLimitExceeded,
   TurnComplete,
 } from "../../../../generated/gateway/types.ts";
+import { UNSTORED_WARNING } from "../../../../packages/text-files/unstored-warnings.ts";
 
 /** Events that people should know of, but for which the protocol has no update. */
 export type NoticeEvent =
@@ -45,7 +46,7 @@ export function noticeText(event: NoticeEvent): string | null {
     case "files_skipped":
       return `Changed files without a stored version: ${event.count} (${event.reason}).`;
     case "files_unstored":
-      return "The latest changes to files are only on one disk, because the bucket is unavailable. The gateway keeps trying to store them.";
+      return UNSTORED_WARNING;
   }
 }
 

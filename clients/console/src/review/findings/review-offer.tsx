@@ -4,7 +4,7 @@ import type { NewReview, ReviewEstimate, Session } from "#sdk";
 import { SCALARS } from "../../../../../generated/gateway/scalars.ts";
 import { estimateText, rightsText } from "../../../../shared/review-terms.ts";
 import { SettingFields, settingsIn } from "../../composer/setting-fields.tsx";
-import { agentTitle } from "../../gateway/agents.ts";
+import { agentTitle, useCurrentLimits } from "../../gateway/agents.ts";
 import { connected } from "../../gateway/reconnection.ts";
 import { rest } from "../../gateway/rest.ts";
 import { TestCommandHint } from "../../repositories/test-command-hint.tsx";
@@ -29,6 +29,7 @@ interface ReviewOfferProps {
 export function ReviewOffer({ session, action, onStart }: ReviewOfferProps): JSX.Element {
   const [isChoosing, setChoosing] = useState(false);
   const [chosen, setChosen] = useState<Pick<NewReview, "agentType" | "permissions">>({});
+  useCurrentLimits(isChoosing);
   const { run, isBusy, problem } = useAction();
   const {
     value: estimate,
