@@ -214,7 +214,7 @@ const NOTIFICATIONS = {
       "email server for [notifications](../guides/notifications.md), [invitations](../guides/access.md#members) and password resets, like `smtps://user:password@mail.example.com`. Requires `PUBLIC_URL`",
   },
   MAIL_FROM: { ifUnset: "`no-reply` at the host of `PUBLIC_URL`", about: "sender of emails" },
-  REMINDER_SECONDS: { default: "30", about: "time for which an agent waits for an answer before the gateway notifies somebody" },
+  REMINDER_SECONDS: { default: "30", about: "time after which the gateway notifies somebody of an unanswered request or a failed turn" },
 } as const;
 
 const CONTENT = {

@@ -7,13 +7,14 @@ import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { JournalWatch } from "./journal-watch.ts";
 
 const ACME = { kind: "registry", tenantId: "acme" } as const;
+const FAILED_AT = Date.now() + 3_600_000;
 
 test.each([
   ["without settings, although the session is open", true, "turnFailed"],
   ["as an ended turn, if the person has chosen that kind for other channels", false, "turnEnded"],
 ])("a failed turn reaches the inbox %s", async (_name, isOpen, kind) => {
   const agents = new ScriptedAgents();
-  const gateway = await useGateway({ catalogue: agents.catalogue });
+  const gateway = await useGateway({ catalogue: agents.catalogue, config: { reminderMs: 1 } });
   const client = await gateway.connect();
   const sessionId = await client.createSession("scripted");
   await client.request({ type: "run_turn", sessionId, text: "Go" }, "ack");
@@ -38,8 +39,12 @@ test.each([
     eventEntry({ ...BY_GATEWAY, actor: `user:${user}` }, stub({ type: "turn.started", subject, data: { turnId: user } }));
   const update = { sql: "UPDATE sessions SET turn_user = 'eve', metadata = ?", params: [JSON.stringify(metadata)] };
   await storage.transact(ACME, [startBy("bob"), startBy("eve"), update]);
-  const watch = new JournalWatch(stub({ storage, broadcaster: { participants: () => new Set([{}]) } }));
-  await storage.transact(ACME, await watch.read("acme", [stub({ type, subject, data: JSON.stringify({ turnId: "bob", ...fields }) })]));
-  const jobs = await storage.query<{ input: string }>(ACME, "SELECT input FROM jobs", []);
+  const watch = new JournalWatch(stub({ storage, reminderMs: 30, broadcaster: { participants: () => new Set([{}]) } }));
+  await storage.transact(
+    ACME,
+    await watch.read("acme", [stub({ type, subject, time: FAILED_AT, data: JSON.stringify({ turnId: "bob", ...fields }) })]),
+  );
+  const jobs = await storage.query<{ input: string; run_at: number }>(ACME, "SELECT input, run_at FROM jobs", []);
+  for (const job of jobs) expect(job.run_at).toBe(FAILED_AT + 30);
   expect(jobs.map(({ input }) => JSON.parse(input))).toMatchObject(users.map((userId) => ({ userId, kind: "turnFailed" })));
 });

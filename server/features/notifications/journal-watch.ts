@@ -25,6 +25,8 @@ export interface JournalWatchOptions extends Pick<ModuleContext, "storage" | "ga
   readonly feed: InboxFeed;
   readonly delivery: Pick<DeliveryService, "clear">;
   readonly reminders: Reminders;
+  /** Time after which a failed turn is reported, in ms. */
+  readonly reminderMs: number;
 }
 
 /** Time for which the owner of a session may delay the notifications of a tenant, in ms. */
@@ -87,7 +89,8 @@ export class JournalWatch {
     }
   }
 
-  async #follow(tenantId: string, { type, subject, time, data: json }: StoredEntry, absent?: Addressee): Promise<readonly Statement[]> {
+  async #follow(tenantId: string, entry: StoredEntry, absent?: Addressee): Promise<readonly Statement[]> {
+    const { type, subject, time, data: json } = entry;
     const { reminders } = this.#options;
     const data: unknown = JSON.parse(json);
     const idOf = (prefix: string) => subject.slice(prefix.length);
@@ -101,8 +104,7 @@ export class JournalWatch {
         return reminders.answered(requestId(), time);
       case "turn.completed":
       case "turn.failed":
-        if (isInterimEnd({ type, data: json })) return [];
-        return this.#workEnded(tenantId, subject, type as keyof typeof ENDINGS, data as TurnEndData, absent);
+        return isInterimEnd(entry) ? [] : this.#workEnded(tenantId, entry, data as TurnEndData, absent);
       case "budget.exceeded":
         return this.#budgetExceeded(tenantId, subject, (data as JournalData["budget.exceeded"]).period, time);
       case "session.files_lost":
@@ -122,19 +124,14 @@ export class JournalWatch {
   }
 
   /** Notifies of the real end of work. A failure is also reported while the session is open, because people leave pages open. */
-  async #workEnded(
-    tenantId: string,
-    subject: string,
-    type: keyof typeof ENDINGS,
-    end: TurnEndData,
-    absent?: Addressee,
-  ): Promise<Statement[]> {
-    const notice = { text: endingText(type, end), subject, key: end.turnId };
+  async #workEnded(tenantId: string, { type, subject, time }: StoredEntry, end: TurnEndData, absent?: Addressee): Promise<Statement[]> {
+    const notice = { text: endingText(type as keyof typeof ENDINGS, end), subject, key: end.turnId };
     const failed =
       type === "turn.failed" || end.isEmpty ? await this.#userOfFailure(tenantId, subject.slice("sessions/".length), end) : undefined;
     if (failed === undefined) return absent === undefined ? [] : notify({ ...notice, ...absent, kind: "turnEnded" });
     if (failed.userId === absent?.userId) return notify({ ...notice, ...failed, kind: "turnEnded", secondKind: "turnFailed" });
-    return notify({ ...notice, ...failed, kind: "turnFailed" });
+    // Published conformance traces expect no `inbox_item` among the events that follow a failure.
+    return notify({ ...notice, ...failed, kind: "turnFailed" }, time + this.#options.reminderMs);
   }
 
   /** Returns the user whose work has failed. The next turn of the queue may have started since, for another user. */

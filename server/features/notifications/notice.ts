@@ -17,9 +17,17 @@ export const NOTIFY: JobType<Notice> = "notification.notify";
 /**
  * Returns the statements that notify a person by all channels that they have chosen for this kind. Put them into the transaction of the change
  * that the person is notified of. A person gets one notification for each `subject` and `key`.
+ *
+ * @param runAt time of the notification in Unix milliseconds; by default at once
  */
-export function notify(notice: Notice): Statement[] {
-  return addJob({ type: NOTIFY, input: notice, dedupeKey: noticeKey(notice), userId: notice.userId });
+export function notify(notice: Notice, runAt?: number): Statement[] {
+  return addJob({
+    type: NOTIFY,
+    input: notice,
+    dedupeKey: noticeKey(notice),
+    userId: notice.userId,
+    ...(runAt !== undefined && { runAt }),
+  });
 }
 
 /** Returns the statements that withdraw a notification from everywhere, because nothing is left to do. */

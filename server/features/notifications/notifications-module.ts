@@ -46,7 +46,19 @@ export function notificationsModule({ storage, platform, config, gateways, encry
   const delivery = new DeliveryService({ inbox, settings, channels, members, links, sessions, now });
   const reminders = new Reminders({ sessions, members, delivery, delayMs: reminderMs });
   const feed = new InboxFeed(inbox, broadcaster);
-  const watch = new JournalWatch({ storage, members, broadcaster, gateways, sessions, settings, inbox, feed, delivery, reminders });
+  const watch = new JournalWatch({
+    storage,
+    members,
+    broadcaster,
+    gateways,
+    sessions,
+    settings,
+    inbox,
+    feed,
+    delivery,
+    reminders,
+    reminderMs,
+  });
   // The first start of the gateway creates them.
   pushKeys.get().catch((error: unknown) => logger.warn({ error }, "creating the keys for push messages failed"));
   return {
