@@ -51,9 +51,15 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
   },
   {
     check: "shows which sub-agent made a call",
-    agents: ["gemini", "opencode"],
+    agents: ["gemini"],
     failure: /no call of the sub-agent/,
     cause: "The agent reports only the call that starts a sub-agent, and its result.",
+  },
+  {
+    check: "passes on a sub-agent's permission request",
+    agents: ["gemini"],
+    failure: /no tool for commands/,
+    cause: "Not checked, because the sub-agent `codebase_investigator` can only read.",
   },
   {
     check: "counts the tokens of every request",

@@ -9,6 +9,8 @@ export interface KnownAgent {
   readonly skillsFolder: string;
   /** Client capabilities with which it reports the work of its sub-agents, in place of the protocol's `subagents`. */
   readonly subagentCapabilities?: Readonly<Record<string, unknown>>;
+  /** Environment variables with which it names the sessions of its sub-agents on standard error. See `LoggedSubagents`. */
+  readonly subagentLogEnvironment?: Readonly<Record<string, string>>;
   /** Client capabilities without which it omits output of the commands that it runs itself. */
   readonly outputCapabilities?: Readonly<Record<string, unknown>>;
   /** Transports of MCP servers that it does not announce. Users cannot set such a server. */
@@ -320,6 +322,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
   {
     programs: ["opencode", "opencode-ai"],
     skillsFolder: ".opencode/skills",
+    subagentLogEnvironment: { OPENCODE_PRINT_LOGS: "1" },
     providerConfig: {
       variable: "OPENCODE_CONFIG_CONTENT",
       files: OPENCODE_FILES,

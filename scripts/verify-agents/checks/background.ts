@@ -40,16 +40,36 @@ export const BACKGROUND_CHECKS: Checks = {
 
   async "a background sub-agent is pending until its real end"(session, rig) {
     const ends = endsIn(session);
-    // The sub-agent of Gemini CLI can only read.
     const [first, second] = [session.path("first.txt"), session.path("second.txt")];
     await Promise.all([writeFile(first, "APRICOT\n"), writeFile(second, "MEDLAR\n")]);
-    const subagent = [slowly({ read: first }), slowly({ read: second }), slowly({ say: "Explored." })];
+    // The sub-agent of Gemini CLI can only read.
+    const last = rig.agent === "gemini" ? { read: second } : { run: "touch explored && cat second.txt" };
+    const subagent = [slowly({ read: first }), slowly(last), slowly({ say: "Explored." })];
     const before = rig.model.requests.length;
     await session.run([{ subagent }, { say: "Delegated." }, slowly({ say: "All fixed." })].slice(0, resumes(rig) ? 3 : 2));
     await realEnd(ends);
     const hasRead = rig.model.requests.slice(before).some(({ body }) => body.includes("MEDLAR"));
     assert(hasRead && ends.length <= 2, `The work has ended early, or in ${ends.length} turns.`);
     assertCountedOnce(ends, rig.model.requests.length - before);
+  },
+
+  async "passes on a sub-agent's permission request"(session, rig) {
+    assert(rig.agent !== "gemini", "The sub-agent has no tool for commands.");
+    await session.run();
+    const { modes, options } = session.settings;
+    for (const kind of ["allow_once", "reject_once"]) {
+      const ends = endsIn(session);
+      const hadRun: boolean[] = [];
+      session.decide = async (request) => {
+        hadRun.push(session.has(kind));
+        return request.options.find((option) => option.kind === kind);
+      };
+      await session.begin([{ subagent: [{ run: `touch ${kind}`, leavesSandbox: true }, { say: "Explored." }] }, { say: "Delegated." }]);
+      while (!ends.some(isReal)) await sleep(POLL_MS);
+      assert.deepEqual(hadRun, [false], "The user was not asked once, before the command.");
+      assert.equal(session.has(kind), kind === "allow_once", `The sub-agent has ignored the answer ${kind}.`);
+    }
+    assert.deepEqual([session.settings.modes, session.settings.options], [modes, options], "The sub-agent has changed the settings.");
   },
 };
 
@@ -68,9 +88,12 @@ function endsIn({ joined }: ScriptedSession): readonly TurnEnd[] {
   return ends;
 }
 
+function isReal(end: TurnEnd): boolean {
+  return end.type !== "turn_complete" || end.background === undefined;
+}
+
 /** Waits for the real end, and asserts that nothing follows it. */
 async function realEnd(ends: readonly TurnEnd[]): Promise<void> {
-  const isReal = (end: TurnEnd) => end.type !== "turn_complete" || end.background === undefined;
   while (!ends.some(isReal)) await sleep(POLL_MS);
   await sleep(2 * STEP_MS);
   assert.deepEqual(

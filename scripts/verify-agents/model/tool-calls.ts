@@ -60,7 +60,8 @@ function inputsByTool(action: Action): Record<string, ToolCall["input"]> {
       Agent: { ...input, subagent_type: "general-purpose" },
       task: { ...input, subagent_type: "general" },
       invoke_agent: { agent_name: "codebase_investigator", prompt },
-      spawn_agent: { task_name: "explore", message: prompt },
+      // Codex starts no second sub-agent with the same name.
+      spawn_agent: { task_name: `explore${prompt.replace(/\D/g, "")}`, message: prompt },
     };
   }
   if ("ask" in action) {

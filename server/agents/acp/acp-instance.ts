@@ -41,6 +41,7 @@ import { AgentSetup } from "./session/agent-setup.ts";
 import { Authentication } from "./session/authentication.ts";
 import { ContextRestorer, showsAddition } from "./session/context-restorer.ts";
 import { type OpenSession, openSession } from "./session/handshake.ts";
+import { LoggedSubagents } from "./session/logged-subagents.ts";
 import { Quota } from "./session/quota.ts";
 import { deleteSessions } from "./session/session-deletion.ts";
 import { TurnRunner } from "./turn-runner.ts";
@@ -171,7 +172,10 @@ export class AcpInstance implements AgentInstance, RequestContext {
         if (notification.method === this.known?.rawMessageMethod) this.#rawMessage(fieldsAt(notification.params, "message"));
       },
       readsErrorsAsText: () => this.#setup.readsErrorsAsText,
-      onResult: (request, result) => this.#setup.answered(request, result),
+      onResult: (request, result) => {
+        // The mode and the model of a sub-agent are not those of the session.
+        if (!this.subagents.has(fieldsOf(request.params)["sessionId"])) this.#setup.answered(request, result);
+      },
       isSlow: (method) => isSlowRequest(method, this.host !== null || this.#turn?.hosted.isUsed === true),
       ready: () => {
         const output = this.#turn?.output;
@@ -213,7 +217,13 @@ export class AcpInstance implements AgentInstance, RequestContext {
       () => this.#restorer?.taken(),
       () => this.known?.forgetsCancelledPrompt === true,
     );
+    const logged = new LoggedSubagents({
+      sessionId: () => this.sessionId,
+      resume: (sessionId) => connection.agent.request(methods.agent.session.resume, { sessionId, cwd: root, mcpServers: [] }),
+      update: (update) => this.#update({ sessionId: this.sessionId, update }),
+    });
     this.#stderrRead = readStderr(group.stderr, (line) => {
+      if (this.known?.subagentLogEnvironment !== undefined && logged.read(line)) return;
       this.#log.warn("agent wrote to standard error", line);
       this.#lastOutput.push(line, performance.now());
     });

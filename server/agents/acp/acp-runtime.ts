@@ -124,7 +124,7 @@ export class AcpRuntime implements AgentRuntime {
     const root = await realpath(context.workspace);
     const activated = (env: Environment) => withSessionTools(env, root, context.launchSettings);
     const environment = await activated({ ...minimalEnvironment(process.env), ...withoutCredentials });
-    const env = this.#environment(context);
+    const env = { ...knownAgentOf(this.#entry)?.subagentLogEnvironment, ...this.#environment(context) };
     const ofAgent = await activated(env);
     const ofUser = await checkHooks(context, ofAgent);
     // The gateway cannot search an image.
