@@ -9,6 +9,8 @@ const CODEX = { q: { oneOf: [...oneOf, { const: "None of the above" }] }, q_note
 
 test.each([
   ["2", CLAUDE, { q: "Alias" }],
+  ["2.", CLAUDE, { q: "Alias" }],
+  ["1. Alias", CLAUDE, { q_custom: "1. Alias" }],
   [" rename", CLAUDE, { q: "Rename" }],
   ["2: until May", CLAUDE, { q: "Alias", q_custom: "until May" }],
   ["Both: in turn", CLAUDE, { q_custom: "Both: in turn" }],

@@ -67,11 +67,15 @@ export function choiceQuestions(form: Schema | undefined): ChoiceQuestion[] {
   return questions.filter((question) => !questions.some((other) => other !== question && other.ownField === question.name));
 }
 
-/** Returns the index of the choice that a text names by its title, its value or its number; -1 if it names none. Pure. */
+/** Returns the index of the choice that a text names by its title, its value, its number or `2. Title`; -1 if it names none. Pure. */
 export function choiceIndex(choices: readonly Choice[], text: string): number {
   const typed = text.trim().toLowerCase();
   const named = choices.findIndex(({ value, title }) => title.toLowerCase() === typed || String(value).toLowerCase() === typed);
-  return named === -1 && /^\d+$/.test(typed) && Number(typed) <= choices.length ? Number(typed) - 1 : named;
+  if (named !== -1) return named;
+  const [, number, title] = /^(\d+)(?:\.(?: (.+))?)?$/.exec(typed) ?? [];
+  return choices.findIndex(
+    (choice, index) => index + 1 === Number(number) && (title === undefined || title === choice.title.toLowerCase()),
+  );
 }
 
 /** Returns the fields that a typed answer fills: `2`, `1, 3`, `2: a note`, or own words. Returns null if it is no answer. Pure. */

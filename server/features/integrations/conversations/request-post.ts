@@ -18,6 +18,8 @@ const MAX_QUESTIONS = 10;
 const MAX_CHOICES = 20;
 /** Maximum length of the list of a question, in code points. */
 const LIST_LENGTH = 2900;
+/** Maximum length of all lists of a form, in code points. */
+const FORM_LENGTH = 8000;
 const DISMISS: Choice = { label: "Dismiss", effect: "none", answer: { dismissed: true } };
 
 /** Presents a request of the agent. Pure. */
@@ -52,13 +54,14 @@ export function requestPost(request: AskedRequest): RequestPost {
         text !== "" || isMultiple || ownField !== undefined || choices.some(({ description }) => description),
     );
   const choices = choicesOf(request).map((choice, index) => (isListed ? { ...choice, label: `${index + 1}. ${choice.label}` } : choice));
+  const listLength = Math.min(LIST_LENGTH, FORM_LENGTH / questions.length);
   const isTyped = typedField(request) !== null;
   return {
     kind: "request",
     requestId,
     title: request.question,
     details: "",
-    ...(isListed && { lists: questions.map(listOf), hint: hintFor(questions) }),
+    ...(isListed && { lists: questions.map((question) => listOf(question, listLength)), hint: hintFor(questions) }),
     choices: [...choices, DISMISS],
     isTyped,
     outcome: null,
@@ -99,10 +102,10 @@ function questionsOf({ options = [], fields }: Pick<QuestionRequested, "options"
   return questions.length > MAX_QUESTIONS || questions.some((question) => question.choices.length > MAX_CHOICES) ? [] : questions;
 }
 
-function listOf({ name, text, choices }: ChoiceQuestion): string[] {
+function listOf({ name, text, choices }: ChoiceQuestion, maxLength: number): string[] {
   const lines = choices.map(({ title, description }, index) => `${index + 1}. ${title}${description ? ` — ${description}` : ""}`);
   const all = text === "" && lines.length > 0 ? lines : [text || name, ...lines];
-  const room = all.join("").length <= LIST_LENGTH ? LIST_LENGTH : Math.floor(LIST_LENGTH / all.length);
+  const room = all.join("").length <= maxLength ? maxLength : Math.floor(maxLength / all.length);
   return all.map((line) => truncate(line.replace(/\s+/g, " "), room));
 }
 

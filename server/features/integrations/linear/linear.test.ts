@@ -1,9 +1,11 @@
 import { createHmac } from "node:crypto";
 import { expect, test } from "vitest";
 import type { Session } from "../../../../generated/gateway/types.ts";
+import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
 import type { Config } from "../../../core/config/environment.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
-import type { TestGateway } from "../../../test/fixtures/test-gateway.ts";
+import type { TestGateway, TestGatewayOptions } from "../../../test/fixtures/test-gateway.ts";
+import { EXPLAINED, LARGEST } from "../conversations/testing/questions.ts";
 import { BOT, MockLinear } from "./testing/mock-linear.ts";
 
 const ADA = "acme~ada";
@@ -12,12 +14,16 @@ const SECRET = "linear-secret";
 /** Links to sessions need the public address, and with it a private gateway. */
 const WITH_LINKS = { publicUrl: "https://gateway.example/" };
 
-async function start(body: object = {}, settings: Partial<Config> = {}): Promise<{ gateway: TestGateway; linear: MockLinear }> {
+async function start(
+  body: object = {},
+  settings: Partial<Config> = {},
+  options: TestGatewayOptions = {},
+): Promise<{ gateway: TestGateway; linear: MockLinear }> {
   const linear = await MockLinear.start();
   linear.addPerson("ada", "ada@example.com");
   linear.addPerson("eve", "eve@elsewhere.example");
   const config = { integrationNetworks: ["127.0.0.1"], ...settings };
-  const gateway = await useGateway({ withTokens: true, config });
+  const gateway = await useGateway({ withTokens: true, config, ...options });
   const response = await connect(gateway, linear, body);
   expect(response.status, await response.clone().text()).toBe(200);
   return { gateway, linear };
@@ -161,6 +167,29 @@ test("a question is answered by a comment, a permission only in the console", as
   const comment = linear.comment("ada", issue, "Grace");
   await report(gateway, "Comment", { id: comment.id, issueId: issue.id });
   await linear.changes.until(() => linear.answersIn(issue).some((answer) => answer.includes("greets Grace")));
+});
+
+test.each([
+  {
+    asked: EXPLAINED,
+    reply: "2. Alias",
+    answers: { q: "Alias" },
+    listed: /Field\n1\. Rename — Breaks \\\*old\\\* carts of @\u200beve.*\n2\. Alias — Keeps/,
+  },
+  { ...LARGEST, listed: /\n\nj\n1\. Rename — long.*\n2\. Alias — long/ },
+])("explained options are listed in one comment, and answered by one: $asked.question", async ({ asked, reply, answers, listed }) => {
+  const agents = new ScriptedAgents();
+  const { gateway, linear } = await start({ agentType: "scripted" }, {}, { catalogue: agents.catalogue });
+  const issue = linear.create("ada", "Ask");
+  linear.assign("ada", issue);
+  await report(gateway, "Issue", { id: issue.id });
+  const answer = (await agents.next()).output.ask(asked);
+  const comment = await linear.changes.until(() => linear.answersIn(issue).find((text) => text.includes("Answer with a comment")));
+  expect(comment).toMatch(listed);
+  expect(comment.length).toBeLessThan(20_000);
+  await report(gateway, "Comment", { id: linear.comment("ada", issue, reply).id, issueId: issue.id });
+  expect((await answer).answers).toEqual(answers);
+  await linear.changes.until(() => linear.answersIn(issue).some((text) => text.includes("Alias (ada")));
 });
 
 test("requests wait when Linear limits them, and nothing appears twice when it fails", async () => {

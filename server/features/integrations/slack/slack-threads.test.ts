@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
+import { EXPLAINED, LARGEST } from "../conversations/testing/questions.ts";
 import { BOT, buttonsOf, isOpenRequest, type MockMessage, type MockSlack, shownText, TEAM } from "./testing/mock-slack.ts";
 import { ADA, answered, connectSlack, sessionsOf, startWithSlack } from "./testing/slack-gateway.ts";
 
@@ -180,4 +181,33 @@ test("a mention waits for a short limit on reading its thread; after a long one 
   onTestFinished(() => clock.mockRestore());
   const later = await prompt("three");
   expect([later.includes("db-2"), later.includes("db-3"), await prompt("four")]).toEqual([false, true, "four"]);
+});
+
+test.each([
+  [null, { q: "Alias" }],
+  ["<@UBOT> 2", { q: "Alias" }],
+  ["2. Alias", { q: "Alias" }],
+  ["Drop a &amp; b", { q_custom: "Drop a & b" }],
+])("explained options are listed, and answered by a button or a message: %s", async (reply, answers) => {
+  const { agents, slack } = await start();
+  const mention = await slack.say("UADA", "C1", "<@UBOT> ask");
+  const answer = (await agents.next()).output.ask(EXPLAINED);
+  const request = await slack.changes.until(() => slack.answersIn(mention).find(isOpenRequest));
+  expect(shownText(request)).toContain("1. Rename — Breaks *old* carts of @eve <!here>.\n2. Alias — Keeps both.");
+  if (reply === null) await slack.send("interactive", slack.click("UADA", request, "2. Alias"));
+  else await slack.say("UADA", "C1", reply, mention.ts);
+  expect((await answer).answers).toEqual(answers);
+  await answered(slack, mention, `${Object.values(answers)} · ada@example.com`);
+  expect([isOpenRequest(request), slack.mentions, slack.rejections]).toEqual([false, [], []]);
+});
+
+test("the largest form shows every option in one message, and is answered by one", async () => {
+  const { agents, slack } = await start();
+  const mention = await slack.say("UADA", "C1", "<@UBOT> ask");
+  const answer = (await agents.next()).output.ask(LARGEST.asked);
+  const request = await slack.changes.until(() => slack.answersIn(mention).find(isOpenRequest));
+  expect(slack.rejections).toEqual([]);
+  expect(shownText(request).match(/2\. Alias — long/g)).toHaveLength(10);
+  await slack.say("UADA", "C1", LARGEST.reply, mention.ts);
+  expect((await answer).answers).toEqual(LARGEST.answers);
 });
