@@ -51,8 +51,14 @@ export const LOST_WORDS_CHECKS: Checks = {
   },
 
   async "a provider's error keeps its advice"(session) {
+    let shown = "";
+    session.joined.on("text_delta", ({ text }) => {
+      shown += text;
+    });
     const end = await (await session.begin(Array.from({ length: 30 }, () => ({ fail: "Use /v1/responses instead." })))).ended;
-    assert.match(end.type === "turn_error" ? end.message : JSON.stringify(end), /Use \/v1\/responses instead/);
+    assert(end.type === "turn_error", "The turn has not failed.");
+    assert.match(end.message, /Use \/v1\/responses instead/);
+    assert.doesNotMatch(`${shown}\n${end.message}`, /"message"/);
   },
 
   async "guidance at a request that is rejected arrives once"(session, rig) {

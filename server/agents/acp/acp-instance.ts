@@ -117,6 +117,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
   /** Settles when the last turn has ended. */
   #running: Promise<unknown> = Promise.resolve();
   readonly #prompts: AgentPrompts;
+  readonly #failure: PromptFailure;
   readonly #runner: TurnRunner;
   readonly #commands: TurnCommands;
   readonly #tasks: BackgroundTasks;
@@ -154,7 +155,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
       clean,
     });
     this.#signals = new AgentSignals(this.#tasks);
-    const failure = new PromptFailure({ known: () => this.known, cancel: () => this.#prompts.cancel(), clean });
+    this.#failure = new PromptFailure({ known: () => this.known, cancel: () => this.#prompts.cancel(), clean });
     this.#stream = new AgentStream({
       stdin: group.stdin,
       stdout: group.stdout,
@@ -166,7 +167,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
       },
       onNotification: (notification) => {
         this.#quota.notified(notification);
-        failure.notified(notification);
+        this.#failure.notified(notification);
         this.#authentication.notified(notification);
         if (notification.method !== methods.client.session.update) this.#runner.notified(notification, this.known);
         if (notification.method === this.known?.rawMessageMethod) this.#rawMessage(fieldsAt(notification.params, "message"));
@@ -205,7 +206,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     this.#prompts = new AgentPrompts({
       connection,
       authentication,
-      failure,
+      failure: this.#failure,
       quota: this.#quota,
       sessionId: () => this.sessionId ?? "",
       known: () => this.known,
@@ -458,7 +459,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     if (this.sessionId !== null && sessionId !== this.sessionId && !this.subagents.has(sessionId)) return;
     // Until its first turn, an agent may replay the states of its former process.
     if ((this.#turn ?? this.#lastTurn) !== null) this.#signals.update(fieldsOf(update), sessionId !== this.sessionId);
-    for (const converted of this.subagents.convert(sessionId, update)) this.#handle(converted);
+    for (const converted of this.subagents.convert(sessionId, update)) this.#handle(this.#failure.shown(converted));
   }
 
   #rawMessage(message: Fields): void {

@@ -5,6 +5,7 @@ import type { KnownAgent } from "../known-agents.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { blamesCredits } from "../runtime/blames-credits.ts";
 import { blamesKey } from "../runtime/blames-key.ts";
+import { withPlainReason } from "../runtime/provider-reason.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import type { AcpTurn } from "./acp-turn.ts";
 import { agentErrorOf, isSessionNotFound } from "./agent-failure.ts";
@@ -74,13 +75,13 @@ export class AgentPrompts {
   }
 
   get #notifiedFailure(): TurnOutcome | null {
-    const { reason } = this.#options.failure;
+    const { reason, lacksCredits } = this.#options.failure;
     if (reason === null) return null;
     return {
       kind: "failed",
       code: "AGENT_FAILED",
       message: safeMessage(reason),
-      ...(blamesCredits(reason) && { pause: { reason: "credits" } }),
+      ...(lacksCredits && { pause: { reason: "credits" } }),
     };
   }
 
@@ -143,7 +144,8 @@ export class AgentPrompts {
 
   #promptError(error: unknown): AgentError {
     const { failure, isSafe } = agentErrorOf(error, "AGENT_FAILED");
-    return new AgentError({ ...failure, ...this.#options.quota.causeOf(error, failure.message) }, { isSafe });
+    const cause = this.#options.quota.causeOf(error, failure.message);
+    return new AgentError({ ...failure, message: withPlainReason(failure.message), ...cause }, { isSafe });
   }
 
   #showsLostSession(error: unknown): boolean {
@@ -196,9 +198,21 @@ export class PromptFailure {
     return this.#rejections >= MAX_KEY_REJECTIONS || blamesKey(this.#reason ?? "");
   }
 
+  /** Whether the failure is due to exhausted credits. A provider may report that only in a code, which `reason` omits. */
+  get lacksCredits(): boolean {
+    return blamesCredits(this.#reason ?? "");
+  }
+
   /** The agent's error message; null if it has reported no failure. */
   get reason(): string | null {
-    return this.#reason === null ? null : this.#options.clean(this.#reason);
+    return this.#reason === null ? null : this.#options.clean(withPlainReason(this.#reason));
+  }
+
+  /** Returns an update as users see it. The text of a failure has the provider's message in place of its JSON. */
+  shown(update: unknown): unknown {
+    if (this.#reason === null || !isRecord(update)) return update;
+    const { text, ...content } = fieldsOf(update["content"]);
+    return typeof text === "string" ? { ...update, content: { ...content, text: this.#options.clean(withPlainReason(text)) } } : update;
   }
 
   /** Called before each prompt, and after each turn. */

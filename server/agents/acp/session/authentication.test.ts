@@ -90,6 +90,17 @@ test("a prompt is cancelled when its key was rejected three times in a row", () 
   expect([cancels, failure.isKeyRejected]).toEqual([1, true]);
 });
 
+test("a failure shows the provider's message without secrets, and is classified by its code", () => {
+  const clean = (text: string) => text.replace('se"cret', "[redacted]");
+  const failure = new PromptFailure({ known: () => knownAgentNamed("codex"), cancel: () => undefined, clean });
+  const chunk = { content: { text: JSON.stringify({ error: { code: "insufficient_quota", message: 'Top up se"cret.' } }) } };
+  expect(failure.shown(chunk)).toBe(chunk);
+  for (const update of [{ _meta: { codex: { threadStatus: { type: "systemError" } } } }, chunk])
+    failure.notified({ method: "session/update", params: { update } });
+  const text = "Top up [redacted].";
+  expect([failure.reason, failure.shown(chunk), failure.lacksCredits]).toEqual([text, { content: { text } }, true]);
+});
+
 test("the text after a notification of failure is its reason", () => {
   const failure = new PromptFailure({ known: () => knownAgentNamed("codex"), cancel: () => undefined, clean: String });
   const update = (update: object) => failure.notified({ method: "session/update", params: { update } });

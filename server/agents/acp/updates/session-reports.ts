@@ -3,6 +3,7 @@ import { truncate } from "../../../core/security/error-message.ts";
 import { type Fields, fieldsAt, isRecord, textField } from "../../../core/util/objects.ts";
 import type { KnownAgent } from "../../known-agents.ts";
 import type { AgentContext, AgentEvent, TurnOutput } from "../../runtime/agent-runtime.ts";
+import { withPlainReason } from "../../runtime/provider-reason.ts";
 
 /** Maximum number of notices that wait for a turn. The oldest ones are discarded. */
 const MAX_WAITING_NOTICES = 20;
@@ -83,7 +84,8 @@ function failureNoticeIn(update: Fields): Notice | undefined {
   const error = fieldsAt(update, "_meta", "codex", "error");
   const message = textField(error, "message");
   if (message === undefined) return undefined;
-  return notice(error["willRetry"] === true ? "warning" : "error", message, textField(error, "additionalDetails"));
+  const details = textField(error, "additionalDetails");
+  return notice(error["willRetry"] === true ? "warning" : "error", withPlainReason(message), details && withPlainReason(details));
 }
 
 /**

@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { type Fields, fieldsAt, isRecord, textField } from "../../../core/util/objects.ts";
+import { withPlainReason } from "../../runtime/provider-reason.ts";
 import { validTokenCount } from "../../runtime/token-counts.ts";
 import { withParent } from "./tool-calls.ts";
 import { SUBAGENT_REQUEST } from "./usage-meter.ts";
@@ -68,7 +69,14 @@ export class SubagentSessions {
     const description = textField(fieldsAt(state, "error"), "message");
     return description === undefined
       ? []
-      : [{ sessionUpdate: "notice", severity: "error", title: `${subagentName(subagent)} failed.`, description }];
+      : [
+          {
+            sessionUpdate: "notice",
+            severity: "error",
+            title: `${subagentName(subagent)} failed.`,
+            description: withPlainReason(description),
+          },
+        ];
   }
 }
 

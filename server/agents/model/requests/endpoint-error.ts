@@ -1,6 +1,4 @@
 import { APICallError, StreamProviderError } from "ai";
-import { parsedJson } from "../../../core/util/json.ts";
-import { fieldsAt, isRecord } from "../../../core/util/objects.ts";
 import type { EndpointError } from "./endpoint-limit.ts";
 
 /** Wordings by which endpoints reject a conversation that exceeds the model's context. */
@@ -36,23 +34,4 @@ export function blamesContent(reason: string): boolean {
  */
 export function mayBlameContent(reason: string | undefined, hasImages: boolean): boolean {
   return hasImages || (reason !== undefined && !GENERIC.test(reason));
-}
-
-/** Returns the message in an error, or in the parsed body of an error response; undefined if there is none. */
-export function reasonIn(value: unknown): string | undefined {
-  if (typeof value === "string") return value.trim() === "" ? undefined : value;
-  if (value instanceof Error) return value.message;
-  if (Array.isArray(value)) return reasonIn(value[0]);
-  if (!isRecord(value)) return undefined;
-  // The event `response.failed` of OpenAI's Responses API has its error in `response`.
-  const failed = isRecord(value["response"]) ? value["response"] : value;
-  return reasonIn(failed["error"] ?? value["error"]) ?? relayedReason(value) ?? reasonIn(value["message"] ?? value["detail"]);
-}
-
-/** Returns the message of the provider behind OpenRouter, whose own message says only that the provider has returned an error. */
-export function relayedReason(error: unknown): string | undefined {
-  const { raw } = fieldsAt(error, "metadata");
-  if (typeof raw !== "string") return reasonIn(raw);
-  // The page of a proxy does not help the user.
-  return raw.trimStart().startsWith("<") ? undefined : reasonIn(parsedJson(raw) ?? raw);
 }

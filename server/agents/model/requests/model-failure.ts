@@ -5,10 +5,11 @@ import { HostNotPermittedError } from "../../../core/security/restricted-fetch.t
 import { parsedJson } from "../../../core/util/json.ts";
 import { blamesCredits } from "../../runtime/blames-credits.ts";
 import { blamesKey } from "../../runtime/blames-key.ts";
+import { reasonIn, relayedReason } from "../../runtime/provider-reason.ts";
 import { hasImages } from "../model-messages.ts";
 import type { ModelFailure, ModelRequest } from "../model-request.ts";
 import { RedirectError, RejectionError, SilenceError } from "../requests/endpoint-fetch.ts";
-import { blamesContent, endpointError, FILTERED, mayBlameContent, reasonIn, relayedReason, TOO_LONG } from "./endpoint-error.ts";
+import { blamesContent, endpointError, FILTERED, mayBlameContent, TOO_LONG } from "./endpoint-error.ts";
 import { type EndpointLimit, endpointLimit } from "./endpoint-limit.ts";
 
 const PAYMENT_REQUIRED = 402;

@@ -11,12 +11,13 @@ import {
   tool,
 } from "ai";
 import { parsedJson } from "../../../core/util/json.ts";
+import { reasonIn } from "../../runtime/provider-reason.ts";
 import { hasImages, toolInput } from "../model-messages.ts";
 import type { ModelAnswer, ModelCall, ModelPart, ModelRequest } from "../model-request.ts";
 import { languageModel } from "../providers/language-model.ts";
 import { PROVIDERS } from "../providers/providers.ts";
 import type { ToolDescription } from "../tools/tool-set.ts";
-import { blamesContent, endpointError, mayBlameContent, reasonIn } from "./endpoint-error.ts";
+import { blamesContent, endpointError, mayBlameContent } from "./endpoint-error.ts";
 import { type EndpointFetch, isServerError, RejectionError, SilenceError } from "./endpoint-fetch.ts";
 import { endpointLimit, requestedDelay } from "./endpoint-limit.ts";
 import { CACHE_BREAKPOINT, requestMessages, withCacheBreakpoints } from "./request-messages.ts";
