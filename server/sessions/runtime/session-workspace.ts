@@ -1,3 +1,4 @@
+import { UNSTORED_WARNING } from "../../../packages/text-files/unstored-warnings.ts";
 import type { AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
@@ -133,10 +134,9 @@ export class SessionWorkspace {
     const { record, state } = this.#session;
     record.hasUnstoredFiles = isUnstored;
     if (!isAwaited || state.active === null) return;
-    const title = "The latest changes to files are only on one disk, because the bucket is unavailable.";
     this.#options.loop.dispatch({
       kind: "update",
-      event: { type: "agent.notice", turnId: state.active.turn.turnId, severity: "warning", title },
+      event: { type: "agent.notice", turnId: state.active.turn.turnId, severity: "warning", title: UNSTORED_WARNING },
     });
   }
 
