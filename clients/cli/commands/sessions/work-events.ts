@@ -2,6 +2,7 @@ import { type JoinedSession, SessionEndedError, type Turn, type TurnEnd, type Tu
 import { isEnd } from "#sdk/gateway/turn";
 import type { SessionView } from "#sdk/view";
 import { type Continuation, continuationOf } from "../../../shared/continuation.ts";
+import { CommandError } from "../../errors.ts";
 
 /** Number of decimal places of credits. */
 const CREDIT_PLACES = 6;
@@ -32,10 +33,18 @@ export async function* eventsOfWork(turn: Turn, events: ReturnType<JoinedSession
     if (event.type === "turn_started") isOfWork = next.after === "limit" || event.startedBy === "agent";
     if (isOfWork) yield event;
     if (!isEnd(event)) continue;
-    next = awaited(event, waits && isOfWork);
+    next = isOfWork ? awaited(event, waits) : afterOtherPrompt(event);
     if (next === null) return;
   }
   throw new SessionEndedError("The session has ended before its work.");
+}
+
+/** Returns how background work continues after the turn of another prompt. Pure. @throws CommandError if that has cut the work short */
+function afterOtherPrompt(end: TurnEnd): Continuation | null {
+  if (end.type !== "turn_stopped" && end.background !== undefined) return { after: "background" };
+  if (end.type === "turn_complete") return null;
+  const cause = end.type === "turn_error" ? `has failed: ${end.message}` : "was stopped.";
+  throw new CommandError(`The work in the background is unfinished, because the turn of another prompt ${cause}`);
 }
 
 /** Returns the usage of all turns of a view. That of several turns is not divided by model. Pure. */
