@@ -1136,6 +1136,46 @@ func (s *SessionPullRequestsService) Merge(ctx context.Context, sessionID string
 	return fetch[*SessionPullRequest](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/pull-request/merge", path: []any{sessionID}, body: body, statuses: []int{200}, mode: modeSlow, options: options})
 }
 
+// CancelAutoMerge turns off the automatic merge of the session's pull request at its server. Succeeds without a change if it is off. Fails with
+// `INVALID_STATE` if the pull request is not open.
+//
+// `DELETE /api/v1/sessions/{sessionId}/pull-request/auto-merge`. Requires `session:write` and `credential:manage`.
+func (s *SessionPullRequestsService) CancelAutoMerge(ctx context.Context, sessionID string, options ...CallOption) (*SessionPullRequest, error) {
+	return fetch[*SessionPullRequest](ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}/pull-request/auto-merge", path: []any{sessionID}, statuses: []int{200}, options: options})
+}
+
+// Reply replies to a thread of the session's pull request, resolves it, or does both. At the server, the author is the account of the token.
+// Fails with `CONFLICT` if the thread has changed: read the feedback again. Fails with `INVALID_STATE` if it cannot be resolved.
+//
+// `POST /api/v1/sessions/{sessionId}/pull-request/replies`. Requires `session:write`.
+func (s *SessionPullRequestsService) Reply(ctx context.Context, sessionID string, body ThreadReply, options ...CallOption) (*SessionPullRequest, error) {
+	return fetch[*SessionPullRequest](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/pull-request/replies", path: []any{sessionID}, body: body, statuses: []int{200}, mode: modeSlow, options: options})
+}
+
+// RequestReview asks people to review the session's pull request. Fails with `INVALID_STATE` if it is not open, or if the server does not add one
+// of the reviewers.
+//
+// `POST /api/v1/sessions/{sessionId}/pull-request/review-requests`. Requires `session:write`.
+func (s *SessionPullRequestsService) RequestReview(ctx context.Context, sessionID string, body ReviewerSelection, options ...CallOption) (*SessionPullRequest, error) {
+	return fetch[*SessionPullRequest](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/pull-request/review-requests", path: []any{sessionID}, body: body, statuses: []int{200}, mode: modeSlow, options: options})
+}
+
+// RerunChecks runs failed or cancelled checks of the session's pull request again. Fails with `INVALID_STATE` if a named check lacks `canRerun`,
+// or if no check has it.
+//
+// `POST /api/v1/sessions/{sessionId}/pull-request/reruns`. Requires `session:write`.
+func (s *SessionPullRequestsService) RerunChecks(ctx context.Context, sessionID string, body CheckSelection, options ...CallOption) (*SessionPullRequest, error) {
+	return fetch[*SessionPullRequest](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/pull-request/reruns", path: []any{sessionID}, body: body, statuses: []int{200}, mode: modeSlow, options: options})
+}
+
+// DeleteBranch deletes the branch of the session's merged pull request at its server. Succeeds without a change if it is deleted already. Fails with
+// `INVALID_STATE` if the pull request is not merged or the branch is not the session's, and with `CONFLICT` if the branch has newer commits.
+//
+// `DELETE /api/v1/sessions/{sessionId}/pull-request/branch`. Requires `session:write`.
+func (s *SessionPullRequestsService) DeleteBranch(ctx context.Context, sessionID string, options ...CallOption) (*SessionPullRequest, error) {
+	return fetch[*SessionPullRequest](ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}/pull-request/branch", path: []any{sessionID}, statuses: []int{200}, options: options})
+}
+
 // SessionBranchNamesService has the endpoints of Client.SessionBranchNames.
 type SessionBranchNamesService struct{ client *Client }
 

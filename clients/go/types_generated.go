@@ -1927,6 +1927,10 @@ type SessionPullRequest struct {
 	Commit string `json:"commit"`
 	// Checks of that commit.
 	Checks []PullRequestCheck `json:"checks" zero:"[]"`
+	// Explanation for people, if the gateway cannot read the checks, so that `checks` may be incomplete or outdated. Absent otherwise.
+	ChecksProblem *string `json:"checksProblem,omitzero"`
+	// True if it is merged, and the server still has the session's branch `head`. Absent otherwise.
+	CanDeleteBranch *bool `json:"canDeleteBranch,omitzero"`
 	// Absent until it has had a comment or a failed check.
 	Feedback *FeedbackSummary `json:"feedback,omitzero"`
 	// Absent unless it is open, and the gateway has read the conditions for `commit`.
@@ -1943,6 +1947,10 @@ type PullRequestCheck struct {
 	URL *string `json:"url,omitzero"`
 	// True if it has failed but is allowed to, as by `allow_failure` at GitLab. `state` is then `skipped`. Absent otherwise.
 	Optional *bool `json:"optional,omitzero"`
+	// True if it was cancelled before it had a result. `state` is then `skipped`. Absent otherwise.
+	Cancelled *bool `json:"cancelled,omitzero"`
+	// True if it has failed or was cancelled, and the gateway can run it again. Absent otherwise.
+	CanRerun *bool `json:"canRerun,omitzero"`
 }
 
 // FeedbackSummary: Summary of the feedback on a pull request.
@@ -1967,6 +1975,14 @@ type MergeStatus struct {
 	Blocker *MergeBlocker `json:"blocker,omitzero"`
 	// Explanation of `blocker` for people.
 	Message *string `json:"message,omitzero"`
+	// True if `blocker` is `review` because threads have to be resolved. Absent otherwise.
+	NeedsResolvedThreads *bool `json:"needsResolvedThreads,omitzero"`
+	// Accounts and teams whose review is requested and still missing. Absent if there are none.
+	RequestedReviewers []string `json:"requestedReviewers,omitzero"`
+	// `enabled` if the server merges by itself once its rules are met, and `available` if it offers that. Absent otherwise.
+	AutoMerge *string `json:"autoMerge,omitzero"`
+	// Explanation for people, if the server has removed this commit from its merge queue without merging it. Absent otherwise.
+	RemovedFromQueue *string `json:"removedFromQueue,omitzero"`
 }
 
 // FailedTurn: A turn that failed.
@@ -6130,6 +6146,8 @@ type PullRequestThread struct {
 	Quote *string `json:"quote,omitzero"`
 	// True if the line has changed since. Absent otherwise.
 	Outdated *bool `json:"outdated,omitzero"`
+	// True if it is open, and the gateway can resolve it. Absent otherwise.
+	CanResolve *bool `json:"canResolve,omitzero"`
 	// Page of the thread.
 	URL *string `json:"url,omitzero"`
 	// The comments, oldest first.
@@ -6172,6 +6190,30 @@ type PullRequestMerge struct {
 	Commit string `json:"commit"`
 	// One of `merge.methods` of the pull request; by default the first.
 	Method *MergeMethod `json:"method,omitzero"`
+	// If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. Default: `false`.
+	Auto *bool `json:"auto,omitzero"`
+}
+
+// ThreadReply: Request body for replying to a thread. It needs `body`, `resolve` or both.
+type ThreadReply struct {
+	// ID of a thread or failed check of a pull request. It changes with the content, for example with a reply.
+	ThreadID string `json:"threadId"`
+	// Text in Markdown. A reply to a comment on the whole pull request may become a comment of its own.
+	Body *string `json:"body,omitzero"`
+	// If true, also resolves the thread, which must have `canResolve`. Default: `false`.
+	Resolve *bool `json:"resolve,omitzero"`
+}
+
+// ReviewerSelection: Request body for requesting a review.
+type ReviewerSelection struct {
+	// People and teams to ask. Somebody who has reviewed already is asked again.
+	Reviewers []string `json:"reviewers" zero:"[]"`
+}
+
+// CheckSelection: Request body for running checks again.
+type CheckSelection struct {
+	// Names of the checks. By default all that have `canRerun`.
+	Names []string `json:"names,omitzero"`
 }
 
 // BranchName: The name of a session's branch.

@@ -97,6 +97,8 @@ const schema_0f50b12d824e = {"type":"object","properties":{"type":{"type":"strin
 
 const schema_0ff525a7a831 = {"type":"object","properties":{"type":{"type":"string","const":"commit.delivered"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]},"branch":{"type":"string"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","commit","how","userId"]};
 
+const schema_156fa886599a = {"type":"object","properties":{"number":{"type":"integer","minimum":1},"url":{"type":"string"},"title":{"type":"string"},"state":{"type":"string","enum":["open","closed","merged"]},"draft":{"type":"boolean"},"head":{"type":"string"},"base":{"type":"string"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"checks":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/PullRequestCheck"}},"checksProblem":{"type":"string"},"canDeleteBranch":{"type":"boolean"},"feedback":{"$ref":"spec://protocol/#/$defs/FeedbackSummary"},"merge":{"$ref":"spec://protocol/#/$defs/MergeStatus"}},"required":["number","url","title","state","draft","head","base","commit","checks"]};
+
 const schema_187f84f70265 = {"type":"object","properties":{"type":{"type":"string","const":"checkpoint.created"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"moment":{"type":"string","enum":["before_turn","after_turn","other"]},"checkpoint":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"anyOf":[{"$ref":"spec://protocol/#/$defs/GitObjectId"},{"type":"null"}]},"branch":{"type":"string"},"skipped":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/SkippedPath"}},"changedPaths":{"type":"array","items":{"type":"string"}}},"required":["type","sessionId","seq","ts","moment","checkpoint","tree","head"]};
 
 const schema_21b5d77dd9db = {"type":"object","required":["type"],"properties":{"type":{"enum":["text","diff","terminal"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/TextBlock"},{"$ref":"spec://protocol/#/$defs/DiffBlock"},{"$ref":"spec://protocol/#/$defs/TerminalBlock"}]};
@@ -143,13 +145,11 @@ const schema_7f0248ac586d = {"type":"object","properties":{"optionId":{"type":"s
 
 const schema_823557ff2dce = {"type":"object","properties":{"reason":{"type":"string","enum":["usageLimit","signIn","credits"]},"resumesAt":{"$ref":"spec://protocol/#/$defs/Instant"},"limit":{"$ref":"spec://protocol/#/$defs/LimitName"},"resetsAt":{"$ref":"spec://protocol/#/$defs/Instant"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["reason"]};
 
+const schema_86a79b5f97dc = {"type":"object","properties":{"methods":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/MergeMethod"}},"usesQueue":{"type":"boolean"},"blocker":{"$ref":"spec://protocol/#/$defs/MergeBlocker"},"message":{"type":"string"},"needsResolvedThreads":{"type":"boolean"},"requestedReviewers":{"type":"array","items":{"type":"string"}},"autoMerge":{"type":"string","enum":["available","enabled"]},"removedFromQueue":{"type":"string"}},"required":["methods"]};
+
 const schema_8aa546904c18 = {"type":"string","enum":["none","github","slack","stripe","standard"]};
 
-const schema_97f617b54df6 = {"type":"object","properties":{"name":{"type":"string"},"state":{"type":"string","enum":["pending","passed","failed","skipped"]},"url":{"type":"string"},"optional":{"type":"boolean"}},"required":["name","state"]};
-
 const schema_9878f4c5e6fc = {"type":"string","enum":["running","testing","ready","stopped","kept"]};
-
-const schema_9cb5c1cf8a27 = {"type":"object","properties":{"number":{"type":"integer","minimum":1},"url":{"type":"string"},"title":{"type":"string"},"state":{"type":"string","enum":["open","closed","merged"]},"draft":{"type":"boolean"},"head":{"type":"string"},"base":{"type":"string"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"checks":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/PullRequestCheck"}},"feedback":{"$ref":"spec://protocol/#/$defs/FeedbackSummary"},"merge":{"$ref":"spec://protocol/#/$defs/MergeStatus"}},"required":["number","url","title","state","draft","head","base","commit","checks"]};
 
 const schema_a1c15f938a10 = {"type":"string","enum":["merge","squash","rebase","fastForward"]};
 
@@ -184,6 +184,8 @@ const schema_f46cc0ba2aae = {"type":"string","enum":["none","one","all"]};
 const schema_f66e0278098d = {"type":"object","properties":{"type":{"type":"string","const":"terminal.stream"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"terminalId":{"type":"string"},"toolCallId":{"$ref":"spec://protocol/#/$defs/ToolCallId"},"stream":{"type":"string","enum":["stdout","stderr"]},"data":{"type":"string"}},"required":["type","sessionId","seq","ts","turnId","terminalId","stream","data"]};
 
 const schema_f6ee9c5be26c = {"type":"string","enum":["read","edit","delete","move","search","execute","think","fetch","switch_mode","other"]};
+
+const schema_f797c3660a58 = {"type":"object","properties":{"name":{"type":"string"},"state":{"type":"string","enum":["pending","passed","failed","skipped"]},"url":{"type":"string"},"optional":{"type":"boolean"},"cancelled":{"type":"boolean"},"canRerun":{"type":"boolean"}},"required":["name","state"]};
 
 const schema_fe340a616086 = {"type":"string","enum":["tenant","private"]};
 
@@ -10569,6 +10571,81 @@ var valid0 = _errs11 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.needsResolvedThreads !== undefined){
+const _errs13 = errors;
+if(typeof data.needsResolvedThreads !== "boolean"){
+validate_type_MergeStatus.errors = [{instancePath:instancePath+"/needsResolvedThreads",schemaPath:"#/properties/needsResolvedThreads/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs13 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.requestedReviewers !== undefined){
+let data6 = data.requestedReviewers;
+const _errs15 = errors;
+if(errors === _errs15){
+if(Array.isArray(data6)){
+var valid4 = true;
+const len1 = data6.length;
+for(let i1=0; i1<len1; i1++){
+const _errs17 = errors;
+if(typeof data6[i1] !== "string"){
+validate_type_MergeStatus.errors = [{instancePath:instancePath+"/requestedReviewers/" + i1,schemaPath:"#/properties/requestedReviewers/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid4 = _errs17 === errors;
+if(!valid4){
+break;
+}
+}
+}
+else {
+validate_type_MergeStatus.errors = [{instancePath:instancePath+"/requestedReviewers",schemaPath:"#/properties/requestedReviewers/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.autoMerge !== undefined){
+let data8 = data.autoMerge;
+const _errs19 = errors;
+if(typeof data8 !== "string"){
+validate_type_MergeStatus.errors = [{instancePath:instancePath+"/autoMerge",schemaPath:"#/properties/autoMerge/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((data8 === "available") || (data8 === "enabled"))){
+validate_type_MergeStatus.errors = [{instancePath:instancePath+"/autoMerge",schemaPath:"#/properties/autoMerge/enum",keyword:"enum",params:{allowedValues: schema_86a79b5f97dc.properties.autoMerge.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs19 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.removedFromQueue !== undefined){
+const _errs21 = errors;
+if(typeof data.removedFromQueue !== "string"){
+validate_type_MergeStatus.errors = [{instancePath:instancePath+"/removedFromQueue",schemaPath:"#/properties/removedFromQueue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs21 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
 }
 }
 }
@@ -16353,7 +16430,7 @@ validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/state",s
 return false;
 }
 if(!(((data3 === "open") || (data3 === "closed")) || (data3 === "merged"))){
-validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema_9cb5c1cf8a27.properties.state.enum},message:"must be equal to one of the allowed values"}];
+validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema_156fa886599a.properties.state.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs7 === errors;
@@ -16459,7 +16536,7 @@ validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/checks/"
 return false;
 }
 if(!((((data11 === "pending") || (data11 === "passed")) || (data11 === "failed")) || (data11 === "skipped"))){
-validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/checks/" + i0+"/state",schemaPath:"spec://protocol/#/$defs/PullRequestCheck/properties/state/enum",keyword:"enum",params:{allowedValues: schema_97f617b54df6.properties.state.enum},message:"must be equal to one of the allowed values"}];
+validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/checks/" + i0+"/state",schemaPath:"spec://protocol/#/$defs/PullRequestCheck/properties/state/enum",keyword:"enum",params:{allowedValues: schema_f797c3660a58.properties.state.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid4 = _errs25 === errors;
@@ -16491,6 +16568,32 @@ var valid4 = _errs29 === errors;
 else {
 var valid4 = true;
 }
+if(valid4){
+if(data9.cancelled !== undefined){
+const _errs31 = errors;
+if(typeof data9.cancelled !== "boolean"){
+validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/checks/" + i0+"/cancelled",schemaPath:"spec://protocol/#/$defs/PullRequestCheck/properties/cancelled/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid4 = _errs31 === errors;
+}
+else {
+var valid4 = true;
+}
+if(valid4){
+if(data9.canRerun !== undefined){
+const _errs33 = errors;
+if(typeof data9.canRerun !== "boolean"){
+validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/checks/" + i0+"/canRerun",schemaPath:"spec://protocol/#/$defs/PullRequestCheck/properties/canRerun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid4 = _errs33 === errors;
+}
+else {
+var valid4 = true;
+}
+}
+}
 }
 }
 }
@@ -16518,28 +16621,54 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.checksProblem !== undefined){
+const _errs35 = errors;
+if(typeof data.checksProblem !== "string"){
+validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/checksProblem",schemaPath:"#/properties/checksProblem/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs35 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.canDeleteBranch !== undefined){
+const _errs37 = errors;
+if(typeof data.canDeleteBranch !== "boolean"){
+validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/canDeleteBranch",schemaPath:"#/properties/canDeleteBranch/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs37 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.feedback !== undefined){
-const _errs31 = errors;
+const _errs39 = errors;
 if(!(validate_type_FeedbackSummary(data.feedback, {instancePath:instancePath+"/feedback",parentData:data,parentDataProperty:"feedback",rootData}))){
 vErrors = vErrors === null ? validate_type_FeedbackSummary.errors : vErrors.concat(validate_type_FeedbackSummary.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs31 === errors;
+var valid0 = _errs39 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.merge !== undefined){
-const _errs32 = errors;
+const _errs40 = errors;
 if(!(validate_type_MergeStatus(data.merge, {instancePath:instancePath+"/merge",parentData:data,parentDataProperty:"merge",rootData}))){
 vErrors = vErrors === null ? validate_type_MergeStatus.errors : vErrors.concat(validate_type_MergeStatus.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs32 === errors;
+var valid0 = _errs40 === errors;
 }
 else {
 var valid0 = true;
+}
+}
 }
 }
 }

@@ -35,6 +35,9 @@ export const SessionPullRequestsPush_body = validate_whole_NewPush;
 export const SessionPullRequestsPropose_body = validate_whole_PullRequestProposal;
 export const SessionPullRequestsSendFeedback_body = validate_whole_FeedbackSelection;
 export const SessionPullRequestsMerge_body = validate_whole_PullRequestMerge;
+export const SessionPullRequestsReply_body = validate_whole_ThreadReply;
+export const SessionPullRequestsRequestReview_body = validate_whole_ReviewerSelection;
+export const SessionPullRequestsRerunChecks_body = validate_whole_CheckSelection;
 export const SessionBranchNamesRename_body = validate_whole_BranchName;
 export const ComparisonsCreate_body = validate_whole_NewComparison;
 export const ComparisonsEstimate_body = validate_whole_ComparisonEstimateRequest;
@@ -154,6 +157,8 @@ const pattern_66ab37f81b78 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d
 const pattern_6ee73f3ba280 = new RegExp("^[^\\x00\\n]*$", "");
 
 const pattern_720510e26251 = new RegExp("^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?$", "");
+
+const pattern_72b34283049e = new RegExp("^[^\\s/]+(/[^\\s/]+)?$", "");
 
 const pattern_7bd7e70e028d = new RegExp("^[A-Za-z0-9._:@|+-]*$", "");
 
@@ -8727,6 +8732,58 @@ validate_whole_Budget.errors = vErrors;
 return errors === 0;
 }
 
+function validate_whole_CheckSelection(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.names !== undefined){
+let data0 = data.names;
+const _errs1 = errors;
+if(errors === _errs1){
+if(Array.isArray(data0)){
+if(data0.length > 1000){
+validate_whole_CheckSelection.errors = [{instancePath:instancePath+"/names",schemaPath:"#/properties/names/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_whole_CheckSelection.errors = [{instancePath:instancePath+"/names",schemaPath:"#/properties/names/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+return false;
+}
+else {
+var valid1 = true;
+const len0 = data0.length;
+for(let i0=0; i0<len0; i0++){
+const _errs3 = errors;
+if(typeof data0[i0] !== "string"){
+validate_whole_CheckSelection.errors = [{instancePath:instancePath+"/names/" + i0,schemaPath:"#/properties/names/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid1 = _errs3 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+}
+else {
+validate_whole_CheckSelection.errors = [{instancePath:instancePath+"/names",schemaPath:"#/properties/names/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_CheckSelection.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_CheckSelection.errors = vErrors;
+return errors === 0;
+}
+
 function validate_whole_ComparisonEstimateRequest(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -17220,6 +17277,9 @@ let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.auto === undefined){
+data.auto = false;
+}
 let missing0;
 if((data.commit === undefined) && (missing0 = "commit")){
 validate_whole_PullRequestMerge.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
@@ -17263,6 +17323,14 @@ var valid0 = _errs4 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+const _errs7 = errors;
+if(typeof data.auto !== "boolean"){
+validate_whole_PullRequestMerge.errors = [{instancePath:instancePath+"/auto",schemaPath:"#/properties/auto/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs7 === errors;
 }
 }
 }
@@ -18407,6 +18475,81 @@ return false;
 }
 }
 validate_whole_RetentionPreviewRequest.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_ReviewerSelection(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.reviewers === undefined) && (missing0 = "reviewers")){
+validate_whole_ReviewerSelection.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.reviewers !== undefined){
+let data0 = data.reviewers;
+const _errs1 = errors;
+if(errors === _errs1){
+if(Array.isArray(data0)){
+if(data0.length > 15){
+validate_whole_ReviewerSelection.errors = [{instancePath:instancePath+"/reviewers",schemaPath:"#/properties/reviewers/maxItems",keyword:"maxItems",params:{limit: 15},message:"must NOT have more than 15 items"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_whole_ReviewerSelection.errors = [{instancePath:instancePath+"/reviewers",schemaPath:"#/properties/reviewers/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+return false;
+}
+else {
+var valid1 = true;
+const len0 = data0.length;
+for(let i0=0; i0<len0; i0++){
+let data1 = data0[i0];
+const _errs3 = errors;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern_72b34283049e.test(data1)){
+validate_whole_ReviewerSelection.errors = [{instancePath:instancePath+"/reviewers/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{pattern: "^[^\\s/]+(/[^\\s/]+)?$"},message:"must match pattern \""+"^[^\\s/]+(/[^\\s/]+)?$"+"\""}];
+return false;
+}
+else {
+if(data1.length > 255 && func_0044e423799d(data1) > 255){
+validate_whole_ReviewerSelection.errors = [{instancePath:instancePath+"/reviewers/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_ReviewerSelection.errors = [{instancePath:instancePath+"/reviewers/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid1 = _errs3 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+}
+else {
+validate_whole_ReviewerSelection.errors = [{instancePath:instancePath+"/reviewers",schemaPath:"#/properties/reviewers/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate_whole_ReviewerSelection.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_ReviewerSelection.errors = vErrors;
 return errors === 0;
 }
 
@@ -19685,6 +19828,83 @@ return false;
 }
 }
 validate_whole_TenantPurge.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_ThreadReply(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.resolve === undefined){
+data.resolve = false;
+}
+let missing0;
+if((data.threadId === undefined) && (missing0 = "threadId")){
+validate_whole_ThreadReply.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.threadId !== undefined){
+let data0 = data.threadId;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_20e55bf89cec.test(data0)){
+validate_whole_ThreadReply.errors = [{instancePath:instancePath+"/threadId",schemaPath:"spec://protocol/#/$defs/FeedbackId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{12}$"},message:"must match pattern \""+"^[0-9a-f]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate_whole_ThreadReply.errors = [{instancePath:instancePath+"/threadId",schemaPath:"spec://protocol/#/$defs/FeedbackId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.body !== undefined){
+let data1 = data.body;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(data1.length > 65536 && func_0044e423799d(data1) > 65536){
+validate_whole_ThreadReply.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
+return false;
+}
+}
+else {
+validate_whole_ThreadReply.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs7 = errors;
+if(typeof data.resolve !== "boolean"){
+validate_whole_ThreadReply.errors = [{instancePath:instancePath+"/resolve",schemaPath:"#/properties/resolve/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs7 === errors;
+}
+}
+}
+}
+else {
+validate_whole_ThreadReply.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_ThreadReply.errors = vErrors;
 return errors === 0;
 }
 

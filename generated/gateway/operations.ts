@@ -38,6 +38,7 @@ import type {
   BranchUpdateReceipt,
   Budget,
   ChangedFilePage,
+  CheckSelection,
   Checkout,
   CommitReceipt,
   ComparedFilePage,
@@ -240,6 +241,7 @@ import type {
   ReviewEstimate,
   ReviewId,
   ReviewPage,
+  ReviewerSelection,
   Rewind,
   RewindPreview,
   RoleDefinition,
@@ -306,6 +308,7 @@ import type {
   TenantState,
   TestRun,
   TestRunId,
+  ThreadReply,
   TransferProblemPage,
   TriggerPreview,
   TurnId,
@@ -1363,10 +1366,76 @@ export interface SessionPullRequestsMergeInput {
    * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
    */
   prefer?: string;
-  body: PullRequestMerge;
+  body: WithDefaults<PullRequestMerge, "auto">;
 }
 
 export type SessionPullRequestsMergeResult = { status: 200; body: SessionPullRequest };
+
+export interface SessionPullRequestsCancelAutoMergeInput {
+  sessionId: SessionId;
+}
+
+export type SessionPullRequestsCancelAutoMergeResult = { status: 200; body: SessionPullRequest };
+
+export interface SessionPullRequestsReplyInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
+  body: WithDefaults<ThreadReply, "resolve">;
+}
+
+export type SessionPullRequestsReplyResult = { status: 200; body: SessionPullRequest };
+
+export interface SessionPullRequestsRequestReviewInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
+  body: ReviewerSelection;
+}
+
+export type SessionPullRequestsRequestReviewResult = { status: 200; body: SessionPullRequest };
+
+export interface SessionPullRequestsRerunChecksInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
+  body: CheckSelection;
+}
+
+export type SessionPullRequestsRerunChecksResult = { status: 200; body: SessionPullRequest };
+
+export interface SessionPullRequestsDeleteBranchInput {
+  sessionId: SessionId;
+}
+
+export type SessionPullRequestsDeleteBranchResult = { status: 200; body: SessionPullRequest };
 
 export interface SessionBranchNamesRenameInput {
   sessionId: SessionId;
@@ -4271,6 +4340,36 @@ export interface SessionPullRequestsOperations<Call> {
    * the server does not allow the merge; `merge.blocker` of the session's pull request then has the reason, if the server's API shows it.
    */
   readonly merge: (input: SessionPullRequestsMergeInput, call: Call) => Promise<SessionPullRequestsMergeResult>;
+
+  /**
+   * Turns off the automatic merge of the session's pull request at its server. Succeeds without a change if it is off. Fails with
+   * `INVALID_STATE` if the pull request is not open.
+   */
+  readonly cancelAutoMerge: (input: SessionPullRequestsCancelAutoMergeInput, call: Call) => Promise<SessionPullRequestsCancelAutoMergeResult>;
+
+  /**
+   * Replies to a thread of the session's pull request, resolves it, or does both. At the server, the author is the account of the token.
+   * Fails with `CONFLICT` if the thread has changed: read the feedback again. Fails with `INVALID_STATE` if it cannot be resolved.
+   */
+  readonly reply: (input: SessionPullRequestsReplyInput, call: Call) => Promise<SessionPullRequestsReplyResult>;
+
+  /**
+   * Asks people to review the session's pull request. Fails with `INVALID_STATE` if it is not open, or if the server does not add one
+   * of the reviewers.
+   */
+  readonly requestReview: (input: SessionPullRequestsRequestReviewInput, call: Call) => Promise<SessionPullRequestsRequestReviewResult>;
+
+  /**
+   * Runs failed or cancelled checks of the session's pull request again. Fails with `INVALID_STATE` if a named check lacks `canRerun`,
+   * or if no check has it.
+   */
+  readonly rerunChecks: (input: SessionPullRequestsRerunChecksInput, call: Call) => Promise<SessionPullRequestsRerunChecksResult>;
+
+  /**
+   * Deletes the branch of the session's merged pull request at its server. Succeeds without a change if it is deleted already. Fails with
+   * `INVALID_STATE` if the pull request is not merged or the branch is not the session's, and with `CONFLICT` if the branch has newer commits.
+   */
+  readonly deleteBranch: (input: SessionPullRequestsDeleteBranchInput, call: Call) => Promise<SessionPullRequestsDeleteBranchResult>;
 }
 
 export interface SessionBranchNamesOperations<Call> {

@@ -184,6 +184,8 @@ export const SCALARS = {
   ReviewId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Text of a user that accompanies a review or its findings. */
   ReviewNote: { minLength: 1, maxLength: 10000 },
+  /** Name of an account at the server of a repository, or `ORGANIZATION/TEAM`. */
+  ReviewerName: { pattern: "^[^\\s/]+(/[^\\s/]+)?$", maxLength: 255 },
   /** Name of a role: a predefined one, such as `member`, or a custom one. */
   RoleName: { pattern: "^[a-z][a-z0-9_-]*$", minLength: 1, maxLength: 64 },
   /**

@@ -1013,6 +1013,8 @@ export function serializePushReceipt(value: PushReceipt): string {
 
 export function serializeSessionPullRequest(value: SessionPullRequest): string {
   let json = "{\"number\":" + jsonNumber(value.number) + ",\"url\":" + JSON.stringify(value.url) + ",\"title\":" + JSON.stringify(value.title) + ",\"state\":\"" + value.state + "\",\"draft\":" + value.draft + ",\"head\":" + JSON.stringify(value.head) + ",\"base\":" + JSON.stringify(value.base) + ",\"commit\":" + JSON.stringify(value.commit) + ",\"checks\":" + `[${value.checks.map(serializePullRequestCheck).join(",")}]`;
+  if (value.checksProblem !== undefined) json += ",\"checksProblem\":" + JSON.stringify(value.checksProblem);
+  if (value.canDeleteBranch !== undefined) json += ",\"canDeleteBranch\":" + value.canDeleteBranch;
   if (value.feedback !== undefined) json += ",\"feedback\":" + serializeFeedbackSummary(value.feedback);
   if (value.merge !== undefined) json += ",\"merge\":" + serializeMergeStatus(value.merge);
   return json + "}";
@@ -2179,6 +2181,8 @@ export function serializePullRequestCheck(value: PullRequestCheck): string {
   let json = "{\"name\":" + JSON.stringify(value.name) + ",\"state\":\"" + value.state + "\"";
   if (value.url !== undefined) json += ",\"url\":" + JSON.stringify(value.url);
   if (value.optional !== undefined) json += ",\"optional\":" + value.optional;
+  if (value.cancelled !== undefined) json += ",\"cancelled\":" + value.cancelled;
+  if (value.canRerun !== undefined) json += ",\"canRerun\":" + value.canRerun;
   return json + "}";
 }
 
@@ -2191,6 +2195,10 @@ export function serializeMergeStatus(value: MergeStatus): string {
   if (value.usesQueue !== undefined) json += ",\"usesQueue\":" + value.usesQueue;
   if (value.blocker !== undefined) json += ",\"blocker\":\"" + value.blocker + "\"";
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  if (value.needsResolvedThreads !== undefined) json += ",\"needsResolvedThreads\":" + value.needsResolvedThreads;
+  if (value.requestedReviewers !== undefined) json += ",\"requestedReviewers\":" + (JSON.stringify(value.requestedReviewers) ?? "null");
+  if (value.autoMerge !== undefined) json += ",\"autoMerge\":\"" + value.autoMerge + "\"";
+  if (value.removedFromQueue !== undefined) json += ",\"removedFromQueue\":" + JSON.stringify(value.removedFromQueue);
   return json + "}";
 }
 
@@ -2203,6 +2211,7 @@ export function serializePullRequestThread(value: PullRequestThread): string {
   if (value.side !== undefined) json += ",\"side\":\"" + value.side + "\"";
   if (value.quote !== undefined) json += ",\"quote\":" + JSON.stringify(value.quote);
   if (value.outdated !== undefined) json += ",\"outdated\":" + value.outdated;
+  if (value.canResolve !== undefined) json += ",\"canResolve\":" + value.canResolve;
   if (value.url !== undefined) json += ",\"url\":" + JSON.stringify(value.url);
   return json + "}";
 }

@@ -140,6 +140,12 @@ model PullRequestCheck {
 
   /** True if it has failed but is allowed to, as by `allow_failure` at GitLab. `state` is then `skipped`. Absent otherwise. */
   optional?: boolean;
+
+  /** True if it was cancelled before it had a result. `state` is then `skipped`. Absent otherwise. */
+  cancelled?: boolean;
+
+  /** True if it has failed or was cancelled, and the gateway can run it again. Absent otherwise. */
+  canRerun?: boolean;
 }
 
 /** ID of a thread or failed check of a pull request. It changes with the content, for example with a reply. */
@@ -212,6 +218,18 @@ model MergeStatus {
 
   /** Explanation of `blocker` for people. */
   message?: string;
+
+  /** True if `blocker` is `review` because threads have to be resolved. Absent otherwise. */
+  needsResolvedThreads?: boolean;
+
+  /** Accounts and teams whose review is requested and still missing. Absent if there are none. */
+  requestedReviewers?: string[];
+
+  /** `enabled` if the server merges by itself once its rules are met, and `available` if it offers that. Absent otherwise. */
+  autoMerge?: "available" | "enabled";
+
+  /** Explanation for people, if the server has removed this commit from its merge queue without merging it. Absent otherwise. */
+  removedFromQueue?: string;
 }
 
 /** The pull request of a session. GitLab calls it a merge request. */
@@ -243,6 +261,12 @@ model SessionPullRequest {
 
   /** Checks of that commit. */
   checks: PullRequestCheck[];
+
+  /** Explanation for people, if the gateway cannot read the checks, so that `checks` may be incomplete or outdated. Absent otherwise. */
+  checksProblem?: string;
+
+  /** True if it is merged, and the server still has the session's branch `head`. Absent otherwise. */
+  canDeleteBranch?: boolean;
 
   /** Absent until it has had a comment or a failed check. */
   feedback?: FeedbackSummary;

@@ -94,6 +94,9 @@ model PullRequestThread {
   /** True if the line has changed since. Absent otherwise. */
   outdated?: boolean;
 
+  /** True if it is open, and the gateway can resolve it. Absent otherwise. */
+  canResolve?: boolean;
+
   /** Page of the thread. */
   url?: string;
 
@@ -142,6 +145,41 @@ model PullRequestMerge {
 
   /** One of `merge.methods` of the pull request; by default the first. */
   method?: MergeMethod;
+
+  /** If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. */
+  auto?: boolean = false;
+}
+
+/** Request body for replying to a thread. It needs `body`, `resolve` or both. */
+model ThreadReply {
+  threadId: FeedbackId;
+
+  /** Text in Markdown. A reply to a comment on the whole pull request may become a comment of its own. */
+  body?: GithubText;
+
+  /** If true, also resolves the thread, which must have `canResolve`. */
+  resolve?: boolean = false;
+}
+
+/** Name of an account at the server of a repository, or `ORGANIZATION/TEAM`. */
+@pattern("^[^\\s/]+(/[^\\s/]+)?$")
+@maxLength(255)
+scalar ReviewerName extends string;
+
+/** Request body for requesting a review. */
+model ReviewerSelection {
+  /** People and teams to ask. Somebody who has reviewed already is asked again. */
+  @minItems(1)
+  @maxItems(15)
+  reviewers: ReviewerName[];
+}
+
+/** Request body for running checks again. */
+model CheckSelection {
+  /** Names of the checks. By default all that have `canRerun`. */
+  @minItems(1)
+  @maxItems(1000)
+  names?: string[];
 }
 
 @route("/api/v1/sessions/{sessionId}")
@@ -255,6 +293,92 @@ interface SessionPullRequests {
   merge(@path sessionId: SessionId, ...SlowRequest, @body body: PullRequestMerge): {
     @body body: SessionPullRequest;
   } | InProgress | Problem;
+
+  /**
+   * Turns off the automatic merge of the session's pull request at its server. Succeeds without a change if it is off. Fails with
+   * `INVALID_STATE` if the pull request is not open.
+   */
+  @summary("Turns off the automatic merge")
+  @delete
+  @route("/pull-request/auto-merge")
+  @permission(Permission.sessionWrite, Permission.credentialManage)
+  @sessionScoped
+  @raises(
+    ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.NOT_FOUND,
+    ErrorCode.INVALID_STATE,
+    ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
+  )
+  cancelAutoMerge(@path sessionId: SessionId): SessionPullRequest | Problem;
+
+  /**
+   * Replies to a thread of the session's pull request, resolves it, or does both. At the server, the author is the account of the token.
+   * Fails with `CONFLICT` if the thread has changed: read the feedback again. Fails with `INVALID_STATE` if it cannot be resolved.
+   */
+  @summary("Replies to a thread, or resolves it")
+  @post
+  @route("/pull-request/replies")
+  @permission(Permission.sessionWrite)
+  @sessionScoped
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.NOT_FOUND,
+    ErrorCode.INVALID_STATE, ErrorCode.CONFLICT,
+    ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
+  )
+  reply(@path sessionId: SessionId, ...SlowRequest, @body body: ThreadReply): {
+    @body body: SessionPullRequest;
+  } | InProgress | Problem;
+
+  /**
+   * Asks people to review the session's pull request. Fails with `INVALID_STATE` if it is not open, or if the server does not add one
+   * of the reviewers.
+   */
+  @summary("Requests a review")
+  @post
+  @route("/pull-request/review-requests")
+  @permission(Permission.sessionWrite)
+  @sessionScoped
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.NOT_FOUND,
+    ErrorCode.INVALID_STATE,
+    ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
+  )
+  requestReview(@path sessionId: SessionId, ...SlowRequest, @body body: ReviewerSelection): {
+    @body body: SessionPullRequest;
+  } | InProgress | Problem;
+
+  /**
+   * Runs failed or cancelled checks of the session's pull request again. Fails with `INVALID_STATE` if a named check lacks `canRerun`,
+   * or if no check has it.
+   */
+  @summary("Runs checks again")
+  @post
+  @route("/pull-request/reruns")
+  @permission(Permission.sessionWrite)
+  @sessionScoped
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.NOT_FOUND,
+    ErrorCode.INVALID_STATE,
+    ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
+  )
+  rerunChecks(@path sessionId: SessionId, ...SlowRequest, @body body: CheckSelection): {
+    @body body: SessionPullRequest;
+  } | InProgress | Problem;
+
+  /**
+   * Deletes the branch of the session's merged pull request at its server. Succeeds without a change if it is deleted already. Fails with
+   * `INVALID_STATE` if the pull request is not merged or the branch is not the session's, and with `CONFLICT` if the branch has newer commits.
+   */
+  @summary("Deletes the merged branch")
+  @delete
+  @route("/pull-request/branch")
+  @permission(Permission.sessionWrite)
+  @sessionScoped
+  @raises(
+    ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND,
+    ErrorCode.INVALID_STATE, ErrorCode.CONFLICT,
+    ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
+  )
+  deleteBranch(@path sessionId: SessionId): SessionPullRequest | Problem;
 }
 
 /** Data of the journal's entries about the pull requests of sessions. Their subject is `sessions/{sessionId}`. */

@@ -40,6 +40,7 @@ import type {
   Budget,
   ChangedFile,
   ChangedFilePage,
+  CheckSelection,
   Checkout,
   CommitReceipt,
   ComparedFilePage,
@@ -257,6 +258,7 @@ import type {
   ReviewEstimate,
   ReviewId,
   ReviewPage,
+  ReviewerSelection,
   Rewind,
   RewindPreview,
   RoleDefinition,
@@ -331,6 +333,7 @@ import type {
   TenantState,
   TestRun,
   TestRunId,
+  ThreadReply,
   TransferProblem,
   TransferProblemPage,
   TriggerPreview,
@@ -1143,6 +1146,47 @@ export interface SessionPullRequestsMergeParams {
    */
   readonly idempotencyKey?: string;
   readonly body: PullRequestMerge;
+}
+
+export interface SessionPullRequestsCancelAutoMergeParams {
+  readonly sessionId: SessionId;
+}
+
+export interface SessionPullRequestsReplyParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: ThreadReply;
+}
+
+export interface SessionPullRequestsRequestReviewParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: ReviewerSelection;
+}
+
+export interface SessionPullRequestsRerunChecksParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: CheckSelection;
+}
+
+export interface SessionPullRequestsDeleteBranchParams {
+  readonly sessionId: SessionId;
 }
 
 export interface SessionBranchNamesRenameParams {
@@ -4178,6 +4222,56 @@ export class SessionPullRequestsRest {
    */
   merge(input: SessionPullRequestsMergeParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
     return this.#rest.request<SessionPullRequest>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pull-request/merge","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
+  }
+
+  /**
+   * Turns off the automatic merge of the session's pull request at its server. Succeeds without a change if it is off. Fails with
+   * `INVALID_STATE` if the pull request is not open.
+   *
+   * Requires `session:write` and `credential:manage`. `DELETE /api/v1/sessions/{sessionId}/pull-request/auto-merge`.
+   */
+  cancelAutoMerge(input: SessionPullRequestsCancelAutoMergeParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
+    return this.#rest.request<SessionPullRequest>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/pull-request/auto-merge","body":"json"}, input, options);
+  }
+
+  /**
+   * Replies to a thread of the session's pull request, resolves it, or does both. At the server, the author is the account of the token.
+   * Fails with `CONFLICT` if the thread has changed: read the feedback again. Fails with `INVALID_STATE` if it cannot be resolved.
+   *
+   * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pull-request/replies`.
+   */
+  reply(input: SessionPullRequestsReplyParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
+    return this.#rest.request<SessionPullRequest>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pull-request/replies","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
+  }
+
+  /**
+   * Asks people to review the session's pull request. Fails with `INVALID_STATE` if it is not open, or if the server does not add one
+   * of the reviewers.
+   *
+   * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pull-request/review-requests`.
+   */
+  requestReview(input: SessionPullRequestsRequestReviewParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
+    return this.#rest.request<SessionPullRequest>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pull-request/review-requests","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
+  }
+
+  /**
+   * Runs failed or cancelled checks of the session's pull request again. Fails with `INVALID_STATE` if a named check lacks `canRerun`,
+   * or if no check has it.
+   *
+   * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pull-request/reruns`.
+   */
+  rerunChecks(input: SessionPullRequestsRerunChecksParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
+    return this.#rest.request<SessionPullRequest>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pull-request/reruns","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
+  }
+
+  /**
+   * Deletes the branch of the session's merged pull request at its server. Succeeds without a change if it is deleted already. Fails with
+   * `INVALID_STATE` if the pull request is not merged or the branch is not the session's, and with `CONFLICT` if the branch has newer commits.
+   *
+   * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/pull-request/branch`.
+   */
+  deleteBranch(input: SessionPullRequestsDeleteBranchParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
+    return this.#rest.request<SessionPullRequest>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/pull-request/branch","body":"json"}, input, options);
   }
 }
 

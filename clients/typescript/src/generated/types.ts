@@ -1615,6 +1615,12 @@ export interface ChangesRestored {
   userId: UserId;
 }
 
+/** Request body for running checks again. */
+export interface CheckSelection {
+  /** Names of the checks. By default all that have `canRerun`. */
+  names?: string[];
+}
+
 /** State of the repository in a session's workspace. */
 export interface Checkout {
   owner: RepositoryOwner;
@@ -5229,6 +5235,14 @@ export interface MergeStatus {
   blocker?: MergeBlocker;
   /** Explanation of `blocker` for people. */
   message?: string;
+  /** True if `blocker` is `review` because threads have to be resolved. Absent otherwise. */
+  needsResolvedThreads?: boolean;
+  /** Accounts and teams whose review is requested and still missing. Absent if there are none. */
+  requestedReviewers?: string[];
+  /** `enabled` if the server merges by itself once its rules are met, and `available` if it offers that. Absent otherwise. */
+  autoMerge?: "available" | "enabled";
+  /** Explanation for people, if the server has removed this commit from its merge queue without merging it. Absent otherwise. */
+  removedFromQueue?: string;
 }
 
 /** A page of a session's messages, in chronological order. The first page contains the newest messages. */
@@ -6504,6 +6518,10 @@ export interface PullRequestCheck {
   url?: string;
   /** True if it has failed but is allowed to, as by `allow_failure` at GitLab. `state` is then `skipped`. Absent otherwise. */
   optional?: boolean;
+  /** True if it was cancelled before it had a result. `state` is then `skipped`. Absent otherwise. */
+  cancelled?: boolean;
+  /** True if it has failed or was cancelled, and the gateway can run it again. Absent otherwise. */
+  canRerun?: boolean;
 }
 
 /** A comment on a pull request. */
@@ -6530,6 +6548,8 @@ export interface PullRequestMerge {
   commit: GitObjectId;
   /** One of `merge.methods` of the pull request; by default the first. */
   method?: MergeMethod;
+  /** If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. */
+  auto?: boolean;
 }
 
 /** Number of a pull request within its repository. */
@@ -6581,6 +6601,8 @@ export interface PullRequestThread {
   quote?: string;
   /** True if the line has changed since. Absent otherwise. */
   outdated?: boolean;
+  /** True if it is open, and the gateway can resolve it. Absent otherwise. */
+  canResolve?: boolean;
   /** Page of the thread. */
   url?: string;
   /** The comments, oldest first. */
@@ -7245,6 +7267,15 @@ export interface ReviewUpdated {
   ts: UnixMillis;
   reviewId: ReviewId;
   state: ReviewState;
+}
+
+/** Name of an account at the server of a repository, or `ORGANIZATION/TEAM`. */
+export type ReviewerName = string;
+
+/** Request body for requesting a review. */
+export interface ReviewerSelection {
+  /** People and teams to ask. Somebody who has reviewed already is asked again. */
+  reviewers: ReviewerName[];
 }
 
 /** Request body for rewinding turns. */
@@ -8300,6 +8331,10 @@ export interface SessionPullRequest {
   commit: GitObjectId;
   /** Checks of that commit. */
   checks: PullRequestCheck[];
+  /** Explanation for people, if the gateway cannot read the checks, so that `checks` may be incomplete or outdated. Absent otherwise. */
+  checksProblem?: string;
+  /** True if it is merged, and the server still has the session's branch `head`. Absent otherwise. */
+  canDeleteBranch?: boolean;
   /** Absent until it has had a comment or a failed check. */
   feedback?: FeedbackSummary;
   /** Absent unless it is open, and the gateway has read the conditions for `commit`. */
@@ -9391,6 +9426,15 @@ export interface ThinkingStart {
   /** Time of the event, in Unix milliseconds. */
   ts: UnixMillis;
   turnId: TurnId;
+}
+
+/** Request body for replying to a thread. It needs `body`, `resolve` or both. */
+export interface ThreadReply {
+  threadId: FeedbackId;
+  /** Text in Markdown. A reply to a comment on the whole pull request may become a comment of its own. */
+  body?: GithubText;
+  /** If true, also resolves the thread, which must have `canResolve`. */
+  resolve?: boolean;
 }
 
 /** Time of a day, for example `22:00`. */

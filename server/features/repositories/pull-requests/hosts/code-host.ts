@@ -3,6 +3,7 @@ import type {
   MergeMethod,
   MergeStatus,
   PullRequestCheck,
+  PullRequestComment,
   PullRequestThread,
   SessionPullRequest,
 } from "../../../../../generated/gateway/types.ts";
@@ -26,14 +27,34 @@ export interface HostedPullRequest extends Omit<SessionPullRequest, "checks" | "
 export interface HostedCheck extends PullRequestCheck {
   /** Reads the end of its log; null if it has none. Throws like a `CodeHost`. */
   readonly readLog?: () => Promise<string | null>;
+  /** Reads the messages that it has attached to files, one line for each. Throws like a `CodeHost`. */
+  readonly readAnnotations?: () => Promise<string[]>;
   readonly description?: string | null | undefined;
+  /** Value for `CodeHost.rerun`. Checks that can only run together share it. Absent unless it has failed or was cancelled. */
+  readonly rerunKey?: string | undefined;
 }
 
-/** A thread as its host reports it. */
-export interface HostedThread extends Pick<PullRequestThread, "comments"> {
+/** The checks of a commit, without superseded runs. */
+export interface HostedChecks {
+  readonly checks: HostedCheck[];
+  /** Explanation for people, if some checks cannot be read. */
+  readonly problem?: string | undefined;
+}
+
+/** A comment as its host reports it. */
+export interface HostedComment extends PullRequestComment {
+  /** Time of its creation, in ISO 8601. */
+  readonly createdAt: string;
+}
+
+/** A thread as its host reports it. An approval is one too, even without text. */
+export interface HostedThread {
+  readonly comments: readonly HostedComment[];
   /** Unique within the pull request. */
   readonly key: string;
   readonly isResolved: boolean;
+  /** Value for `CodeHost.resolve`. Absent if the thread cannot be resolved. */
+  readonly resolveKey?: string | undefined;
   readonly review?: PullRequestThread["review"];
   readonly url?: string | undefined;
   readonly path?: string | undefined;
@@ -62,7 +83,7 @@ export type PullRequestFields = Pick<HostedPullRequest, "title" | "body" | "base
 
 /**
  * The pull requests of one repository at GitHub, GitLab, Gitea or Forgejo. All methods throw a `GatewayError`: INTEGRATION_REFUSED,
- * INTEGRATION_UNAVAILABLE, NOT_FOUND or INVALID_MESSAGE.
+ * INTEGRATION_UNAVAILABLE, NOT_FOUND or INVALID_MESSAGE. A change that returns nothing is only accepted; the caller reads the result back.
  */
 export interface CodeHost {
   /**
@@ -79,12 +100,27 @@ export interface CodeHost {
   read(number: number): Promise<HostedPullRequest>;
   create(head: string, fields: PullRequestFields): Promise<HostedPullRequest>;
   update(current: HostedPullRequest, fields: PullRequestFields): Promise<HostedPullRequest>;
-  checks(pullRequest: Pick<SessionPullRequest, "number" | "commit">): Promise<HostedCheck[]>;
+  checks(pullRequest: Pick<SessionPullRequest, "number" | "commit">): Promise<HostedChecks>;
+  /** Runs checks again. @param key their `rerunKey` */
+  rerun(key: string): Promise<void>;
   /** Lists the published threads, without the notes that the host writes itself. */
   threads(pullRequest: Pick<SessionPullRequest, "number" | "url">): Promise<HostedThread[]>;
+  /** Adds a comment to a thread, or to the pull request if the host has no replies to that thread. */
+  reply(number: number, thread: HostedThread, body: string): Promise<void>;
+  /** Resolves a thread. @param key its `resolveKey` */
+  resolve(number: number, key: string): Promise<void>;
+  /** Adds reviewers, or asks them again. */
+  requestReview(number: number, reviewers: readonly string[]): Promise<void>;
   mergeStatus(pullRequest: Pick<SessionPullRequest, "number" | "checks">): Promise<MergeStatus>;
   /** Merges only if the commit is still the newest one. */
   merge(request: MergeRequest): Promise<void>;
+  /** Lets the host merge once its rules are met, if the commit is still the newest one. */
+  enableAutoMerge(request: MergeRequest): Promise<void>;
+  cancelAutoMerge(number: number): Promise<void>;
+  /** Returns the commit of a branch in the repository that has the heads of pull requests; null if it has no such branch. */
+  branchCommit(branch: string): Promise<string | null>;
+  /** Deletes a branch of that repository. */
+  deleteBranch(branch: string): Promise<void>;
 }
 
 const BLOCKERS: Readonly<Record<MergeBlocker, string>> = {

@@ -71,4 +71,49 @@ public final class SessionPullRequestsService {
   public SessionPullRequest merge(String sessionId, PullRequestMerge body, CallOption... options) {
     return caller.fetch(SessionPullRequest.class, new Call("POST", "/api/v1/sessions/{sessionId}/pull-request/merge", Call.Mode.SLOW, options, 200).path("sessionId", sessionId).json(body));
   }
+
+  /**
+   * Turns off the automatic merge of the session's pull request at its server. Succeeds without a change if it is off. Fails with
+   * {@code INVALID_STATE} if the pull request is not open.
+   * <p><code>DELETE /api/v1/sessions/{sessionId}/pull-request/auto-merge</code>. Requires {@code session:write} and {@code credential:manage}.
+   */
+  public SessionPullRequest cancelAutoMerge(String sessionId, CallOption... options) {
+    return caller.fetch(SessionPullRequest.class, new Call("DELETE", "/api/v1/sessions/{sessionId}/pull-request/auto-merge", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
+  }
+
+  /**
+   * Replies to a thread of the session's pull request, resolves it, or does both. At the server, the author is the account of the token.
+   * Fails with {@code CONFLICT} if the thread has changed: read the feedback again. Fails with {@code INVALID_STATE} if it cannot be resolved.
+   * <p><code>POST /api/v1/sessions/{sessionId}/pull-request/replies</code>. Requires {@code session:write}.
+   */
+  public SessionPullRequest reply(String sessionId, ThreadReply body, CallOption... options) {
+    return caller.fetch(SessionPullRequest.class, new Call("POST", "/api/v1/sessions/{sessionId}/pull-request/replies", Call.Mode.SLOW, options, 200).path("sessionId", sessionId).json(body));
+  }
+
+  /**
+   * Asks people to review the session's pull request. Fails with {@code INVALID_STATE} if it is not open, or if the server does not add one
+   * of the reviewers.
+   * <p><code>POST /api/v1/sessions/{sessionId}/pull-request/review-requests</code>. Requires {@code session:write}.
+   */
+  public SessionPullRequest requestReview(String sessionId, ReviewerSelection body, CallOption... options) {
+    return caller.fetch(SessionPullRequest.class, new Call("POST", "/api/v1/sessions/{sessionId}/pull-request/review-requests", Call.Mode.SLOW, options, 200).path("sessionId", sessionId).json(body));
+  }
+
+  /**
+   * Runs failed or cancelled checks of the session's pull request again. Fails with {@code INVALID_STATE} if a named check lacks {@code canRerun},
+   * or if no check has it.
+   * <p><code>POST /api/v1/sessions/{sessionId}/pull-request/reruns</code>. Requires {@code session:write}.
+   */
+  public SessionPullRequest rerunChecks(String sessionId, CheckSelection body, CallOption... options) {
+    return caller.fetch(SessionPullRequest.class, new Call("POST", "/api/v1/sessions/{sessionId}/pull-request/reruns", Call.Mode.SLOW, options, 200).path("sessionId", sessionId).json(body));
+  }
+
+  /**
+   * Deletes the branch of the session's merged pull request at its server. Succeeds without a change if it is deleted already. Fails with
+   * {@code INVALID_STATE} if the pull request is not merged or the branch is not the session's, and with {@code CONFLICT} if the branch has newer commits.
+   * <p><code>DELETE /api/v1/sessions/{sessionId}/pull-request/branch</code>. Requires {@code session:write}.
+   */
+  public SessionPullRequest deleteBranch(String sessionId, CallOption... options) {
+    return caller.fetch(SessionPullRequest.class, new Call("DELETE", "/api/v1/sessions/{sessionId}/pull-request/branch", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
+  }
 }

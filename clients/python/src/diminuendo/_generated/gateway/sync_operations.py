@@ -285,6 +285,7 @@ from .types import (
     ReviewId,
     ReviewNote,
     ReviewPage,
+    ReviewerName,
     RewindPreview,
     RoleDefinition,
     RoleDefinitionPage,
@@ -4708,6 +4709,7 @@ class SyncSessionPullRequestsOperations:
         commit: GitObjectId,
         idempotency_key: Optional[str] = None,
         method: Optional[MergeMethod] = None,
+        auto: Optional[bool] = None,
     ) -> SessionPullRequest:
         """Merges the session's pull request at its server, or adds it to the merge queue. Requires `credential:manage`, because the token then
         writes to a branch that sessions cannot push to. Succeeds without a change if the commit is merged or queued already.
@@ -4724,6 +4726,7 @@ class SyncSessionPullRequestsOperations:
           different request, or if the first request is still being processed.
         - commit: The commit that the caller has reviewed, which must be the newest of the pull request.
         - method: One of `merge.methods` of the pull request; by default the first.
+        - auto: If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`.
         """
         request = Request(
             "POST",
@@ -4745,8 +4748,186 @@ class SyncSessionPullRequestsOperations:
                 },
                 {
                     "method": method,
+                    "auto": auto,
                 },
             ),
+        )
+        answer = self._requester.request(request)
+        body: SessionPullRequest = answer.body
+        return body
+
+    def cancel_auto_merge(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> SessionPullRequest:
+        """Turns off the automatic merge of the session's pull request at its server. Succeeds without a change if it is off. Fails with
+        `INVALID_STATE` if the pull request is not open.
+
+        `DELETE /api/v1/sessions/{sessionId}/pull-request/auto-merge`. Requires `session:write` and `credential:manage`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/sessions/{sessionId}/pull-request/auto-merge",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: SessionPullRequest = answer.body
+        return body
+
+    def reply(
+        self,
+        *,
+        session_id: SessionId,
+        thread_id: FeedbackId,
+        idempotency_key: Optional[str] = None,
+        body: Optional[GithubText] = None,
+        resolve: Optional[bool] = None,
+    ) -> SessionPullRequest:
+        """Replies to a thread of the session's pull request, resolves it, or does both. At the server, the author is the account of the token.
+        Fails with `CONFLICT` if the thread has changed: read the feedback again. Fails with `INVALID_STATE` if it cannot be resolved.
+
+        `POST /api/v1/sessions/{sessionId}/pull-request/replies`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - body: Text in Markdown. A reply to a comment on the whole pull request may become a comment of its own.
+        - resolve: If true, also resolves the thread, which must have `canResolve`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/pull-request/replies",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            is_slow=True,
+            body=gathered(
+                {
+                    "threadId": thread_id,
+                },
+                {
+                    "body": body,
+                    "resolve": resolve,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        answer_body: SessionPullRequest = answer.body
+        return answer_body
+
+    def request_review(
+        self,
+        *,
+        session_id: SessionId,
+        reviewers: Sequence[ReviewerName],
+        idempotency_key: Optional[str] = None,
+    ) -> SessionPullRequest:
+        """Asks people to review the session's pull request. Fails with `INVALID_STATE` if it is not open, or if the server does not add one
+        of the reviewers.
+
+        `POST /api/v1/sessions/{sessionId}/pull-request/review-requests`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - reviewers: People and teams to ask. Somebody who has reviewed already is asked again.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/pull-request/review-requests",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            is_slow=True,
+            body={
+                "reviewers": reviewers,
+            },
+        )
+        answer = self._requester.request(request)
+        body: SessionPullRequest = answer.body
+        return body
+
+    def rerun_checks(
+        self,
+        *,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+        names: Optional[Sequence[str]] = None,
+    ) -> SessionPullRequest:
+        """Runs failed or cancelled checks of the session's pull request again. Fails with `INVALID_STATE` if a named check lacks `canRerun`,
+        or if no check has it.
+
+        `POST /api/v1/sessions/{sessionId}/pull-request/reruns`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - names: Names of the checks. By default all that have `canRerun`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/pull-request/reruns",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            is_slow=True,
+            body=gathered(
+                {},
+                {
+                    "names": names,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: SessionPullRequest = answer.body
+        return body
+
+    def delete_branch(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> SessionPullRequest:
+        """Deletes the branch of the session's merged pull request at its server. Succeeds without a change if it is deleted already. Fails with
+        `INVALID_STATE` if the pull request is not merged or the branch is not the session's, and with `CONFLICT` if the branch has newer commits.
+
+        `DELETE /api/v1/sessions/{sessionId}/pull-request/branch`. Requires `session:write`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/sessions/{sessionId}/pull-request/branch",
+            path_parameters={
+                "sessionId": session_id,
+            },
         )
         answer = self._requester.request(request)
         body: SessionPullRequest = answer.body

@@ -452,6 +452,10 @@ class PullRequestCheck(TypedDict):
     """Page with the details. Absent if it has none."""
     optional: NotRequired[bool]
     """True if it has failed but is allowed to, as by `allow_failure` at GitLab. `state` is then `skipped`. Absent otherwise."""
+    cancelled: NotRequired[bool]
+    """True if it was cancelled before it had a result. `state` is then `skipped`. Absent otherwise."""
+    canRerun: NotRequired[bool]
+    """True if it has failed or was cancelled, and the gateway can run it again. Absent otherwise."""
 
 
 FeedbackId: TypeAlias = str
@@ -519,6 +523,14 @@ class MergeStatus(TypedDict):
     """Absent if the server allows the merge, as far as its API shows."""
     message: NotRequired[str]
     """Explanation of `blocker` for people."""
+    needsResolvedThreads: NotRequired[bool]
+    """True if `blocker` is `review` because threads have to be resolved. Absent otherwise."""
+    requestedReviewers: NotRequired[list[str]]
+    """Accounts and teams whose review is requested and still missing. Absent if there are none."""
+    autoMerge: NotRequired[Literal["available", "enabled"]]
+    """`enabled` if the server merges by itself once its rules are met, and `available` if it offers that. Absent otherwise."""
+    removedFromQueue: NotRequired[str]
+    """Explanation for people, if the server has removed this commit from its merge queue without merging it. Absent otherwise."""
 
 
 class SessionPullRequest(TypedDict):
@@ -542,6 +554,10 @@ class SessionPullRequest(TypedDict):
     """Newest commit of `head`."""
     checks: list[PullRequestCheck]
     """Checks of that commit."""
+    checksProblem: NotRequired[str]
+    """Explanation for people, if the gateway cannot read the checks, so that `checks` may be incomplete or outdated. Absent otherwise."""
+    canDeleteBranch: NotRequired[bool]
+    """True if it is merged, and the server still has the session's branch `head`. Absent otherwise."""
     feedback: NotRequired[FeedbackSummary]
     """Absent until it has had a comment or a failed check."""
     merge: NotRequired[MergeStatus]
@@ -4612,6 +4628,13 @@ ChangedFilePage = TypedDict(
 """A page of the files that differ between two trees, sorted by path."""
 
 
+class CheckSelection(TypedDict):
+    """Request body for running checks again."""
+
+    names: NotRequired[list[str]]
+    """Names of the checks. By default all that have `canRerun`."""
+
+
 class Checkout(TypedDict):
     """State of the repository in a session's workspace."""
 
@@ -8554,6 +8577,8 @@ class PullRequestThread(TypedDict):
     """Start of the text that `line` had when the thread began. Absent if it is unknown."""
     outdated: NotRequired[bool]
     """True if the line has changed since. Absent otherwise."""
+    canResolve: NotRequired[bool]
+    """True if it is open, and the gateway can resolve it. Absent otherwise."""
     url: NotRequired[str]
     """Page of the thread."""
     comments: list[PullRequestComment]
@@ -8576,6 +8601,8 @@ class PullRequestMerge(TypedDict):
     """The commit that the caller has reviewed, which must be the newest of the pull request."""
     method: NotRequired[MergeMethod]
     """One of `merge.methods` of the pull request; by default the first."""
+    auto: NotRequired[bool]
+    """If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`."""
 
 
 class PullRequestProposal(TypedDict):
@@ -9004,6 +9031,17 @@ class ReviewPage(TypedDict):
     """Items of this page."""
     nextCursor: Optional[Cursor]
     """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+ReviewerName: TypeAlias = str
+"""Name of an account at the server of a repository, or `ORGANIZATION/TEAM`."""
+
+
+class ReviewerSelection(TypedDict):
+    """Request body for requesting a review."""
+
+    reviewers: list[ReviewerName]
+    """People and teams to ask. Somebody who has reviewed already is asked again."""
 
 
 class Rewind(TypedDict):
@@ -10298,6 +10336,16 @@ class TenantPurge(TypedDict):
 
     name: TenantName
     """The current name of the tenant, as a confirmation."""
+
+
+class ThreadReply(TypedDict):
+    """Request body for replying to a thread. It needs `body`, `resolve` or both."""
+
+    threadId: FeedbackId
+    body: NotRequired[GithubText]
+    """Text in Markdown. A reply to a comment on the whole pull request may become a comment of its own."""
+    resolve: NotRequired[bool]
+    """If true, also resolves the thread, which must have `canResolve`."""
 
 
 class TransferProblem(TypedDict):

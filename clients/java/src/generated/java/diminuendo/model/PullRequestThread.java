@@ -20,6 +20,7 @@ import java.util.List;
  * @param side Version of the file that the lines are counted in: {@code old} is that of the base. Present with {@code line}. Values: {@code old}, {@code new}. Optional.
  * @param quote Start of the text that {@code line} had when the thread began. Absent if it is unknown. Optional.
  * @param outdated True if the line has changed since. Absent otherwise. Optional.
+ * @param canResolve True if it is open, and the gateway can resolve it. Absent otherwise. Optional.
  * @param url Page of the thread. Optional.
  * @param comments The comments, oldest first.
  */
@@ -33,5 +34,6 @@ public record PullRequestThread(
     String side,
     String quote,
     Boolean outdated,
+    Boolean canResolve,
     String url,
     List<PullRequestComment> comments) {}
