@@ -20,6 +20,8 @@ export interface HostApiOptions {
   readonly service: string;
   /** Value of the header `Authorization`. */
   readonly authorization: string;
+  /** Returns a new value for `authorization`, or null. Called once for a request that gets the status 401. */
+  readonly renew?: (() => Promise<string | null>) | undefined;
   /** Private networks in which the host may be. */
   readonly networks: readonly string[];
 }
@@ -28,11 +30,15 @@ export interface HostApiOptions {
 export class HostApi {
   readonly #options: HostApiOptions;
   readonly #fetch: typeof fetch;
+  #authorization: string;
+  /** Concurrent requests share a renewal, because a refresh token works only once. */
+  #renewal: Promise<string | null> | undefined;
   /** Time until which the host answers no requests, in Unix milliseconds. */
   #blockedUntil = 0;
 
   constructor(options: HostApiOptions) {
     this.#options = options;
+    this.#authorization = options.authorization;
     this.#fetch = conditionalFetch(restrictedFetch(options.networks, undefined, BOUNDS));
   }
 
@@ -55,34 +61,50 @@ export class HostApi {
 
   /** Reads the end of a log, without the token. */
   async log(url: string): Promise<string> {
-    const { service, authorization, networks } = this.#options;
-    if (this.#blockedUntil > Date.now()) throw this.#limited();
-    const response = await downloadEnd(networks, url, authorization).catch((error: unknown) => {
-      throw unavailable(unreachable(service, error));
-    });
-    if (!response.ok) throw this.#failure(response, null);
-    return (await response.text()).replaceAll(authorization.replace(/^\w+ /, ""), "[redacted]");
+    const response = await this.#authorized((authorization) => downloadEnd(this.#options.networks, url, authorization));
+    return this.#withoutToken(await response.text());
   }
 
   async #send<Answer>(schema: z.ZodType<Answer>, method: string, url: string, body?: object) {
-    const { service, authorization } = this.#options;
-    if (this.#blockedUntil > Date.now()) throw this.#limited();
-    const headers = { authorization, accept: "application/json", ...(body && { "content-type": "application/json" }) };
-    const response = await this.#fetch(url, { method, headers, body: body ? JSON.stringify(body) : null }).catch((error: unknown) => {
-      throw unavailable(unreachable(service, error));
-    });
-    const content = parsedJson(await response.text());
-    if (!response.ok) throw this.#failure(response, content);
-    const parsed = schema.safeParse(content);
-    if (!parsed.success) throw unavailable(`The answer is not that of ${service}. Check the kind and the URL of the repository.`);
+    const { service } = this.#options;
+    const headers = { accept: "application/json", ...(body && { "content-type": "application/json" }) };
+    const response = await this.#authorized((authorization) =>
+      this.#fetch(url, { method, headers: { ...headers, authorization }, body: body ? JSON.stringify(body) : null }),
+    );
+    const parsed = schema.safeParse(parsedJson(await response.text()));
+    // A proxy can answer with its sign-in page and the status 200.
+    if (!parsed.success || response.headers.get("content-type")?.startsWith("text/html"))
+      throw unavailable(`The answer is not that of ${service}. Check the kind and the URL of the repository.`);
     return { answer: parsed.data, headers: response.headers };
+  }
+
+  /** Sends a request, and repeats it once if the token can be renewed. Returns only a successful response. */
+  async #authorized(send: (authorization: string) => Promise<Response>, mayRenew = true): Promise<Response> {
+    if (this.#blockedUntil > Date.now()) throw this.#limited();
+    const sent = this.#authorization;
+    const response = await send(sent).catch((error: unknown) => {
+      throw unavailable(unreachable(this.#options.service, error));
+    });
+    if (response.ok) return response;
+    if (response.status === 401 && mayRenew) {
+      if (this.#authorization === sent) await this.#renew();
+      if (this.#authorization !== sent) return this.#authorized(send, false);
+    }
+    throw this.#failure(response, parsedJson(await response.text()));
+  }
+
+  async #renew(): Promise<void> {
+    this.#renewal ??= this.#options.renew?.().finally(() => {
+      this.#renewal = undefined;
+    });
+    this.#authorization = (await this.#renewal) ?? this.#authorization;
   }
 
   #failure({ status, headers }: Response, content: unknown): GatewayError {
     const { service } = this.#options;
-    const reason = safeMessage(
-      isRecord(content) ? flattenMessage(content["message"] ?? content["error_description"] ?? content["error"]) : "",
-    );
+    const given = isRecord(content) ? flattenMessage(content["message"] ?? content["error_description"] ?? content["error"]) : "";
+    // Gitea quotes a token that it does not know.
+    const reason = safeMessage(this.#withoutToken(given));
     if (status === 429 || (status === 503 && headers.has("retry-after"))) {
       const now = Date.now();
       // The second header is that of GitLab.
@@ -90,12 +112,20 @@ export class HostApi {
       this.#blockedUntil = now + Math.min(until > now ? Math.ceil((until - now) / 1000) : DEFAULT_WAIT_S, MAX_WAIT_S) * 1000;
       return this.#limited();
     }
-    if (status === 401) return new GatewayError("INTEGRATION_REFUSED", `${service} rejects the token. Update the repository's credential.`);
+    if (status === 401)
+      return new GatewayError(
+        "INTEGRATION_REFUSED",
+        `${service} rejects the token. Update the repository's credential. ${service} reports: ${reason}`,
+      );
     if (status === 403 || status === 423) return new GatewayError("INTEGRATION_REFUSED", `${service} does not permit this: ${reason}`);
     if (status === 404) return new GatewayError("NOT_FOUND", `${service} has no such resource, or its token has no access to it.`);
     if (status >= 500) return unavailable(`${service} failed with the status ${status}. Retry later.`);
     if (status >= 400) return invalidField("", reason, `${service} rejects the request: ${reason}`);
     return unavailable(`${service} redirects the request. If the repository has moved, register its new URL.`);
+  }
+
+  #withoutToken(text: string): string {
+    return text.replaceAll(this.#authorization.replace(/^\w+ /, ""), "[redacted]");
   }
 
   #limited(): GatewayError {
