@@ -1,6 +1,7 @@
 /** Maximum number of responses that are kept for each token, and the maximum length of their bodies together, in characters. */
 const MAX_RESPONSES = 200;
 const MAX_TEXT = 4 * 1024 * 1024;
+const MAX_REDIRECTS = 3;
 
 interface KeptResponse {
   readonly etag: string;
@@ -10,7 +11,7 @@ interface KeptResponse {
 
 /**
  * Returns a `fetch` that asks conditionally for what it has received before, which does not count against the rate limit of GitHub. Use
- * one for each token, because ETags differ between tokens.
+ * one for each token, because ETags differ between tokens. It follows redirects within an origin, and returns all others.
  *
  * @param send sends a request; must not follow redirects
  */
@@ -23,7 +24,7 @@ export function conditionalFetch(send: typeof fetch): typeof fetch {
   };
   return async (input, init) => {
     const request = new Request(input, init);
-    if (request.method !== "GET") return send(request);
+    if (request.method !== "GET") return followed(send, request);
     const known = kept.get(request.url);
     if (known !== undefined) request.headers.set("if-none-match", known.etag);
     const response = await followed(send, request);
@@ -47,11 +48,23 @@ export function conditionalFetch(send: typeof fetch): typeof fetch {
   };
 }
 
-/** Follows one redirect within the same origin: GitHub answers so for a repository that was renamed. */
+/** Repeats a redirected request with its method and body. Hosts redirect the former names of a repository. */
 async function followed(send: typeof fetch, request: Request): Promise<Response> {
-  const response = await send(request.clone());
-  const location = response.headers.get("location");
-  if (location === null || ![301, 302, 307, 308].includes(response.status) || !URL.canParse(location, request.url)) return response;
-  const target = new URL(location, request.url);
-  return target.origin === new URL(request.url).origin ? send(target, { headers: request.headers, signal: request.signal }) : response;
+  const { method, headers, signal } = request;
+  const body = request.body === null ? null : await request.arrayBuffer();
+  for (let url = new URL(request.url), redirects = 0; ; redirects++) {
+    const response = await send(new Request(url, { method, headers, signal, body }));
+    const target = redirectTarget(method, url, response);
+    if (target === null || redirects === MAX_REDIRECTS) return response;
+    url = target;
+  }
+}
+
+/** Returns the URL at which to repeat a request; null if there is none, or if it must not receive the token or the change. */
+function redirectTarget(method: string, url: URL, { status, headers }: Response): URL | null {
+  const location = headers.get("location");
+  const target = location !== null && [301, 302, 307, 308].includes(status) ? URL.parse(location, url.href) : null;
+  if (target?.origin !== url.origin) return null;
+  // A move changes the start of a path. Another end is another operation, or a page for signing in.
+  return method === "GET" || target.pathname.split("/").at(-1) === url.pathname.split("/").at(-1) ? target : null;
 }
