@@ -1,16 +1,13 @@
 import { z } from "zod";
-import type {
-  MergeBlocker,
-  MergeMethod,
-  MergeStatus,
-  PullRequestCheck,
-  SessionPullRequest,
-} from "../../../../../generated/gateway/types.ts";
+import type { MergeMethod, MergeStatus, PullRequestCheck, SessionPullRequest } from "../../../../../generated/gateway/types.ts";
+import { GatewayError } from "../../../../core/request/gateway-error.ts";
+import { orElse } from "../../failures.ts";
 import {
   blockedBy,
   type CodeHost,
   GITEA_DRAFT,
   type HostedCheck,
+  type HostedChecks,
   type HostedPullRequest,
   type HostedThread,
   joinTitle,
@@ -20,10 +17,11 @@ import {
   splitTitle,
   toCheck,
 } from "./code-host.ts";
+import { HIDDEN_RULES, PROTECTION, revealedRules, unmetRule } from "./gitea-rules.ts";
 import type { HostApi } from "./host-api.ts";
 
 const BRANCH = z.object({ ref: z.string(), label: z.string(), sha: z.string(), repo_id: z.number() });
-const FORK = z.object({ id: z.number(), fork: z.boolean(), owner: z.object({ login: z.string() }) });
+const FORK = z.object({ id: z.number(), full_name: z.string(), fork: z.boolean(), owner: z.object({ login: z.string() }) });
 const USER = z.object({ id: z.int().optional(), login: z.string() }).nullish();
 const PULL_REQUEST = z.object({
   number: z.int().positive(),
@@ -34,27 +32,32 @@ const PULL_REQUEST = z.object({
   merged: z.boolean(),
   draft: z.boolean().optional(),
   head: BRANCH,
-  base: BRANCH,
+  base: BRANCH.extend({ repo: z.object({ owner: USER }).nullish() }),
   user: USER,
   created_at: z.string(),
   updated_at: z.string().nullish(),
   mergeable: z.boolean().optional(),
   merge_base: z.string().optional(),
 });
-const COMMENT = z.object({ id: z.int(), user: USER, body: z.string(), html_url: z.string() });
+const COMMENT = z.object({ id: z.int(), user: USER, body: z.string(), html_url: z.string(), created_at: z.string() });
 const REVIEWS = z.array(
-  COMMENT.extend({ state: z.string(), official: z.boolean(), dismissed: z.boolean(), stale: z.boolean(), comments_count: z.int() }),
+  COMMENT.omit({ created_at: true }).extend({
+    state: z.string(),
+    official: z.boolean(),
+    dismissed: z.boolean(),
+    stale: z.boolean(),
+    comments_count: z.int(),
+    commit_id: z.string(),
+    submitted_at: z.string(),
+    team: z.object({ name: z.string() }).nullish(),
+  }),
 );
 const LINE_COMMENTS = z.array(
   COMMENT.extend({ resolver: USER, path: z.string(), diff_hunk: z.string(), position: z.int(), original_position: z.int() }),
 );
 const REPOSITORY = z.looseObject({ default_merge_style: z.string().optional() });
-const PROTECTION = z.object({
-  required_approvals: z.int(),
-  enable_status_check: z.boolean(),
-  status_check_contexts: z.array(z.string()).nullish(),
-  user_can_merge: z.boolean(),
-});
+const TIMELINE = z.array(z.object({ type: z.string() }).nullable()).nullable();
+const TIP = z.object({ commit: z.object({ id: z.string() }) });
 const PAGES = z.array(z.object({ id: z.int(), html_url: z.string() }));
 /** Styles of merging, with the setting of the repository that permits each. */
 const STYLES: readonly { readonly style: string; readonly method: MergeMethod; readonly setting: string }[] = [
@@ -67,6 +70,12 @@ const STYLES: readonly { readonly style: string; readonly method: MergeMethod; r
 const REVIEW_RESULTS: Readonly<Record<string, HostedThread["review"]>> = { APPROVED: "approved", REQUEST_CHANGES: "changesRequested" };
 /** Time that Gitea may take to look for conflicts, in ms. */
 const CHECK_MS = 30_000;
+/** Time for which a rule counts that only a rejected merge has revealed, in ms. */
+const REVEALED_MS = 300_000;
+/** First releases whose API has an operation. 26 stands for 1.26. */
+const RELEASES = { resolve: 26, rerun: 26, reply: 27 };
+/** End of the URL of a job's page, with that of its run. The numbers are not the IDs that the API takes. */
+const JOB_PAGE = /(\/actions\/runs\/\d+)\/jobs\/\d+$/;
 /** ID of the account as which Actions write. */
 const ACTIONS_USER = -2;
 const STATUSES = z.array(
@@ -95,6 +104,9 @@ export class GiteaHost implements CodeHost {
   readonly #url: string;
   readonly #fork: z.infer<typeof FORK> | undefined;
   #self: z.infer<typeof FORK> | undefined;
+  #version: string | undefined;
+  /** The last merge that Gitea has rejected. */
+  #rejection: { readonly number: number; readonly message: string; readonly until: number } | undefined;
 
   /** @param root URL of the installation @param path `OWNER/NAME` @param fork see `upstream` */
   constructor(api: HostApi, root: string, path: string, fork?: z.infer<typeof FORK>) {
@@ -143,59 +155,170 @@ export class GiteaHost implements CodeHost {
     return this.read(number);
   }
 
-  async checks({ commit }: { commit: string }): Promise<HostedCheck[]> {
+  async checks({ commit }: { commit: string }): Promise<HostedChecks> {
+    const reports = await this.#api.list(STATUSES, `${this.#url}/statuses/${commit}?${PAGE}`);
     // The list has every report of a context. The newest one counts.
-    const reports = (await this.#api.list(STATUSES, `${this.#url}/statuses/${commit}?${PAGE}`)).sort((one, other) => one.id - other.id);
-    return [...new Map(reports.map((report) => [report.context, report])).values()].map(
-      ({ context, status, target_url: url, description }) => ({
-        // The links of Actions are paths.
-        ...toCheck(context, CHECK_STATES[status] ?? "pending", url?.startsWith("/") ? new URL(this.#root).origin + url : url),
+    const newest = new Map(reports.sort((one, other) => one.id - other.id).map((report) => [report.context, report]));
+    const checks: HostedCheck[] = [];
+    for (const { context, status, target_url: url, description } of newest.values()) {
+      const run = JOB_PAGE.exec(url ?? "")?.[1];
+      const isFailedJob = run !== undefined && CHECK_STATES[status] === "failed";
+      // Actions report a cancellation as a failure, and their links are paths.
+      const cancelled = isFailedJob && /^(has been )?cancell?ed/i.test(description ?? "");
+      const page = url?.startsWith("/") ? new URL(this.#root).origin + url : url;
+      checks.push({
+        ...toCheck(context, cancelled ? "skipped" : (CHECK_STATES[status] ?? "pending"), page),
+        ...(cancelled && { cancelled }),
         description,
+        rerunKey: isFailedJob && (await this.#has("rerun")) ? `${commit} ${run}` : undefined,
         readLog: () => this.#log(commit, url ?? ""),
-      }),
-    );
+      });
+    }
+    return { checks };
+  }
+
+  async rerun(key: string): Promise<void> {
+    const [commit = "", page = ""] = key.split(" ");
+    const run = await this.#runUrl(commit, page);
+    if (run === null) throw new GatewayError("NOT_FOUND", "Gitea no longer has the run of this check.");
+    await this.#api.change("POST", `${run}/rerun-failed-jobs`);
   }
 
   async threads({ number }: { number: number }): Promise<HostedThread[]> {
-    const reviews = (await this.#reviews(number)).filter(({ state }) => state !== "PENDING");
+    const reviews = (await this.#reviews(number)).filter(({ state }) => state !== "PENDING" && state !== "REQUEST_REVIEW");
     // Neither kind of comments has pages.
     const general = await this.#api.request(z.array(COMMENT), "GET", `${this.#url}/issues/${number}/comments`);
-    const onLines: z.infer<typeof LINE_COMMENTS> = [];
-    for (const { id } of reviews.filter((review) => review.comments_count > 0)) {
-      onLines.push(...(await this.#api.request(LINE_COMMENTS, "GET", `${this.#url}/pulls/${number}/reviews/${id}/comments`)));
-    }
-    onLines.sort((one, other) => one.id - other.id);
+    const onLines = await this.#lineComments(number, reviews);
+    const canResolve = onLines.length > 0 && (await this.#has("resolve"));
     // A reply is another comment on the same line. It can belong to any review.
     const groups = Map.groupBy(onLines, ({ path, position, original_position: old }) => `${position} ${old} ${path}`);
     return [
-      ...reviews.map((each) => ({ ...toThread("review", each), isResolved: each.dismissed, review: REVIEW_RESULTS[each.state] })),
-      ...[...groups.values()].flatMap(toLineThreads),
+      ...reviews.map((each) => ({
+        ...toThread("review", { ...each, created_at: each.submitted_at }),
+        isResolved: each.dismissed,
+        review: REVIEW_RESULTS[each.state],
+      })),
+      ...[...groups.values()].flatMap((group) => toLineThreads(group, canResolve)),
       ...general.map((each) => toThread("comment", each)),
     ];
+  }
+
+  async reply(number: number, { key, resolveKey, path, lines, url }: HostedThread, body: string): Promise<void> {
+    const pull = `${this.#url}/pulls/${number}`;
+    if (resolveKey !== undefined && (await this.#has("reply")))
+      return this.#api.change("POST", `${pull}/comments/${resolveKey}/replies`, { body });
+    if (lines !== undefined && (await this.#canReplyByReview(number, key))) {
+      const comments = [{ path, body, [`${lines.side}_position`]: lines.line }];
+      return this.#api.change("POST", `${pull}/reviews`, { event: "COMMENT", comments });
+    }
+    return this.#api.change("POST", `${this.#url}/issues/${number}/comments`, { body: lines ? `${body}\n\nIn reply to ${url}` : body });
+  }
+
+  resolve(_number: number, key: string): Promise<void> {
+    return this.#api.change("POST", `${this.#url}/pulls/comments/${key}/resolve`);
+  }
+
+  requestReview(number: number, reviewers: readonly string[]): Promise<void> {
+    return this.#api.change("POST", `${this.#url}/pulls/${number}/requested_reviewers`, {
+      reviewers: reviewers.filter((name) => !name.includes("/")),
+      team_reviewers: reviewers.flatMap((name) => name.split("/").slice(1)),
+    });
   }
 
   async mergeStatus({ number, checks }: Pick<SessionPullRequest, "number" | "checks">): Promise<MergeStatus> {
     const found = await this.#api.request(PULL_REQUEST, "GET", `${this.#url}/pulls/${number}`);
     const methods = [...new Set((await this.#styles()).map(({ method }) => method))];
-    return { methods, ...blockedBy(await this.#blocker(found, checks)) };
+    const reviews = await this.#reviews(number);
+    const requestedReviewers = awaitedReviewers(reviews, found.base.repo?.owner?.login);
+    const status = {
+      methods,
+      ...(await this.#blocker(found, checks, reviews)),
+      ...(requestedReviewers.length > 0 && { requestedReviewers }),
+    };
+    const isScheduled = await this.#isScheduled(number).catch(orElse(null, "NOT_FOUND", "INTEGRATION_REFUSED"));
+    if (isScheduled) return { ...status, autoMerge: "enabled" };
+    return isScheduled === false && (status.blocker === "checks" || status.blocker === "review")
+      ? { ...status, autoMerge: "available" }
+      : status;
   }
 
-  async merge({ number, commit, method }: MergeRequest): Promise<void> {
+  merge(request: MergeRequest): Promise<void> {
+    return this.#merge(request, {}).catch((error: unknown) => {
+      if (error instanceof GatewayError)
+        this.#rejection = { number: request.number, message: error.message, until: Date.now() + REVEALED_MS };
+      throw error;
+    });
+  }
+
+  enableAutoMerge(request: MergeRequest): Promise<void> {
+    return this.#merge(request, { merge_when_checks_succeed: true });
+  }
+
+  cancelAutoMerge(number: number): Promise<void> {
+    return this.#api.change("DELETE", `${this.#url}/pulls/${number}/merge`);
+  }
+
+  branchCommit(branch: string): Promise<string | null> {
+    return this.#api.request(TIP, "GET", this.#branchUrl(branch)).then(({ commit }) => commit.id, orElse(null, "NOT_FOUND"));
+  }
+
+  deleteBranch(branch: string): Promise<void> {
+    return this.#api.change("DELETE", this.#branchUrl(branch));
+  }
+
+  #branchUrl(branch: string): string {
+    return `${this.#fork ? `${this.#root}/api/v1/repos/${this.#fork.full_name}` : this.#url}/branches/${encodeURIComponent(branch)}`;
+  }
+
+  async #merge({ number, commit, method }: MergeRequest, options: object): Promise<void> {
     const style = (await this.#styles()).find((each) => each.method === method)?.style;
-    await this.#api.request(z.unknown(), "POST", `${this.#url}/pulls/${number}/merge`, { Do: style, head_commit_id: commit });
+    await this.#api.change("POST", `${this.#url}/pulls/${number}/merge`, { Do: style, head_commit_id: commit, ...options });
   }
 
-  async #blocker(found: z.infer<typeof PULL_REQUEST>, checks: readonly PullRequestCheck[]): Promise<MergeBlocker | undefined> {
-    if (toHostedPullRequest(found).draft) return "draft";
+  async #blocker(
+    found: z.infer<typeof PULL_REQUEST>,
+    checks: readonly PullRequestCheck[],
+    reviews: z.infer<typeof REVIEWS>,
+  ): Promise<Pick<MergeStatus, "blocker" | "message">> {
+    if (toHostedPullRequest(found).draft) return blockedBy("draft");
+    const isBehind = found.merge_base !== found.base.sha;
     // It is also false while Gitea checks, as after a push. A branch that contains its base cannot conflict.
     const isRecent = Math.abs(Date.now() - Date.parse(found.updated_at ?? "")) < CHECK_MS;
-    if (found.mergeable === false) return isRecent || found.merge_base === found.base.sha ? "checking" : "conflict";
+    if (found.mergeable === false) return blockedBy(isRecent || !isBehind ? "checking" : "conflict");
     const rules = await this.#api.request(PROTECTION, "GET", `${this.#url}/branches/${encodeURIComponent(found.base.label)}`);
-    if (!rules.user_can_merge) return "permission";
-    if (rules.enable_status_check && !hasPassed(rules.status_check_contexts ?? [], checks)) return "checks";
-    if (rules.required_approvals === 0) return undefined;
-    const approvals = (await this.#reviews(found.number)).filter((each) => each.state === "APPROVED" && each.official && !each.dismissed);
-    return approvals.length < rules.required_approvals ? "review" : undefined;
+    const name = rules.effective_branch_protection_name;
+    const hidden = name
+      ? await this.#api.request(HIDDEN_RULES, "GET", `${this.#url}/branch_protections/${encodeURIComponent(name)}`)
+      : revealedRules(this.#rejection?.number === found.number && this.#rejection.until > Date.now() ? this.#rejection.message : "");
+    return unmetRule({ ...rules, ...hidden }, { checks, reviews, isBehind });
+  }
+
+  /** Whether the automatic merge is on. Only the timeline shows that. */
+  async #isScheduled(number: number): Promise<boolean> {
+    const events = await this.#api.request(TIMELINE, "GET", `${this.#url}/issues/${number}/timeline`);
+    return events?.findLast((event) => event?.type.endsWith("_scheduled_merge"))?.type === "pull_scheduled_merge";
+  }
+
+  /** A new review counts lines in the newest commit, and would publish the pending review of the token's account. */
+  async #canReplyByReview(number: number, key: string): Promise<boolean> {
+    const [{ commit }, reviews] = [await this.read(number), await this.#reviews(number)];
+    if (reviews.some(({ state }) => state === "PENDING")) return false;
+    const current = reviews.filter((review) => review.commit_id === commit);
+    return (await this.#lineComments(number, current)).some((comment) => toThread("comment", comment).key === key);
+  }
+
+  async #lineComments(number: number, reviews: z.infer<typeof REVIEWS>): Promise<z.infer<typeof LINE_COMMENTS>> {
+    const comments: z.infer<typeof LINE_COMMENTS> = [];
+    for (const { id } of reviews.filter((review) => review.comments_count > 0)) {
+      comments.push(...(await this.#api.request(LINE_COMMENTS, "GET", `${this.#url}/pulls/${number}/reviews/${id}/comments`)));
+    }
+    return comments.sort((one, other) => one.id - other.id);
+  }
+
+  /** Versions look like `1.26.0` or `28.0.0`. Those of Forgejo end with the one that they are compatible with, as in `+gitea-1.22.0`. */
+  async #has(operation: keyof typeof RELEASES): Promise<boolean> {
+    this.#version ??= (await this.#api.request(z.object({ version: z.string() }), "GET", `${this.#root}/api/v1/version`)).version;
+    return Number(/^(?:.*gitea-)?(?:1\.)?(\d+)\./.exec(this.#version)?.[1]) >= RELEASES[operation];
   }
 
   #reviews(number: number): Promise<z.infer<typeof REVIEWS>> {
@@ -209,44 +332,36 @@ export class GiteaHost implements CodeHost {
     return STYLES.filter(({ setting }) => settings[setting] === true).sort((one, other) => rank(one) - rank(other));
   }
 
-  /** Reads the log of a job of Actions. The numbers in the URL of its page are not the IDs that the API takes. Needs Gitea 1.25. */
+  /** Reads the log of a job of Actions. Needs Gitea 1.25. */
   async #log(commit: string, page: string): Promise<string | null> {
-    const [ofJob, ofRun] = /(\/actions\/runs\/\d+)\/jobs\/\d+$/.exec(page) ?? [];
-    if (ofJob === undefined || ofRun === undefined) return null;
-    const actions = `${this.#url}/actions`;
-    const runs = await this.#api.request(z.object({ workflow_runs: PAGES }), "GET", `${actions}/runs?head_sha=${commit}&${PAGE}`);
-    const run = runs.workflow_runs.find(({ html_url: url }) => url.endsWith(ofRun));
-    if (run === undefined) return null;
-    const { jobs } = await this.#api.request(z.object({ jobs: PAGES }), "GET", `${actions}/runs/${run.id}/jobs?${PAGE}`);
+    const [ofJob = "", ofRun] = JOB_PAGE.exec(page) ?? [];
+    const run = ofRun === undefined ? null : await this.#runUrl(commit, ofRun);
+    if (run === null) return null;
+    const { jobs } = await this.#api.request(z.object({ jobs: PAGES }), "GET", `${run}/jobs?${PAGE}`);
     const job = jobs.find(({ html_url: url }) => url.endsWith(ofJob));
-    return job === undefined ? null : this.#api.log(`${actions}/jobs/${job.id}/logs`);
+    return job === undefined ? null : this.#api.log(`${this.#url}/actions/jobs/${job.id}/logs`);
+  }
+
+  /** Finds a run in the API. @param page end of the URL of its page */
+  async #runUrl(commit: string, page: string): Promise<string | null> {
+    const runs = `${this.#url}/actions/runs`;
+    const listed = await this.#api.request(z.object({ workflow_runs: PAGES }), "GET", `${runs}?head_sha=${commit}&${PAGE}`);
+    const run = listed.workflow_runs.find(({ html_url: url }) => url.endsWith(page));
+    return run === undefined ? null : `${runs}/${run.id}`;
   }
 }
 
-/** Whether the checks that a protected branch requires have passed. Its patterns with other wildcards than `*` are left to Gitea. */
-function hasPassed(patterns: readonly string[], checks: readonly PullRequestCheck[]): boolean {
-  return (patterns.length === 0 ? ["*"] : patterns.filter((pattern) => !/[[{\\?]/.test(pattern))).every((pattern) => {
-    const required = checks.filter(({ name }) => matches(pattern, name));
-    return required.length > 0 && required.every(({ state }) => state === "passed" || state === "skipped");
-  });
+/** Returns those who have not reviewed since they were asked. The pull request's own list also has those who have. */
+function awaitedReviewers(reviews: z.infer<typeof REVIEWS>, organization: string | undefined): string[] {
+  const decisive = reviews.filter(({ state }) => state !== "COMMENT" && state !== "PENDING");
+  const newest = new Map(
+    decisive.map(({ team, user, state }) => [team ? `${organization}/${team.name}` : (user?.login ?? "ghost"), state]),
+  );
+  return [...newest].filter(([, state]) => state === "REQUEST_REVIEW").map(([name]) => name);
 }
 
-/** Whether a name matches a pattern in which `*` is any text. Does not backtrack. */
-function matches(pattern: string, name: string): boolean {
-  const [first = "", ...parts] = pattern.split("*");
-  const last = parts.pop();
-  if (last === undefined) return name === pattern;
-  let position = first.length;
-  for (const part of parts) {
-    const found = name.indexOf(part, position);
-    if (found < 0) return false;
-    position = found + part.length;
-  }
-  return name.startsWith(first) && name.slice(position).endsWith(last);
-}
-
-function toComment({ user, body }: z.infer<typeof COMMENT>): HostedThread["comments"][number] {
-  return { author: user?.login ?? "ghost", body, ...(user?.id === ACTIONS_USER && { isBot: true }) };
+function toComment({ user, body, created_at: createdAt }: z.infer<typeof COMMENT>): HostedThread["comments"][number] {
+  return { author: user?.login ?? "ghost", body, createdAt, ...(user?.id === ACTIONS_USER && { isBot: true }) };
 }
 
 function toThread(kind: string, found: z.infer<typeof COMMENT>): HostedThread {
@@ -254,12 +369,13 @@ function toThread(kind: string, found: z.infer<typeof COMMENT>): HostedThread {
 }
 
 /** Splits the comments on one line number into threads: a later commit can have another line there. Gitea resolves the first comment. */
-function toLineThreads(comments: z.infer<typeof LINE_COMMENTS>): HostedThread[] {
+function toLineThreads(comments: z.infer<typeof LINE_COMMENTS>, canResolve: boolean): HostedThread[] {
   const quoteOf = ({ diff_hunk: hunk }: { diff_hunk: string }) => lastLineOf(hunk);
   return [...Map.groupBy(comments, quoteOf)].flatMap(([quote, thread]) =>
     thread.slice(0, 1).map((first) => ({
       ...toThread("comment", first),
       isResolved: first.resolver != null,
+      resolveKey: canResolve ? String(first.id) : undefined,
       path: first.path,
       lines: { side: first.position > 0 ? "new" : "old", line: first.position || first.original_position, quote },
       comments: thread.map(toComment),

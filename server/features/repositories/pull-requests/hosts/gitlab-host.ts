@@ -1,24 +1,23 @@
 import { z } from "zod";
-import type { MergeBlocker, MergeMethod, MergeStatus, PullRequestCheck } from "../../../../../generated/gateway/types.ts";
-import { GatewayError } from "../../../../core/request/gateway-error.ts";
+import type { MergeBlocker, MergeMethod, MergeStatus } from "../../../../../generated/gateway/types.ts";
+import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../../core/security/error-message.ts";
 import { orElse } from "../../failures.ts";
 import {
   blockedBy,
   type CodeHost,
   GITLAB_DRAFT,
-  type HostedCheck,
+  type HostedChecks,
   type HostedPullRequest,
   type HostedThread,
   joinTitle,
   type MergeRequest,
   type PullRequestFields,
   splitTitle,
-  toCheck,
 } from "./code-host.ts";
+import { PIPELINE, pipelineChecks } from "./gitlab-pipelines.ts";
 import type { HostApi } from "./host-api.ts";
 
-const PIPELINE = z.object({ id: z.int(), project_id: z.int(), sha: z.string(), ref: z.string(), status: z.string(), web_url: z.string() });
 const MERGE_REQUEST = z.object({
   iid: z.int().positive(),
   web_url: z.url({ protocol: /^https?$/ }),
@@ -28,17 +27,21 @@ const MERGE_REQUEST = z.object({
   source_branch: z.string(),
   target_branch: z.string(),
   source_project_id: z.int().nullish(),
-  target_project_id: z.int(),
   sha: z.string().nullish(),
   author: z.object({ username: z.string() }).nullish(),
   created_at: z.string(),
   head_pipeline: PIPELINE.nullish(),
   updated_at: z.string().nullish(),
   detailed_merge_status: z.string().nullish(),
+  /** True with any kind of automatic merge. */
+  merge_when_pipeline_succeeds: z.boolean().nullish(),
   user: z.object({ can_merge: z.boolean() }).nullish(),
 });
 const COMMIT = z.object({ parent_ids: z.array(z.string()) });
 const PROJECT = z.object({
+  id: z.int(),
+  path_with_namespace: z.string(),
+  forked_from_project: z.object({}).nullish(),
   merge_method: z.string().nullish(),
   squash_option: z.string().nullish(),
   merge_trains_enabled: z.boolean().nullish(),
@@ -50,6 +53,8 @@ const NOTE = z.object({
   author: z.object({ username: z.string(), bot: z.boolean().nullish() }).nullish(),
   system: z.boolean(),
   internal: z.boolean().nullish(),
+  created_at: z.string(),
+  resolvable: z.boolean().nullish(),
   resolved: z.boolean().nullish(),
   position: LINE.extend({
     head_sha: z.string().nullish(),
@@ -58,6 +63,20 @@ const NOTE = z.object({
   }).nullish(),
 });
 const DISCUSSIONS = z.array(z.object({ id: z.string(), notes: z.array(NOTE) }));
+const USER = z.object({ id: z.int(), username: z.string() });
+const REVIEWERS = z.array(z.object({ user: USER, state: z.string() }));
+const BRANCH = z.object({ commit: z.object({ id: z.string() }) });
+/** The REST API has neither of these two operations. */
+const REVIEW_AGAIN = `mutation($path: ID!, $iid: String!, $user: UserID!) {
+  mergeRequestReviewerRereview(input: { projectPath: $path, iid: $iid, userId: $user }) { errors } }`;
+const READ_STRATEGIES = `query($path: ID!, $iid: String!) {
+  project(fullPath: $path) { mergeRequest(iid: $iid) { availableAutoMergeStrategies } } }`;
+const HAS_STRATEGY = z.object({
+  project: z.object({ mergeRequest: z.object({ availableAutoMergeStrategies: z.array(z.string()).min(1) }) }),
+});
+/** System notes, which GitLab does not translate. */
+const APPROVAL = "approved this merge request";
+const REVIEW_NOTES = [APPROVAL, "unapproved this merge request", "requested changes"];
 /** Accounts of access tokens and services. */
 const BOT = /^(?:(?:project|group)_\d+_bot|service_account_)/;
 /** By `detailed_merge_status`. */
@@ -66,9 +85,10 @@ const BLOCKERS: Readonly<Record<string, readonly [blocker: MergeBlocker | undefi
   draft_status: ["draft"],
   conflict: ["conflict"],
   need_rebase: ["behind", "It must be rebased on its base."],
-  ci_must_pass: ["checks"],
-  ci_still_running: ["checks"],
-  status_checks_must_pass: ["checks"],
+  ci_must_pass: ["checks", "Its pipeline must succeed."],
+  ci_still_running: ["checks", "Its pipeline is still running."],
+  status_checks_must_pass: ["checks", "All external status checks must pass."],
+  security_policy_pipeline_check: ["checks", "A security policy requires all pipelines of the commit to succeed."],
   not_approved: ["review"],
   requested_changes: ["review", "A reviewer has requested changes."],
   discussions_not_resolved: ["review", "All threads must be resolved."],
@@ -76,23 +96,16 @@ const BLOCKERS: Readonly<Record<string, readonly [blocker: MergeBlocker | undefi
   checking: ["checking"],
   preparing: ["checking"],
   approvals_syncing: ["checking"],
+  commits_status: ["other", "Its branch is missing or has no commits."],
+  jira_association_missing: ["other", "Its title or description must name a Jira issue."],
+  merge_request_blocked: ["other", "Another merge request must be merged first."],
+  merge_time: ["other", "It is scheduled to be merged later."],
+  security_policy_violations: ["other", "It violates a security policy."],
+  locked_paths: ["other", "It changes paths that somebody else has locked."],
+  locked_lfs_files: ["other", "It changes LFS files that somebody else has locked."],
+  title_regex: ["other", "Its title does not match the pattern that the project requires."],
+  not_open: ["other", "It is not open."],
 };
-const JOBS = z.array(
-  z.object({
-    id: z.int().optional(),
-    name: z.string(),
-    status: z.string(),
-    allow_failure: z.boolean().nullish(),
-    web_url: z.string().nullish(),
-  }),
-);
-const CHECK_STATES: Readonly<Record<string, PullRequestCheck["state"]>> = {
-  success: "passed",
-  failed: "failed",
-  canceled: "failed",
-  skipped: "skipped",
-};
-const FORK = z.object({ id: z.int(), forked_from_project: z.object({}).nullish() });
 const PAGE = "per_page=100";
 
 /** Merge requests and the jobs of their pipelines at GitLab. */
@@ -101,16 +114,22 @@ export class GitlabHost implements CodeHost {
   readonly #projects: string;
   readonly #url: string;
   readonly #root: string;
+  readonly #project: z.infer<typeof PROJECT>;
   /** ID of the project that has the heads; see `upstream`. */
-  readonly #fork: number | undefined;
-  #self: z.infer<typeof FORK> | undefined;
+  readonly #source: number;
 
-  private constructor(api: HostApi, root: string, path: string, fork?: number) {
+  private constructor(api: HostApi, root: string, project: z.infer<typeof PROJECT>, source = project.id) {
     this.#root = root;
-    this.#fork = fork;
+    this.#project = project;
+    this.#source = source;
     this.#api = api;
     this.#projects = `${root}/api/v4/projects`;
-    this.#url = `${this.#projects}/${encodeURIComponent(path)}`;
+    // The former path of a moved project only serves reads. Its ID stays.
+    this.#url = `${this.#projects}/${project.id}`;
+  }
+
+  static async #at(api: HostApi, root: string, path: string, source?: number): Promise<GitlabHost> {
+    return new GitlabHost(api, root, await api.request(PROJECT, "GET", `${root}/api/v4/projects/${encodeURIComponent(path)}`), source);
   }
 
   /**
@@ -123,10 +142,8 @@ export class GitlabHost implements CodeHost {
     const segments = path.split("/");
     const failures: GatewayError[] = [];
     for (let split = 0; split <= Math.max(0, segments.length - 2); split++) {
-      const host = new GitlabHost(api, [origin, ...segments.slice(0, split)].join("/"), segments.slice(split).join("/"));
       try {
-        await api.request(z.object({ path_with_namespace: z.string() }), "GET", host.#url);
-        return host;
+        return await GitlabHost.#at(api, [origin, ...segments.slice(0, split)].join("/"), segments.slice(split).join("/"));
       } catch (error) {
         if (!(error instanceof GatewayError) || error.data.retryAfterMs !== undefined) throw error;
         failures.push(error);
@@ -136,11 +153,10 @@ export class GitlabHost implements CodeHost {
   }
 
   async upstream(path: string): Promise<CodeHost | null> {
-    this.#self ??= await this.#api.request(FORK, "GET", this.#url);
     // Only a web address has the relative URL root.
     const start = `${URL.parse(this.#root)?.pathname.slice(1)}/`;
     const project = path.startsWith(start) ? path.slice(start.length) : path;
-    return this.#self.forked_from_project ? new GitlabHost(this.#api, this.#root, project, this.#self.id) : null;
+    return this.#project.forked_from_project ? GitlabHost.#at(this.#api, this.#root, project, this.#project.id) : null;
   }
 
   openFor(head: string): Promise<HostedPullRequest[]> {
@@ -154,7 +170,7 @@ export class GitlabHost implements CodeHost {
   async #list(head: string, state: "opened" | "merged"): Promise<HostedPullRequest[]> {
     const query = `state=${state}&source_branch=${encodeURIComponent(head)}&${PAGE}`;
     const listed = await this.#api.list(z.array(MERGE_REQUEST), `${this.#url}/merge_requests?${query}`);
-    return listed.filter((found) => found.source_project_id === (this.#fork ?? found.target_project_id)).map(toHostedPullRequest);
+    return listed.filter((found) => found.source_project_id === this.#source).map(toHostedPullRequest);
   }
 
   async read(number: number): Promise<HostedPullRequest> {
@@ -162,38 +178,38 @@ export class GitlabHost implements CodeHost {
   }
 
   async create(head: string, fields: PullRequestFields): Promise<HostedPullRequest> {
-    const target = this.#fork === undefined ? undefined : await this.#api.request(FORK, "GET", this.#url);
-    const body = { source_branch: head, ...requestBody(fields), ...(target && { target_project_id: target.id }) };
-    const source = target === undefined ? this.#url : `${this.#projects}/${this.#fork}`;
-    return toHostedPullRequest(await this.#api.request(MERGE_REQUEST, "POST", `${source}/merge_requests`, body));
+    const body = { source_branch: head, ...requestBody(fields), target_project_id: this.#project.id };
+    return toHostedPullRequest(await this.#api.request(MERGE_REQUEST, "POST", `${this.#projects}/${this.#source}/merge_requests`, body));
   }
 
   async update({ number }: HostedPullRequest, fields: PullRequestFields): Promise<HostedPullRequest> {
     return toHostedPullRequest(await this.#api.request(MERGE_REQUEST, "PUT", `${this.#url}/merge_requests/${number}`, requestBody(fields)));
   }
 
-  async checks({ number, commit }: { number: number; commit: string }): Promise<HostedCheck[]> {
+  async checks({ number, commit }: { number: number; commit: string }): Promise<HostedChecks> {
     const { sha, head_pipeline: pipeline } = await this.#read(number);
-    if (!pipeline || sha !== commit || !(await this.#isPipelineOf(commit, pipeline))) return [];
-    const project = `${this.#projects}/${pipeline.project_id}`;
-    const list = (kind: string) => this.#api.list(JOBS, `${project}/pipelines/${pipeline.id}/${kind}?${PAGE}`);
-    const checks = [
-      ...(await list("jobs")).map((job) => ({ ...jobCheck(job), readLog: () => this.#api.log(`${project}/jobs/${job.id}/trace`) })),
-      ...(await list("bridges")).map(jobCheck),
-    ];
-    // No job explains the state of a pipeline whose configuration is invalid, or to which another service reports.
-    const whole = toCheck("pipeline", CHECK_STATES[pipeline.status] ?? "pending", pipeline.web_url);
-    return checks.some(({ state }) => state === whole.state) ? checks : [...checks, whole];
+    // The field is null without a pipeline, and absent without the permission.
+    if (pipeline === undefined) return { checks: [], problem: "The token may not read the pipelines of this project." };
+    if (pipeline === null || sha !== commit || !(await this.#isPipelineOf(commit, pipeline))) return { checks: [] };
+    return pipelineChecks(this.#api, this.#projects, pipeline);
+  }
+
+  rerun(key: string): Promise<void> {
+    return this.#api.change("POST", `${this.#projects}/${key}/retry`);
   }
 
   async threads({ number, url }: { number: number; url: string }): Promise<HostedThread[]> {
-    const discussions = await this.#api.list(DISCUSSIONS, `${this.#url}/merge_requests/${number}/discussions?${PAGE}`);
+    const discussions = await this.#discussions(number);
+    const reviews = discussions.flatMap(({ notes }) => notes).filter(({ system, body }) => system && REVIEW_NOTES.includes(body));
+    const approvals = [...new Map(reviews.map((note) => [note.author?.username, note])).values()].filter(({ body }) => body === APPROVAL);
     return discussions.flatMap(({ id, notes }) => {
       // Readers of the session may not be allowed to see internal notes.
-      const written = notes.filter(({ system, internal }) => !system && !internal);
+      const written = notes.filter((note) => approvals.includes(note) || !(note.system || note.internal));
       return written.slice(0, 1).map((first) => ({
         key: id,
         isResolved: first.resolved === true,
+        resolveKey: first.resolvable ? id : undefined,
+        review: first.system ? ("approved" as const) : undefined,
         url: `${url}#note_${first.id}`,
         ...placeOf(first),
         comments: written.map(toComment),
@@ -201,20 +217,106 @@ export class GitlabHost implements CodeHost {
     });
   }
 
+  reply(number: number, { resolveKey: key }: HostedThread, body: string): Promise<void> {
+    // A reply would turn a single comment into an open thread, which can block the merge.
+    const notes = key === undefined ? "notes" : `discussions/${key}/notes`;
+    return this.#api.change("POST", `${this.#url}/merge_requests/${number}/${notes}`, { body: withoutQuickActions(body) });
+  }
+
+  resolve(number: number, key: string): Promise<void> {
+    return this.#api.change("PUT", `${this.#url}/merge_requests/${number}/discussions/${key}`, { resolved: true });
+  }
+
+  async requestReview(number: number, reviewers: readonly string[]): Promise<void> {
+    const asked = await Promise.all(reviewers.map((name) => this.#userId(name)));
+    const current = (await this.#reviewers(number)).map(({ user }) => user.id);
+    await this.#api.change("PUT", `${this.#url}/merge_requests/${number}`, { reviewer_ids: [...new Set([...current, ...asked])] });
+    for (const id of current.filter((each) => asked.includes(each)))
+      await this.#graphql(REVIEW_AGAIN, number, { user: `gid://gitlab/User/${id}` });
+  }
+
   async mergeStatus({ number }: { number: number }): Promise<MergeStatus> {
     const [found, project] = [await this.#read(number), await this.#api.request(PROJECT, "GET", this.#url)];
-    const status = { methods: methodsOf(project), ...(project.merge_trains_enabled && { usesQueue: true }) };
+    const awaited = (await this.#reviewers(number)).filter(({ state }) => state === "unreviewed" || state === "review_started");
+    const status = {
+      methods: methodsOf(project),
+      ...(project.merge_trains_enabled && { usesQueue: true }),
+      ...(awaited.length > 0 && { requestedReviewers: awaited.map(({ user }) => user.username) }),
+    };
     if (found.user?.can_merge === false) return { ...status, ...blockedBy("permission") };
     if (status.usesQueue && (await this.#isOnTrain(number))) return { ...status, ...blockedBy("queued") };
     // Versions before 15.6 lack the field, and decide at the merge.
     const reason = found.detailed_merge_status ?? "mergeable";
-    return { ...status, ...blockedBy(...(BLOCKERS[reason] ?? ["other", safeMessage(`GitLab reports: ${reason.replaceAll("_", " ")}.`)])) };
+    return {
+      ...status,
+      ...blockedBy(...(BLOCKERS[reason] ?? ["other", safeMessage(`GitLab reports: ${reason.replaceAll("_", " ")}.`)])),
+      ...(reason === "discussions_not_resolved" && { needsResolvedThreads: true }),
+      ...(await this.#autoMerge(found)),
+      ...(status.usesQueue && removalFromTrain(await this.#discussions(number))),
+    };
   }
 
-  async merge({ number, commit, method, usesQueue }: MergeRequest): Promise<void> {
-    const body = { sha: commit, squash: method === "squash" };
-    if (usesQueue) await this.#api.request(z.unknown(), "POST", `${this.#url}/merge_trains/merge_requests/${number}`, body);
-    else await this.#api.request(z.unknown(), "PUT", `${this.#url}/merge_requests/${number}/merge`, body);
+  merge(request: MergeRequest): Promise<void> {
+    return this.#merge(request, {});
+  }
+
+  enableAutoMerge(request: MergeRequest): Promise<void> {
+    // Versions before 17.11 ignore `auto_merge`.
+    return this.#merge(request, {
+      auto_merge: true,
+      [request.usesQueue ? "when_pipeline_succeeds" : "merge_when_pipeline_succeeds"]: true,
+    });
+  }
+
+  cancelAutoMerge(number: number): Promise<void> {
+    return this.#api.change("POST", `${this.#url}/merge_requests/${number}/cancel_merge_when_pipeline_succeeds`);
+  }
+
+  branchCommit(branch: string): Promise<string | null> {
+    return this.#api.request(BRANCH, "GET", this.#branchUrl(branch)).then(({ commit }) => commit.id, orElse(null, "NOT_FOUND"));
+  }
+
+  deleteBranch(branch: string): Promise<void> {
+    return this.#api.change("DELETE", this.#branchUrl(branch));
+  }
+
+  #branchUrl(branch: string): string {
+    return `${this.#projects}/${this.#source}/repository/branches/${encodeURIComponent(branch)}`;
+  }
+
+  #merge({ number, commit, method, usesQueue }: MergeRequest, options: object): Promise<void> {
+    const body = { sha: commit, squash: method === "squash", ...options };
+    if (usesQueue) return this.#api.change("POST", `${this.#url}/merge_trains/merge_requests/${number}`, body);
+    return this.#api.change("PUT", `${this.#url}/merge_requests/${number}/merge`, body);
+  }
+
+  /** Asks GitLab, because the rules that an automatic merge can wait for depend on its version. */
+  async #autoMerge(found: z.infer<typeof MERGE_REQUEST>): Promise<Pick<MergeStatus, "autoMerge">> {
+    if (found.merge_when_pipeline_succeeds) return { autoMerge: "enabled" };
+    if (found.detailed_merge_status === "mergeable") return {};
+    const data = await this.#graphql(READ_STRATEGIES, found.iid).catch(orElse(null));
+    return HAS_STRATEGY.safeParse(data).success ? { autoMerge: "available" } : {};
+  }
+
+  /** Runs an operation on a merge request. It needs the current path of the project. */
+  async #graphql(query: string, number: number, more: object = {}): Promise<unknown> {
+    const { path_with_namespace: path } = await this.#api.request(PROJECT, "GET", this.#url);
+    const body = { query, variables: { path, iid: String(number), ...more } };
+    return (await this.#api.request(z.object({ data: z.unknown().optional() }), "POST", `${this.#root}/api/graphql`, body)).data;
+  }
+
+  async #userId(name: string): Promise<number> {
+    const [user] = await this.#api.request(z.array(USER), "GET", `${this.#root}/api/v4/users?username=${encodeURIComponent(name)}`);
+    if (user === undefined) throw invalidField("/body/reviewers", "must be names of users", `GitLab has no user ${name}.`);
+    return user.id;
+  }
+
+  #reviewers(number: number): Promise<z.infer<typeof REVIEWERS>> {
+    return this.#api.list(REVIEWERS, `${this.#url}/merge_requests/${number}/reviewers?${PAGE}`);
+  }
+
+  #discussions(number: number): Promise<z.infer<typeof DISCUSSIONS>> {
+    return this.#api.list(DISCUSSIONS, `${this.#url}/merge_requests/${number}/discussions?${PAGE}`);
   }
 
   /** After a push, a merge request keeps its pipeline until the next one exists. That of a train or a merged result has a commit of its own. */
@@ -235,15 +337,17 @@ export class GitlabHost implements CodeHost {
   }
 }
 
-function jobCheck({ name, status, allow_failure: isOptional, web_url: page }: z.infer<typeof JOBS>[number]): PullRequestCheck {
-  const state = CHECK_STATES[status] ?? "pending";
-  if (isOptional && state === "failed") return { ...toCheck(name, "skipped", page), optional: true };
-  return toCheck(name, isOptional && status === "manual" ? "skipped" : state, page);
+/** Finds a removal from the merge train since the last push. Only a system note has its reason. */
+function removalFromTrain(discussions: z.infer<typeof DISCUSSIONS>): Pick<MergeStatus, "removedFromQueue"> {
+  const last = discussions.flatMap(({ notes }) => notes).findLast(({ system, body }) => system && /merge train|^added \d+ /.test(body));
+  const [removal, reason = ""] = /^removed this merge request from the merge train(.*)/.exec(last?.body ?? "") ?? [];
+  if (removal === undefined || reason.includes("source branch was updated")) return {};
+  return { removedFromQueue: safeMessage(`It was removed from the merge train${reason.replace(/\.$/, "")}.`) };
 }
 
-function toComment({ author, body }: z.infer<typeof NOTE>): HostedThread["comments"][number] {
+function toComment({ author, body, system, created_at: createdAt }: z.infer<typeof NOTE>): HostedThread["comments"][number] {
   const name = author?.username ?? "ghost";
-  return { author: name, body, ...((author?.bot || BOT.test(name)) && { isBot: true }) };
+  return { author: name, body: system ? "" : body, createdAt, ...((author?.bot || BOT.test(name)) && { isBot: true }) };
 }
 
 function placeOf({ position }: z.infer<typeof NOTE>): Pick<HostedThread, "path" | "lines"> {
@@ -266,7 +370,7 @@ function requestBody(fields: PullRequestFields) {
 }
 
 /**
- * Indents lines such as `/approve` by a space, which Markdown does not show. GitLab would remove them from a description, and run them with
+ * Indents lines such as `/approve` by a space, which Markdown does not show. GitLab would remove them from a description or a note, and run them with
  * the rights of the token. It ignores carriage returns when it looks for them.
  */
 function withoutQuickActions(text: string): string {

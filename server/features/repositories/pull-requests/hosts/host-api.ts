@@ -1,4 +1,4 @@
-import type { z } from "zod";
+import { z } from "zod";
 import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../../core/security/error-message.ts";
 import { HostNotPermittedError, restrictedFetch } from "../../../../core/security/restricted-fetch.ts";
@@ -44,6 +44,11 @@ export class HostApi {
 
   async request<Answer>(schema: z.ZodType<Answer>, method: string, url: string, body?: object): Promise<Answer> {
     return (await this.#send(schema, method, url, body)).answer;
+  }
+
+  /** Sends a change whose result the caller reads back. */
+  async change(method: string, url: string, body?: object): Promise<void> {
+    await this.#send(z.unknown(), method, url, body);
   }
 
   /** Reads all pages of a list. @param url has a query, to which `page` is added */
